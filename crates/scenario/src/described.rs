@@ -78,13 +78,22 @@ pub fn broken(violation: &Violation, language: Language) -> Broken {
     Broken { property: violation.property.id(), sentence }
 }
 
+/// The name of a server's role. A server that was removed has none.
+#[must_use]
+pub fn standing(server: &Server) -> &'static str {
+    let members = server.node().configuration().0.members();
+    let is_out = !members.is_empty() && !members.contains(server.node().id());
+    let standing = server.standing();
+    if standing == sim::Standing::Learner && is_out { "no-member" } else { standing.id() }
+}
+
 /// The summary of a server.
 #[must_use]
 pub fn summary(server: &Server) -> ServerSummary {
     let node = server.node();
     ServerSummary {
         id: node.id().to_string(),
-        standing: server.standing().id(),
+        standing: standing(server),
         term: node.current_term().0,
         voted_for: node.voted_for().map(|id| id.to_string()),
         commit_index: node.commit_index().0,

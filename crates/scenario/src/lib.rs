@@ -23,6 +23,7 @@ mod encoding;
 mod error;
 mod expect;
 mod explain;
+mod glossary;
 mod idle;
 mod language;
 mod lesson_lines;
@@ -64,6 +65,7 @@ pub use explain::{
     Explained, bounds, by_weight, did, explain, explain_in, explain_link_error, explain_violation,
     headline, mark, shown, verb, why_not,
 };
+pub use glossary::Word;
 pub use idle::{Idle, idle};
 pub use language::{Language, Line, fill, line};
 pub use moment::Moment;

@@ -12,11 +12,13 @@ pub fn template(language: Language) -> String {
         "en" => String::new(),
         code => format!("{code} "),
     };
-    let [title, first, second] = [
+    let [title, first, second, ask] = [
         say!(language, "template-title"),
         say!(language, "template-first"),
         say!(language, "template-second"),
+        say!(language, "template-ask"),
     ];
+    let question = say!(language, "template-question");
     let [settings, acts, notes, expects] = [
         say!(language, "template-settings"),
         say!(language, "template-acts"),
@@ -39,6 +41,13 @@ at 500ms
 note {code}{first}
 
 at 600ms crash S1
+
+# {question}
+at 610ms
+ask {code}{ask}
+right yes
+wrong no
+
 at 1s
 note {code}{second}
 
@@ -59,7 +68,7 @@ mod tests {
             let text = template(*language);
             let scenario = crate::parse(&text).expect("a scenario");
             assert!(scenario.title.get(*language).is_some());
-            assert_eq!(scenario.notes.len(), 2);
+            assert_eq!((scenario.notes.len(), scenario.teaching.questions.len()), (3, 1));
             assert_eq!(crate::check(&scenario), []);
         }
     }

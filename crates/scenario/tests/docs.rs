@@ -212,6 +212,15 @@ fn rules() -> String {
     table(&["number", "rule", "section", "sentence", "can be off", "protects"], rows)
 }
 
+fn words() -> String {
+    let rows = scenario::Word::ALL.iter().map(|word| {
+        let name = word.forms(Language::ENGLISH).next().unwrap_or_default().to_owned();
+        let korean = word.forms(Language::KOREAN).next().unwrap_or_default().to_owned();
+        vec![name, korean, word.says(Language::ENGLISH).to_owned()]
+    });
+    table(&["word", "in Korean", "means"], rows)
+}
+
 #[test]
 fn the_tables_are_what_the_rows_say() {
     for (file, name, table) in [
@@ -223,6 +232,7 @@ fn the_tables_are_what_the_rows_say() {
         ("link-format.md", "settings", fields()),
         ("link-format.md", "verbs", weights()),
         ("rules.md", "rules", rules()),
+        ("glossary.md", "words", words()),
     ] {
         let path = format!("{DOCS}{file}");
         let text = fs::read_to_string(&path).unwrap();

@@ -347,11 +347,11 @@ rules! {
     "In Paxos the new leader takes for each index the entry with the greatest term that it or its voters have, and writes it again with its own term."
 
     /// In Paxos, an entry takes the place of another one, and what follows stays.
-    ReplacesEntries = 97 { first: Index, last: Index } "replaces-entries" "Howard §3.3, our addition"
+    ReplacesEntries = 97 { first: Index, last: Index } "replaces-entries" "our addition to Howard §3"
     "In Paxos each index is decided by itself: a new entry replaces the one in its place, and the entries after it stay."
 
     /// A change of the servers or a snapshot is refused, because Paxos as stated here has neither.
-    NotInPaxos = 98 { term: Term } "not-in-paxos" "Howard §6, our limit"
+    NotInPaxos = 98 { term: Term } "not-in-paxos" "Howard §3, our limit"
     "Howard and Mortier leave out snapshots and changes of the servers, so this Paxos refuses both."
 
     ;

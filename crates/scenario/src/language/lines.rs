@@ -22,7 +22,7 @@ pub(super) const NOTED: usize = COUNT.div_ceil(STRIDE);
 const KEYS_LENGTH: usize = length(ENGLISH, Side::Key);
 const KEYS: Lines = {
     const JOINED: &[u8] = &joined::<KEYS_LENGTH>(ENGLISH, Side::Key);
-    const STARTS: &[u16] = &starts(JOINED);
+    const STARTS: &[u32] = &starts(JOINED);
     Lines { text: text(JOINED), starts: STARTS }
 };
 
@@ -38,12 +38,12 @@ pub(super) enum Side {
 #[derive(Debug)]
 pub(super) struct Lines {
     pub(super) text: &'static str,
-    pub(super) starts: &'static [u16],
+    pub(super) starts: &'static [u32],
 }
 
 impl Lines {
     pub(super) fn from(&self, first: usize) -> impl Iterator<Item = &'static str> {
-        let start = self.starts.get(first / STRIDE).map_or(usize::MAX, |start| usize::from(*start));
+        let start = self.starts.get(first / STRIDE).map_or(usize::MAX, |start| *start as usize);
         self.text.get(start..).unwrap_or_default().split('\n').skip(first % STRIDE)
     }
 
@@ -221,14 +221,14 @@ const fn is_same(a: &[u8], one: (usize, usize), b: &[u8], other: (usize, usize))
 }
 
 /// The starts of every [`STRIDE`]-th line.
-pub(super) const fn starts(joined: &[u8]) -> [u16; NOTED] {
-    assert!(joined.len() <= u16::MAX as usize, "a language says 65,535 bytes at most");
+pub(super) const fn starts(joined: &[u8]) -> [u32; NOTED] {
+    assert!(joined.len() <= u32::MAX as usize, "a language says 4 GB at most");
     let mut starts = [0; NOTED];
     let (mut line, mut at, mut start) = (0, 0, 0);
     while at < joined.len() {
         if joined[at] == b'\n' {
             if line % STRIDE == 0 {
-                starts[line / STRIDE] = start as u16;
+                starts[line / STRIDE] = start as u32;
             }
             (line, start) = (line + 1, at + 1);
         }
@@ -291,6 +291,7 @@ const KINDS: &[(&str, Line)] = &[
     ("find-share", line("find-share.never")),
     ("cause", line("cause.not-on-disk")),
     ("unread", line("unread.print")),
+    ("word", line("word.leader")),
 ];
 
 /// The line of a thing `id` of this kind, in a form if that has a line of its own.

@@ -33,7 +33,7 @@ macro_rules! languages {
                 const FILE: &str = include_str!(concat!("../languages/", $code, ".txt"));
                 const SAID: &[u8] =
                     &lines::joined::<{ lines::length(FILE, Side::Value) }>(FILE, Side::Value);
-                const STARTS: &[u16] = &lines::starts(SAID);
+                const STARTS: &[u32] = &lines::starts(SAID);
                 let lines = Lines { text: lines::text(SAID), starts: STARTS };
                 Self(&Sheet { code: $code, name: $name, lines })
             };)+
