@@ -276,6 +276,10 @@ pub(crate) struct Show {
     /// Open the log in the page, in a browser.
     #[arg(long)]
     pub(crate) open: bool,
+    /// Read on while the log grows, also from the standard input and when a full file is put aside, and say
+    /// who leads and what breaks.
+    #[arg(long, short, conflicts_with_all = ["json", "output", "open"])]
+    pub(crate) follow: bool,
     #[command(flatten)]
     pub(crate) page: Built,
     #[command(flatten)]

@@ -3,75 +3,34 @@
 use crate::Outcome;
 use crate::input::Source;
 use flate2::read::MultiGzDecoder;
+use playback::Files;
 use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use trace::Trace;
 
-/// The files that were given, as one text.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Logs {
-    /// The name of the file; for several the name of the first and the number of the others.
-    pub(crate) name: String,
-    pub(crate) text: String,
-    /// Each file with the number of its first line in the text. A single file has no heading.
-    parts: Vec<(String, u32)>,
-}
-
 /// The endings of files that are read from a folder.
 const ENDS: [&str; 11] =
     ["log", "txt", "out", "err", "json", "jsonl", "ndjson", "csv", "tsv", "gz", "tgz"];
 
-impl Logs {
-    /// Reads the files that these words of the command line name.
-    pub(crate) fn of(words: &[String]) -> Outcome<Self> {
-        let mut files: Vec<(String, Vec<u8>)> = Vec::new();
-        let mut size = 0;
-        for word in words {
-            if Path::new(word).is_dir() {
-                let found = files_in(Path::new(word))?;
-                if found.is_empty() {
-                    return Err(format!("{word}: expected log files in this folder, found none"));
-                }
-                for place in found {
-                    files.extend(read(&place.display().to_string(), &mut size)?);
-                }
-            } else {
-                files.extend(read(word, &mut size)?);
+/// Reads the files that these words of the command line name.
+pub(crate) fn read_all(words: &[String]) -> Outcome<Files> {
+    let mut files: Vec<(String, Vec<u8>)> = Vec::new();
+    let mut size = 0;
+    for word in words {
+        if Path::new(word).is_dir() {
+            let found = files_in(Path::new(word))?;
+            if found.is_empty() {
+                return Err(format!("{word}: expected log files in this folder, found none"));
             }
-        }
-        let mut logs = Self::default();
-        let is_alone = files.len() == 1;
-        let others = files.len().saturating_sub(1);
-        for (name, bytes) in files {
-            if !is_alone {
-                // The heading that `tail` prints between files.
-                logs.text += &format!("==> {name} <==\n");
+            for place in found {
+                files.extend(read(&place.display().to_string(), &mut size)?);
             }
-            logs.parts.push((name, logs.text.matches('\n').count() as u32));
-            // A single byte in another encoding does not spoil a log.
-            let text = scenario::decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes));
-            logs.text += &text;
-            if !is_alone && !logs.text.ends_with('\n') {
-                logs.text.push('\n');
-            }
+        } else {
+            files.extend(read(word, &mut size)?);
         }
-        let first = logs.parts.first().map(|(name, _)| name.as_str()).unwrap_or_default();
-        let first = if first == "-" { "" } else { first };
-        let first = Path::new(first).file_name().map(|name| name.to_string_lossy().into_owned());
-        logs.name = first.unwrap_or_default();
-        if 0 < others {
-            logs.name += &format!(" +{others}");
-        }
-        Ok(logs)
     }
-
-    /// The file of a line in the text, and the number of the line there, from 1. A single file has no name.
-    pub(crate) fn place(&self, line: u32) -> (Option<&str>, u32) {
-        let part = self.parts.iter().rfind(|(_, first)| *first <= line);
-        let (name, first) = part.map_or(("", 0), |(name, first)| (name.as_str(), *first));
-        (Some(name).filter(|_| 1 < self.parts.len()), line - first + 1)
-    }
+    Ok(Files::of(files))
 }
 
 /// The files that a name stands for, with their contents: more than one if it is an archive.

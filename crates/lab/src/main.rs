@@ -8,6 +8,7 @@ mod built;
 mod check;
 mod compare;
 mod find;
+mod follow;
 mod format;
 mod generate;
 mod input;
@@ -57,6 +58,7 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Fmt(asked) => format::format(&asked),
         Command::Link(asked) => link::link(&asked),
         Command::Page(asked) => page::page(&asked),
+        Command::Show(asked) if asked.follow => follow::follow(&asked),
         Command::Show(asked) => show::show(&asked),
         Command::Text(asked) => link::text(&asked),
         Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),

@@ -1,10 +1,10 @@
 //! `raft-lab show`: the log of another cluster: who led when, and the first property that broke.
 
 use crate::arguments::Show;
-use crate::logs::Logs;
+use crate::logs::read_all;
 use crate::{FAILED, Outcome, link, page, say};
-use playback::OpenLog;
 use playback::told::{BrokenView, LogFile, broken_pattern, explained};
+use playback::{Files, OpenLog};
 use scenario::Language;
 use serde::Serialize;
 use std::fmt::Write;
@@ -67,7 +67,7 @@ struct Line {
 }
 
 pub(crate) fn show(asked: &Show) -> Outcome<ExitCode> {
-    let logs = Logs::of(&asked.log)?;
+    let logs = read_all(&asked.log)?;
     let log = open(&logs, asked)?;
     if log.trace.records() == 0 {
         return Err(refusal(&logs, &log, asked));
@@ -118,7 +118,7 @@ fn pages(asked: &Show, log: &OpenLog) -> Outcome {
 }
 
 /// The log, read with the patterns that are given.
-fn open(logs: &Logs, asked: &Show) -> Outcome<OpenLog> {
+pub(crate) fn open(logs: &Files, asked: &Show) -> Outcome<OpenLog> {
     let wrong = |wrong| format!("--pattern: {}", broken_pattern(&wrong, asked.language.of));
     let patterns = patterns(asked)?;
     let patterns = patterns.iter().map(|pattern| Pattern::read(pattern));
@@ -138,7 +138,7 @@ fn patterns(asked: &Show) -> Outcome<Vec<String>> {
 }
 
 /// The reason for refusing a log, with the line that comes nearest and a pattern for it.
-fn refusal(logs: &Logs, log: &OpenLog, asked: &Show) -> String {
+fn refusal(logs: &Files, log: &OpenLog, asked: &Show) -> String {
     let language = asked.language.of;
     let name = asked.log.join(" ");
     let mut text = format!("{name}: no line tells of a Raft server\n");
@@ -164,20 +164,26 @@ fn leaders(trace: &Trace, has_others: bool, language: Language) -> String {
         let name = trace.name().unwrap_or("–");
         text += &format!("{}\n", scenario::say!(language, "log-cluster", name = name));
     }
-    for Leadership { term, server, record } in trace.leaders() {
-        let time = trace.moment(*record).map_or(0, |moment| moment.time.0 / 1_000);
-        let seconds = format!("{}.{:03}", time / 1_000, time % 1_000);
-        let said = match term {
-            Some(term) => scenario::say!(language, "tells.leads", server = server, term = term),
-            None => scenario::say!(language, "log-led", server = server),
-        };
+    for leads in trace.leaders() {
         // Writing into a text cannot fail.
-        let _ = writeln!(text, "{seconds:>10} s  {said}");
+        let _ = writeln!(text, "{}", when(trace, leads, language));
     }
     if trace.leaders().is_empty() {
         let _ = writeln!(text, "{:>12}  {}", "–", scenario::say!(language, "log-no-leader"));
     }
     text
+}
+
+/// The time at which a server began to lead, and that it did.
+pub(crate) fn when(trace: &Trace, leads: &Leadership, language: Language) -> String {
+    let Leadership { term, server, record } = leads;
+    let time = trace.moment(*record).map_or(0, |moment| moment.time.0 / 1_000);
+    let seconds = format!("{}.{:03}", time / 1_000, time % 1_000);
+    let said = match term {
+        Some(term) => scenario::say!(language, "tells.leads", server = server, term = term),
+        None => scenario::say!(language, "log-led", server = server),
+    };
+    format!("{seconds:>10} s  {said}")
 }
 
 /// The number of lines that were read, by what they say, and those that were left out.
@@ -202,7 +208,8 @@ fn file(log: &OpenLog, language: Language) -> String {
     text
 }
 
-fn account(broken: &BrokenView, trace: &Trace, place: usize, logs: &Logs) -> String {
+/// The explanation of a broken property, with the lines that show it.
+pub(crate) fn account(broken: &BrokenView, trace: &Trace, place: usize, logs: &Files) -> String {
     let mut text = format!("\n✗ {}\n{}\n", broken.title, broken.says);
     let evidence = trace.broken().get(place).map(|broken| broken.evidence.as_slice());
     for (step, evidence) in broken.steps.iter().zip(evidence.unwrap_or_default()) {
@@ -223,7 +230,7 @@ fn account(broken: &BrokenView, trace: &Trace, place: usize, logs: &Logs) -> Str
     text
 }
 
-fn report(traces: &[std::rc::Rc<Trace>], logs: &Logs, language: Language) -> Report {
+fn report(traces: &[std::rc::Rc<Trace>], logs: &Files, language: Language) -> Report {
     let clusters: Vec<Cluster> =
         traces.iter().map(|trace| cluster(trace, logs, language)).collect();
     let mut servers: Vec<String> = Vec::new();
@@ -237,7 +244,7 @@ fn report(traces: &[std::rc::Rc<Trace>], logs: &Logs, language: Language) -> Rep
     Report { servers, lines: counts.lines, read: counts.read, broken, clusters }
 }
 
-fn cluster(trace: &Trace, logs: &Logs, language: Language) -> Cluster {
+fn cluster(trace: &Trace, logs: &Files, language: Language) -> Cluster {
     let ms =
         |record| trace.moment(record).map_or(0.0, |moment| scenario::described::ms(moment.time));
     let line = |evidence: &trace::Evidence| {

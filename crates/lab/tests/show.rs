@@ -161,3 +161,70 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         }
     }
 }
+
+/// A program that follows a log until the test ends, however it does.
+struct Following(std::process::Child);
+
+impl Drop for Following {
+    fn drop(&mut self) {
+        // One that has ended cannot be ended again.
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}
+
+/// The lines that `raft-lab show --follow` prints, as they come.
+fn followed(arguments: &[&str]) -> (Following, std::sync::mpsc::Receiver<String>) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
+    command.args(["show", "--follow"]).args(arguments);
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let (told, lines) = std::sync::mpsc::channel();
+    let output = std::io::BufReader::new(child.stdout.take().unwrap());
+    std::thread::spawn(move || {
+        for line in std::io::BufRead::lines(output).map_while(Result::ok) {
+            drop(told.send(line));
+        }
+    });
+    (Following(child), lines)
+}
+
+/// The next line that says this; it comes while the log grows, or never.
+fn says(lines: &std::sync::mpsc::Receiver<String>, text: &str) {
+    let patience = std::time::Duration::from_secs(20);
+    while let Ok(line) = lines.recv_timeout(patience) {
+        if line.contains(text) {
+            return;
+        }
+    }
+    panic!("nobody said {text}");
+}
+
+#[test]
+fn a_log_is_followed_while_it_grows_and_when_its_file_is_put_aside() {
+    let folder = std::env::temp_dir().join(format!("raft-follow-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).unwrap();
+    let file = folder.join("cluster.log");
+    std::fs::write(&file, "{'t':100,'node':1,'role':'leader','term':1}\n").unwrap();
+    let (_follows, lines) = followed(&[file.to_str().unwrap()]);
+    says(&lines, "1 led term");
+    let mut more = std::fs::OpenOptions::new().append(true).open(&file).unwrap();
+    writeln!(more, "{{'t':300,'node':2,'role':'leader','term':2}}").unwrap();
+    says(&lines, "2 led term");
+    std::fs::rename(&file, folder.join("cluster.log.1")).unwrap();
+    std::fs::write(&file, "{'t':500,'node':3,'role':'leader','term':2}\n").unwrap();
+    says(&lines, "3 led term");
+    says(&lines, "✗");
+    std::fs::remove_dir_all(&folder).unwrap();
+}
+
+#[test]
+fn the_standard_input_is_followed_to_its_end() {
+    let (mut follows, lines) = followed(&["-"]);
+    let mut input = follows.0.stdin.take().unwrap();
+    writeln!(input, "{{'t':100,'node':1,'role':'leader','term':1}}").unwrap();
+    says(&lines, "1 led term");
+    writeln!(input, "{{'t':200,'node':2,'role':'leader','term':1}}").unwrap();
+    drop(input);
+    says(&lines, "✗");
+    assert_eq!(follows.0.wait().unwrap().code(), Some(1), "a property broke");
+}

@@ -19,6 +19,7 @@ pub use playback::Playback;
 pub use remark::Remark;
 pub use shown::{Observed, Seen};
 pub use state::explanation::Explanation;
+pub use state::files::Files;
 pub use state::lesson::{Answered, Lesson, Passage};
 pub use state::log::{OpenLog, record_of};
 pub use state::pair::Pair;

@@ -7,9 +7,12 @@ use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::undo::Deeds;
 use raft::RuleSet;
-use scenario::Scenario;
 use scenario::link::{LinkError, ShareLink};
-use sim::{Account, Act, Amount, BranchId, History, Script, SettingAct, Sorted, Time, Timeline};
+use scenario::{Change, Comparison, Scenario};
+use sim::{
+    Account, Act, Amount, Bounds, BranchId, History, Script, Setting, SettingAct, Sorted, Time,
+    Timeline,
+};
 
 /// A run at a moment, with its branches, its lesson and the run beside it; or the log of another
 /// cluster, which lies over the run until it is closed.
@@ -196,8 +199,7 @@ impl Playback {
     pub fn with_all_rules(&self) -> Self {
         let mut script = self.timeline.branch().script().clone();
         script.settings.raft.off = RuleSet::NONE;
-        let switches = |act: &Act| matches!(act, Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty());
-        script.acts.retain(|cue| !switches(&cue.act));
+        script.acts.retain(|cue| !switches_off(&cue.act));
         let written = self.lesson.clone().filter(|lesson| lesson.name.is_none());
         let lesson = written.map(|lesson| Lesson {
             scenario: Scenario { script: script.clone(), ..lesson.scenario },
@@ -205,6 +207,24 @@ impl Playback {
             ..lesson
         });
         Self { lesson, ..Self::new(script) }
+    }
+
+    /// The same run with every rule on, shown beside this one. None if an act switches the rules off: then the
+    /// two have no common beginning.
+    #[must_use]
+    pub fn with_rules_beside(&self) -> Option<Self> {
+        let rules = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules)?;
+        let acts = &self.timeline.branch().script().acts;
+        if acts.iter().any(|cue| switches_off(&cue.act)) {
+            return None;
+        }
+        let mut beside = self.clone();
+        beside.forget_explanation();
+        beside.own = Deeds::default();
+        let change = Change::Setting(rules, Amount::Rules(RuleSet::NONE));
+        beside.compare(Comparison { from: None, change }).ok()?;
+        beside.turn();
+        Some(beside)
     }
 
     /// The run with all texts and expectations of its scenario, on any branch.
@@ -216,4 +236,9 @@ impl Playback {
             None => self.scenario(),
         }
     }
+}
+
+/// True if the act switches a rule off.
+fn switches_off(act: &Act) -> bool {
+    matches!(act, Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty())
 }

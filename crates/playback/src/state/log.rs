@@ -46,6 +46,26 @@ impl OpenLog {
         Self { unit: self.unit, ..Self::of(name, clusters, cluster) }
     }
 
+    /// The same log after more was written to it. Who looked at its newest moment goes on with that, or with
+    /// the first property that broke since; who looked at another one stays there.
+    #[must_use]
+    pub fn grown(&self, text: String) -> Self {
+        let patterns: Vec<Pattern> =
+            self.patterns.lines().filter_map(|line| Pattern::read(line).ok()).collect();
+        let mut log = Self::read(self.name.clone(), text, &patterns, self.unit);
+        let is_it = |it: &Rc<Trace>| it.name() == self.trace.name();
+        if let Some(cluster) = log.clusters.iter().position(is_it) {
+            log = log.with(cluster);
+        }
+        let was_newest = self.trace.records() <= self.record;
+        match log.trace.broken().get(self.trace.broken().len()).map(record_of) {
+            Some(record) if was_newest => log.seek_record(record),
+            _ if was_newest => log.seek_record(log.trace.records()),
+            _ => log.seek(self.now),
+        }
+        log
+    }
+
     /// The log at the first broken property; without one, at the first election.
     fn of(name: String, clusters: Rc<[Rc<Trace>]>, cluster: usize) -> Self {
         let trace = Rc::clone(&clusters[cluster]);

@@ -1,6 +1,7 @@
 //! The parts of a playback, as plain values.
 
 pub(crate) mod explanation;
+pub(crate) mod files;
 pub(crate) mod heading;
 pub(crate) mod lesson;
 pub(crate) mod log;

@@ -123,13 +123,30 @@ impl Playback {
         (!is_answered && self.is_at_note()).then_some(question)
     }
 
-    /// The time after which nothing is shown: what comes next would answer the question.
+    /// The time after which nothing is shown: what comes next would answer a question of the lesson.
     #[must_use]
     pub fn seen_until(&self) -> Time {
-        match self.open_question() {
-            Some(_) => self.timeline.now(),
-            None => Time(u64::MAX),
-        }
+        let asking = self.lesson().filter(|it| !it.is_closed && !self.lesson_is_left());
+        let next = asking.and_then(|lesson| {
+            let mut notes = lesson.scenario.notes.iter().enumerate().skip(lesson.place);
+            let asks = |place: &usize| {
+                lesson.question_at(*place).is_some() && lesson.answers.get(place).is_none()
+            };
+            notes.find(|(place, _)| asks(place)).map(|(_, note)| note.moment.at)
+        });
+        next.map_or(Time(u64::MAX), |at| at.max(self.timeline.now()))
+    }
+
+    /// The address at which an open lesson begins; none without one, or if no link can hold it.
+    #[must_use]
+    pub fn first_fragment(&self) -> Option<String> {
+        let lesson = self.lesson().filter(|lesson| !lesson.is_closed)?;
+        lesson.scenario.notes.first()?;
+        let fragment = match lesson.name {
+            Some(name) => format!("lesson/{name}"),
+            None => Self::open(Opening::scenario(lesson.scenario.clone())).playback.fragment(),
+        };
+        (!fragment.is_empty()).then_some(fragment)
     }
 
     /// Notes the reader's answer to the open question. True if there is such an answer.
