@@ -3,7 +3,7 @@
 // the card after some seconds.
 const root = document.documentElement;
 // As one file it is saved as it came.
-globalThis.pageAsBuilt = `<!doctype html>\n${root.outerHTML}`;
+globalThis.pageAsBuilt = `<!doctype html>\n${root.outerHTML.replace(/ data-(waits|theme|pressed)="\w*"/g, '')}`;
 root.dataset.loader = 'runs';
 // Saved so, it opens with the run that it was saved with.
 const { run } = root.dataset;
@@ -27,6 +27,8 @@ function language() {
   const short = [...codes, ...navigator.languages].map((code) => (code || '').slice(0, 2).toLowerCase());
   return short.find((code) => code === 'en' || code === 'ko');
 }
+// A host whose own policy forbids the page's first script has not been asked what the address names.
+if (!/^#?(start\b|$)/.test(location.hash) || window.parent !== window) root.dataset.waits = '';
 const isKorean = language() === 'ko';
 if (isKorean) {
   for (const one of document.querySelectorAll('.panel-head h2, .wait')) {

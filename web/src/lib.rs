@@ -11,6 +11,7 @@
 )]
 
 mod finder;
+mod follow;
 mod front;
 mod markup;
 pub mod page;

@@ -89,8 +89,9 @@ pub(crate) fn query() -> String {
 
 /// The number of CSS pixels in a tenth of the page's type size.
 pub(crate) fn unit() -> f64 {
+    // Not the size of the type: a browser may enlarge that alone.
     let size = document().document_element().and_then(|root| {
-        window().get_computed_style(&root).ok()??.get_property_value("font-size").ok()
+        window().get_computed_style(&root).ok()??.get_property_value("--rem").ok()
     });
     // The browser reads floats as well as we would, and has the tables for it already.
     let pixels = size.map_or(10.0, |size| js_sys::Number::parse_float(&size));
@@ -399,11 +400,6 @@ pub(crate) fn has_room_for_two() -> bool {
 pub(crate) fn carries_files(event: &Event) -> bool {
     let carried = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
     carried.is_some_and(|carried| carried.types().includes(&"Files".into(), 0))
-}
-
-/// The file that was dropped, if one was.
-pub(crate) fn dropped(event: &Event) -> Option<File> {
-    event.dyn_ref::<DragEvent>()?.data_transfer()?.files()?.get(0)
 }
 
 /// Listens until it is dropped.

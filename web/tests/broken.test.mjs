@@ -75,7 +75,9 @@ test('the rule is put back and the same run holds; the modified one can be had b
   await page.getByRole('button', { name: 'Put the rule back, play again' }).click();
   await page.locator('.bar .badge', { hasText: 'standard Raft' }).waitFor();
   assert.equal(await page.locator('.broken').count(), 0);
-  await page.waitForFunction(() => /0:0[2-9]/.test(document.querySelector('[data-name=clock]').textContent));
+  // It stops behind the moment, with the run that broke beside it.
+  await page.getByRole('button', { name: 'Play', exact: true }).waitFor({ timeout: 20_000 });
+  await page.locator('.drawer').getByText('Since then').waitFor();
   assert.equal(await page.locator('.lamp.is-broken').count(), 0);
   await page.keyboard.press('u');
   await page.locator('.bar .badge', { hasText: 'modified Raft' }).waitFor();

@@ -660,3 +660,18 @@ test('while the same is composed for several servers, no button lies on one', as
   }
   await it.watched.assertClean();
 });
+
+test('the role of the lowest server is whole at every width', async (t) => {
+  const it = await book(t, (url) => script(url) + embed('panels="cluster" start="900ms" lang="en"'));
+  const frame = await frameOf(it.page);
+  for (const width of [420, 800, 1000, 1200, 1400]) {
+    await it.page.setViewportSize({ width: width + 16, height: 900 });
+    await becomes(() => frame.evaluate(() => innerWidth), (inner) => inner === width);
+    await stands(frame);
+    const [label, panel] = await frame.evaluate(() => [
+      Math.max(...[...document.querySelectorAll('.stage .label')].map((one) => one.getBoundingClientRect().bottom)),
+      document.querySelector('.panel.cluster').getBoundingClientRect().bottom,
+    ]);
+    assert.ok(label <= panel + 1, `${label} of ${panel} at ${width}`);
+  }
+});

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, together } from './support/browser.mjs';
+import { becomes, openPage, together } from './support/browser.mjs';
 
 const here = together();
 
@@ -79,5 +79,63 @@ test('a file that is dropped anywhere opens', async (t) => {
   assert.deepEqual(isTaken, [true, true]);
   await page.locator('.trace .counts').waitFor();
   assert.equal(await page.locator('.chooser b').textContent(), 'dropped.log');
+  await watched.assertClean();
+});
+
+test('several files that are dropped are one log, and each of its clusters can be chosen', async (t) => {
+  const watched = await open(t);
+  const { page } = watched;
+  await page.evaluate(() => {
+    const line = (group, node, term) => `{"t":100,"group":"${group}","node":${node},"role":"leader","term":${term}}\n`;
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([line('shard-1', 1, 1) + line('shard-2', 1, 1)], 's1.log'));
+    dataTransfer.items.add(new File([line('shard-1', 2, 1) + line('shard-2', 2, 2)], 's2.log'));
+    window.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  const shown = page.locator('.clusters [aria-current]');
+  await shown.getByText('shard-1').waitFor();
+  assert.match(await shown.textContent(), /2 servers, 2 elections.*1 property broken/);
+  await page.locator('.clusters button', { hasText: 'shard-2' }).click();
+  await shown.getByText('shard-2').waitFor();
+  await watched.assertClean();
+});
+
+test('a log is followed while it grows, unless one looks back', async (t) => {
+  const watched = await open(t);
+  const { page } = watched;
+  await page.evaluate(async () => {
+    // A person would choose it from the disk; this one is the page's own.
+    const folder = await window.navigator.storage.getDirectory();
+    const handle = await folder.getFileHandle('live.log', { create: true });
+    let written = 0;
+    window.more = async (lines) => {
+      const file = await handle.createWritable({ keepExistingData: true });
+      const data = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+      await file.write({ type: 'write', position: written, data });
+      written += data.length;
+      await file.close();
+    };
+    window.showOpenFilePicker = async () => [handle];
+    await window.more([{ t: 100, node: 1, role: 'leader', term: 1 }, { t: 110, node: 2, role: 'follower', term: 1 }]);
+  });
+  await page.getByRole('button', { name: 'Open a log' }).click();
+  await page.getByRole('button', { name: 'Choose and follow…' }).click();
+  const leads = (server) => page.locator(`[data-name=server-${server}].is-leader`).waitFor();
+  await leads('S1');
+  const election = (at, node, term) => page.evaluate((all) => window.more(all), [
+    { t: at, node: 3 - node, role: 'follower', term }, { t: at + 5, node, role: 'leader', term },
+  ]);
+  await election(300, 2, 2);
+  await leads('S2');
+  // Who looks back is left there.
+  await page.keyboard.press('Home');
+  const clock = () => page.locator('.clock').textContent();
+  await becomes(clock, (text) => text === '0:00.000');
+  await election(500, 1, 3);
+  await page.locator('.trace').getByText(/6 of 6 lines/).waitFor();
+  assert.equal(await clock(), '0:00.000');
+  await page.getByRole('button', { name: 'Follow', exact: true }).click();
+  await page.getByRole('button', { name: 'Follow', exact: true }).click();
+  await leads('S1');
   await watched.assertClean();
 });

@@ -403,3 +403,32 @@ test('on a phone the whole timeline opens, with its jumps and its overview', asy
   assert.equal(await next.isVisible(), false);
   await clean();
 });
+
+test('a word tells its meaning when it is pressed, and the search among the rules knows it', async (t) => {
+  const { page, button, clean } = await open(t, '#lesson/raft-and-paxos');
+  await page.locator('.logs .word', { hasText: 'applied' }).first().click();
+  await page.locator('.notices').getByText('applied: Carried out by the server itself, after it was committed.').waitFor();
+  const inNote = page.locator('.lesson .note .word').first();
+  assert.ok((await inNote.getAttribute('title')).endsWith('.'));
+  await button('Rules').click();
+  await page.getByRole('searchbox').fill('noop');
+  await page.locator('.explained').getByText('An entry without a command.').waitFor();
+  await clean();
+});
+
+test('type that the browser keeps large leaves the roles whole', async (t) => {
+  const large = await launch({ args: ['--blink-settings=minimumFontSize=18'] });
+  t.after(() => large.close());
+  const watched = await openPage(large, `${address}#lab`, { ready: '.diagram svg' });
+  const [box, leader] = await Promise.all([
+    watched.page.locator('.diagram').boundingBox(), watched.page.locator('.stand', { hasText: 'Leader' }).boundingBox(),
+  ]);
+  assert.ok(80 < leader.width && leader.x + leader.width <= box.x + box.width && leader.y + leader.height <= box.y + box.height, JSON.stringify([box, leader]));
+});
+
+test('a range is read whole in Settings', async (t) => {
+  const { page, button } = await open(t, '#lab', { width: 1366, height: 650 });
+  await button('Settings').click();
+  const isCut = await page.getByRole('textbox', { name: 'Election timeout' }).evaluate((it) => it.clientWidth < it.scrollWidth);
+  assert.equal(isCut, false);
+});

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { DIST, openPage, together } from './support/browser.mjs';
+import { DIST, openPage, servePages, together } from './support/browser.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -26,6 +26,9 @@ const READY = '[data-name=server-S1]';
 async function save(page, file) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'One file' }).click();
+  // A lesson would begin with its first step.
+  const moment = page.getByRole('button', { name: 'This moment' });
+  if (await moment.isVisible()) await moment.click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save as one file' }).click(),
@@ -56,6 +59,15 @@ test('saved by Share, it opens from a disk at the same moment, searches, and is 
   assert.ok(asked.length && asked.every((url) => url.startsWith(here.dist.url)), `${asked}`);
   await served.loaded();
   await served.assertClean();
+
+  // A phone's preview runs no scripts: it says so, and shows no other run.
+  const host = await servePages({ '/': '<iframe sandbox="" src="/file"></iframe>', '/file': await readFile(first, 'utf8') });
+  t.after(() => host.close());
+  const preview = await openPage(here.browser, host.url);
+  t.after(() => preview.close());
+  const view = preview.page.frameLocator('iframe');
+  await view.locator('.no-script').waitFor();
+  assert.equal(await view.locator('.front').isVisible(), false);
 
   const copy = await open(t, first);
   assert.equal(await engine(copy.page), expected);

@@ -17,6 +17,7 @@ pub mod frame;
 pub mod geometry;
 mod host;
 pub mod portable;
+mod saved;
 pub mod stage;
 pub mod start;
 mod state;

@@ -9,6 +9,10 @@ const RUN: &str = "data-run=\"";
 const HOME: &str = "data-home=\"";
 const LOG: &str = "data-log=\"";
 const LOG_NAME: &str = "data-log-name=\"";
+/// The link for whoever looks at the file where no script runs, such as in a phone's preview.
+const ELSEWHERE: &str = "class=\"elsewhere\" href=\"";
+/// The mark of a page that does not begin with the first screen.
+const WAITS: &str = "<html data-waits=\"\" ";
 
 /// The files that a built page names: none, if it is one file already.
 #[must_use]
@@ -38,7 +42,11 @@ pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) ->
     for (file, address) in contents {
         page = page.replace(&format!("\"{file}\""), &format!("\"{address}\""));
     }
-    with(with(page, RUN, run), HOME, home)
+    if !home.is_empty() {
+        page = with(page, ELSEWHERE, &format!("{home}#{run}"));
+    }
+    let page = with(with(page, RUN, run), HOME, home);
+    if page.contains(WAITS) { page } else { page.replacen("<html ", WAITS, 1) }
 }
 
 /// The same with the log of another cluster, which it shows at once.
@@ -75,7 +83,7 @@ fn with(page: String, attribute: &str, value: &str) -> String {
 mod tests {
     use super::*;
 
-    const BUILT: &str = r#"<html lang="en" data-run="" data-home=""><meta content="script-src 'self'; worker-src blob:">
+    const BUILT: &str = r#"<html lang="en" data-run="" data-home=""><a class="elsewhere" href="">there</a><meta content="script-src 'self'; worker-src blob:">
 <link rel="modulepreload" href="./a.js"><link rel="preload" href="./a.wasm" as="fetch"><link rel="stylesheet" href="./a.css"/>
 <script src="./loader.js" data-js="./a.js" data-wasm="./a.wasm"></script>"#;
 
@@ -89,7 +97,7 @@ mod tests {
         let whole = page(BUILT, &contents(), "lesson/joint", "https://raft.example/");
         assert_eq!(
             whole,
-            r#"<html lang="en" data-run="lesson/joint" data-home="https://raft.example/"><meta content="script-src data:; worker-src blob:">
+            r#"<html data-waits="" lang="en" data-run="lesson/joint" data-home="https://raft.example/"><a class="elsewhere" href="https://raft.example/#lesson/joint">there</a><meta content="script-src data:; worker-src blob:">
 <link rel="stylesheet" href="data:text/css,"/>
 <script src="data:text/javascript," data-js="data:text/javascript," data-wasm="data:application/wasm,"></script>"#
         );
@@ -111,6 +119,7 @@ mod tests {
     fn saved_again_it_has_another_run() {
         let whole = page(BUILT, &contents(), "AQ", "https://raft.example/");
         let again = page(&whole, &[], "Ag\"&", "https://raft.example/");
-        assert_eq!(again, whole.replace("\"AQ\"", "\"Ag&quot;&amp;\""));
+        let again_whole = whole.replace("\"AQ\"", "\"Ag&quot;&amp;\"");
+        assert_eq!(again, again_whole.replace("#AQ\"", "#Ag&quot;&amp;\""));
     }
 }

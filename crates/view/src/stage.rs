@@ -4,6 +4,7 @@
 //! All places are shares of the picture, so that it fits every size without being measured.
 
 use crate::frame::Motion;
+use crate::saved::is_safe;
 use playback::Playback;
 use raft::{Entry, Index, Node, NodeId, Payload, Term};
 use sim::{Asked, Command, Edge, MessageId, MessageKind, Span, Standing, Time, World};
@@ -164,20 +165,6 @@ fn text(entry: &Entry) -> Option<String> {
         Asked::Command(Command::Put { key, value }) => Some(format!("{key} = {value}")),
         Asked::Command(other) => Some(other.to_string()),
         Asked::InSession(..) | Asked::Session(_) => None,
-    }
-}
-
-/// True if this entry is committed: a server knows it, or those that knew it are down.
-fn is_safe(world: &World, index: Index, term: Term) -> bool {
-    let holds = |it: &&sim::Server| it.node().log().holds(index, term);
-    let knows = |it: &&sim::Server| index <= it.node().commit_index();
-    let servers = world.servers();
-    match servers.iter().find(knows) {
-        Some(server) => holds(&server),
-        None => {
-            let copies = servers.iter().filter(holds).count();
-            index <= world.committed_through() && servers.len() / 2 < copies
-        }
     }
 }
 

@@ -2,7 +2,10 @@
 
 use raft::{Index, NodeId};
 use scenario::Language;
-use sim::{CallerAct, ClientAct, Edge, LinkAct, MessageAct, ServerAct, Setting, Standing, Time};
+use sim::{
+    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, ServerAct, Setting, Span, Standing,
+    Time,
+};
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
 use view::frame::{Content, Dialog, Frame, Item, MenuView, Motion, RequestState, StepKind};
@@ -999,6 +1002,94 @@ fn the_rule_is_put_back_and_the_same_run_is_played_again() {
     assert_eq!(faults.1, 4, "what was done is done again");
     store.update(Msg::Undo);
     assert!(!Frame::of(&store).header.is_standard);
+}
+
+#[test]
+fn playing_again_stops_behind_the_moment_and_keeps_the_run_that_broke_beside_it() {
+    let mut store = broken();
+    let broke = store.timeline().now();
+    store.update(Msg::PlayAgain);
+    while store.is_moving() {
+        store.update(Msg::Tick(16.0));
+    }
+    let now = store.timeline().now();
+    assert!(broke < now && now < broke + Span::ms(100), "{now}");
+    let frame = Frame::of(&store);
+    assert!(frame.pair.is_some() && frame.header.title.is_empty(), "{}", frame.header.title);
+    let is_standard = store.of_other(|other| Frame::of(other).header.is_standard);
+    assert_eq!(is_standard, Some(false), "the other one is the run that broke");
+}
+
+#[test]
+fn what_a_crashed_server_saved_stays_saved() {
+    let mut store = open("servers=3&seed=7&at=600ms");
+    let saved = |store: &Store| {
+        let row = Frame::of(store).logs.rows[2].clone();
+        row.cells.iter().flatten().map(|cell| cell.is_committed).collect::<Vec<_>>()
+    };
+    let before = saved(&store);
+    assert!(before.contains(&true));
+    store.update(Msg::Act(ServerAct::Crash(server(3)).into()));
+    assert_eq!(saved(&store), before);
+}
+
+#[test]
+fn a_removed_server_is_no_member_wherever_its_role_is_said() {
+    let mut store = open("servers=3&seed=7&at=600ms");
+    store.update(Msg::Act(MemberAct::Remove(server(3)).into()));
+    store.update(Msg::Seek(Time::ms(1_500)));
+    store.update(Msg::Select(server(3)));
+    store.update(Msg::Drawer(Ask::Open(Tool::Status)));
+    let frame = Frame::of(&store);
+    assert!(frame.roles.has_left);
+    assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "No member");
+    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("No member"));
+    let Some(Content::Status(Some(status))) = frame.drawer.map(|it| it.content) else {
+        panic!("the status is open")
+    };
+    assert!(status.facts.iter().any(|(_, value)| value == "No member"), "{:?}", status.facts);
+}
+
+#[test]
+fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
+    let mut store = open("lesson/cut-off-leader");
+    store.update(Msg::NextNote);
+    while store.is_moving() {
+        store.update(Msg::Tick(16.0));
+    }
+    store.update(Msg::Open(Opening::Share));
+    let link = |store: &Store| match Frame::of(store).dialog {
+        Some(Dialog::Share { said, .. }) => said,
+        other => panic!("{other:?}"),
+    };
+    assert!(link(&store).ends_with("#lesson/cut-off-leader"));
+    store.update(Msg::ShareFromStart(false));
+    assert!(!link(&store).ends_with("#lesson/cut-off-leader"));
+    // One's own lesson begins at its first note, too.
+    let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
+    store.update(Msg::Close);
+    store.update(Msg::Drawer(Ask::Write(text.into(), String::new())));
+    store.update(Msg::Drawer(Ask::Run));
+    store.update(Msg::NextNote);
+    while store.is_moving() {
+        store.update(Msg::Tick(16.0));
+    }
+    store.update(Msg::Open(Opening::Share));
+    let begins = open(link(&store).split('#').next_back().expect("a link"));
+    assert_eq!(Frame::of(&begins).lesson.map(|it| it.place), Some(1));
+}
+
+#[test]
+fn nothing_behind_a_question_is_seen_before_it_is_answered() {
+    let mut store = open("lesson/up-to-date-log");
+    let asks = {
+        let lesson = store.playback().lesson().expect("a lesson").scenario.clone();
+        lesson.teaching.questions[0].moment.at
+    };
+    let last = |store: &Store| Frame::of(store).timeline.markers.last().map(|it| it.time);
+    assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
+    store.update(Msg::Fit);
+    assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
 }
 
 #[test]

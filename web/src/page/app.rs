@@ -9,6 +9,7 @@ use super::panes::{Pane, Sizes, Watch};
 use super::share::Drawn;
 use super::tabs;
 use crate::finder::Threads;
+use crate::follow::Follower;
 use crate::markup::html;
 use crate::panel::client;
 use crate::panel::cluster;
@@ -85,6 +86,8 @@ pub(crate) struct App {
     host: Option<Host>,
     /// The threads of a search.
     threads: Option<Threads>,
+    /// Reads the log again while it grows.
+    follower: Option<Follower>,
     /// The moving picture that is to be shared.
     pub(super) film: Drawn,
 }
@@ -145,6 +148,7 @@ impl Component for App {
             watch: None,
             host,
             threads: None,
+            follower: None,
             film: Drawn::default(),
         }
     }
@@ -325,6 +329,7 @@ impl App {
                 Request::Focus(place) => focus = Some(name_of(place).to_owned()),
             }
         }
+        self.follow_log();
         if let Some(name) = focus.or(leaves.map(cluster::name_of)) {
             self.focus(ctx, name, FOCUS_TRIES);
         }
@@ -345,6 +350,14 @@ impl App {
         }
         self.frame = Rc::new(frame);
         true
+    }
+
+    /// Begins to read the log again while it grows, or stops.
+    fn follow_log(&mut self) {
+        if self.store.follows_log() != self.follower.is_some() {
+            let follower = || Follower::new(&self.dispatch);
+            self.follower = self.store.follows_log().then(follower);
+        }
     }
 
     /// Searches on all processors, in the place of an earlier search.

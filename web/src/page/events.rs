@@ -2,9 +2,8 @@
 
 use super::host::FromHost;
 use super::panes::Pane;
-use crate::front;
-use crate::panel::own_log;
 use crate::ports::{self, Listener};
+use crate::{follow, front};
 use std::cell::Cell;
 use std::rc::Rc;
 use view::geometry::Size;
@@ -83,9 +82,9 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
     };
     // The editor of scenarios takes its files itself.
     let on_drop = move |event: Event| {
-        if let Some(file) = ports::dropped(&event).filter(|_| !event.default_prevented()) {
+        if ports::carries_files(&event) && !event.default_prevented() {
             event.prevent_default();
-            own_log::open(&file, &dropped);
+            follow::open_dropped(&event, &dropped);
         }
     };
     let window = ports::window();

@@ -57,7 +57,7 @@ pub(super) fn share(
     language: Language,
     dispatch: &Callback<Msg>,
 ) -> Html {
-    let Dialog::Share { said, shared, copied, text, film, page } = dialog else {
+    let Dialog::Share { said, shared, copied, text, film, page, begins } = dialog else {
         return Html::default();
     };
     let (shared, copied) = (*shared, *copied);
@@ -81,6 +81,12 @@ pub(super) fn share(
         <div class="share">
             <div class="seek">
                 <div role="group" aria-label={say!(language, "share-as")}>{ for Shared::ALL.map(form) }</div>
+                if let Some(begins) = *begins {
+                    <div role="group" aria-label={say!(language, "share-from")}>
+                        { choice("", say!(language, "share-begin"), begins, Msg::ShareFromStart(true), dispatch) }
+                        { choice("", say!(language, "share-moment"), !begins, Msg::ShareFromStart(false), dispatch) }
+                    </div>
+                }
             </div>
             if let Some(view) = film {
                 { moving(view, picture, link, language, dispatch) }

@@ -3,6 +3,7 @@
 use super::drawing::Drawing;
 use super::part::Part;
 use super::question::{goal, question};
+use super::word::told;
 use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use scenario::say;
@@ -52,7 +53,7 @@ impl Drawing for Lesson {
                 </div>
                 <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p>
                 <div data-name={NOTE} class={classes!("note", lesson.is_passing.then_some("is-passing"))} aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
-                    if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ &lesson.note }</p> }
+                    if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, &lesson.words, *language, dispatch) }</p> }
                     if let Some(asked) = &lesson.question { { question(asked, *language, dispatch) } }
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {

@@ -30,6 +30,7 @@ mod status;
 pub(crate) mod text;
 pub(crate) mod timeline;
 pub(crate) mod why;
+mod word;
 
 use raft::Term;
 use sim::Standing;

@@ -1,21 +1,22 @@
 //! The log tool: a file to choose, what was understood of it, and what was left out.
 
 use super::button::{button, tells};
+use crate::follow;
 use crate::markup::html;
-use crate::ports;
 use scenario::say;
-use view::frame::{LeftOutView, LogFile, LogView};
+use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
 use view::msg::{Ask, Msg, Unit};
 use view::words::Language;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, File, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 pub(crate) fn own_log(view: &LogView, language: Language, dispatch: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="drawer-body trace">
-                { chooser(view.file.as_ref(), language, dispatch) }
+                { chooser(view, language, dispatch) }
+                if !view.clusters.is_empty() { { clusters(&view.clusters, language, dispatch) } }
                 if let Some(file) = &view.file { { understood(file, language, dispatch) } } else {
                     <p class="hint">{ &view.format }</p>
                     { lines(language, dispatch) }
@@ -34,21 +35,15 @@ pub(crate) fn own_log(view: &LogView, language: Language, dispatch: &Callback<Ms
     }
 }
 
-/// Opens a file as a log.
-pub(crate) fn open(file: &File, dispatch: &Callback<Msg>) {
-    let (name, dispatch) = (file.name(), dispatch.clone());
-    ports::read(file, move |bytes| {
-        dispatch.emit(Msg::Drawer(Ask::OpenLog(name.clone(), bytes)));
-    });
-}
-
-fn chooser(file: Option<&LogFile>, language: Language, dispatch: &Callback<Msg>) -> Html {
+fn chooser(view: &LogView, language: Language, dispatch: &Callback<Msg>) -> Html {
+    let file = view.file.as_ref();
+    let follow = follow_button(view.follows, language, dispatch);
     let dispatch = dispatch.clone();
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            open(&file, &dispatch);
-        }
+        let files = input.files();
+        let files = files.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.get(at)));
+        follow::open(files.collect(), &dispatch);
         // So that the same file can be opened again.
         input.set_value("");
     };
@@ -66,9 +61,48 @@ fn chooser(file: Option<&LogFile>, language: Language, dispatch: &Callback<Msg>)
             </p>
             <label class="file">
                 <span>{ say!(language, "log-choose") }</span>
-                <input type="file" {onchange} />
+                <input type="file" multiple=true {onchange} />
             </label>
+            { follow }
         </div>
+    }
+}
+
+/// The button that reads on while the log grows; without a log that can be followed, one to choose it.
+fn follow_button(follows: Option<bool>, language: Language, dispatch: &Callback<Msg>) -> Html {
+    let hint = say!(language, "log-follow-hint");
+    match follows {
+        Some(is_on) => {
+            let onclick = tells(dispatch, Msg::Drawer(Ask::Follow(!is_on)));
+            html! { <button key="follow" class={is_on.then_some("primary")} aria-pressed={is_on.to_string()} title={hint} {onclick}>{ say!(language, "log-follow") }</button> }
+        }
+        None if follow::can_choose() => {
+            let dispatch = dispatch.clone();
+            let onclick = move |_: MouseEvent| follow::choose_and_follow(&dispatch);
+            html! { <button key="choose" title={hint} {onclick}>{ say!(language, "log-follow-choose") }</button> }
+        }
+        None => Html::default(),
+    }
+}
+
+/// The clusters of a file that tells of several, with what happened in each.
+fn clusters(all: &[ClusterRow], language: Language, dispatch: &Callback<Msg>) -> Html {
+    let row = |(place, it): (usize, &ClusterRow)| {
+        let onclick = tells(dispatch, Msg::Drawer(Ask::ShowCluster(place)));
+        html! {
+            <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
+                <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
+                    <b translate="no">{ &it.name }</b><span>{ &it.told }</span>
+                    if let Some(broken) = &it.broken { <span class="is-broken">{ "✗ " }{ broken }</span> }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h3>{ say!(language, "log-all-clusters") }</h3>
+            <ul class="clusters">{ for all.iter().enumerate().map(row) }</ul>
+        </>
     }
 }
 

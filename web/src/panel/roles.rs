@@ -5,8 +5,10 @@ mod stand;
 use super::drawing::Drawing;
 use super::part::Part;
 use super::term_class;
+use super::word::named;
 use crate::markup::html;
 use scenario::say;
+use sim::Standing;
 use view::frame::{self, EdgeView};
 use view::geometry::{Diagram, EdgeLine, LINE, Round, Size, text_width};
 use view::msg::Msg;
@@ -37,7 +39,9 @@ impl Drawing for Roles {
         let stands = diagram.stands.iter().map(|stand| {
             let mut on_it = roles.servers.clone();
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
-            stand::stand(*stand, &on_it, *language)
+            let has_left = stand.standing == Standing::Learner && roles.has_left;
+            let id = if has_left { "no-member" } else { stand.standing.id() };
+            stand::stand(*stand, language.part("standing", id, 0), &on_it)
         });
         let edges = diagram.edges.iter().filter_map(|line| {
             let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;
@@ -52,7 +56,7 @@ impl Drawing for Roles {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.roles") }</h2>
-                    <span key={majority.clone()} class="majority">{ majority }</span>
+                    <span key={majority.clone()} class="majority">{ named("majority", &majority, *language, dispatch) }</span>
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
                     <svg viewBox={view_box} role="group" aria-label={say!(language, "panel.roles")}>

@@ -130,7 +130,7 @@ impl ServerView {
         if self.refuses {
             say!(language, "stopped")
         } else if self.standing == Standing::Learner && !self.is_member {
-            say!(language, "no-member")
+            language.part("standing", "no-member", 0)
         } else {
             language.part("standing", self.standing.id(), 0)
         }
@@ -210,6 +210,15 @@ fn joint(world: &World) -> Option<Joint> {
     };
     let quorum = |voters: NodeSet| voters.iter().map(has).collect();
     Some(Joint { index, quorums: [configuration.outgoing, configuration.voters].map(quorum) })
+}
+
+/// The role of a server in a word or two. A server that was removed has none.
+pub(super) fn role(world: &World, server: &Server, language: Language) -> &'static str {
+    let is_member = world.configuration().0.members().contains(server.node().id());
+    let standing = server.standing();
+    let has_left = standing == Standing::Learner && !is_member;
+    let id = if has_left { "no-member" } else { standing.id() };
+    language.part("standing", id, 0)
 }
 
 /// A server, as far as every kind of run knows it.

@@ -28,6 +28,8 @@ pub enum Dialog {
         film: Option<FilmView>,
         /// The page in one file, if that is the form.
         page: Option<PageFile>,
+        /// True if the link leads to the beginning of the open lesson; none without one.
+        begins: Option<bool>,
     },
     /// A text that the browser refused to copy.
     Text(String),
@@ -75,6 +77,7 @@ impl Dialog {
                 text: scenario::print(&store.scenario()),
                 film: film(store),
                 page: (store.dialogs.shared == Shared::Page).then(|| page(store)),
+                begins: store.play.first_fragment().map(|_| !store.dialogs.is_here),
             },
             Opening::Text => Self::Text(store.dialogs.refused.clone()),
             Opening::Help => Self::Help(keys::help(language)),
@@ -103,7 +106,7 @@ fn film(store: &Store) -> Option<FilmView> {
 fn page(store: &Store) -> PageFile {
     PageFile {
         name: format!("{}.html", file_name(&store.scenario(), store.language)),
-        run: store.shared_link().unwrap_or_default(),
+        run: shared(store),
         home: home(store),
         log: None,
     }
@@ -128,6 +131,12 @@ impl PageFile {
     }
 }
 
+/// The link that is shared: a lesson's begins with it, unless the reader chose this moment.
+fn shared(store: &Store) -> String {
+    let begins = store.play.first_fragment().filter(|_| !store.dialogs.is_here);
+    begins.or_else(|| store.shared_link().ok()).unwrap_or_default()
+}
+
 fn picture_file(store: &Store) -> String {
     format!("{}.svg", file_name(&store.scenario(), store.language))
 }
@@ -139,7 +148,7 @@ fn in_brackets(text: &str) -> String {
 
 /// The link to this moment, in the selected form.
 fn said(store: &Store) -> String {
-    let url = format!("{}#{}", store.address, store.shared_link().unwrap_or_default());
+    let url = format!("{}#{}", store.address, shared(store));
     let title = store.scenario().title;
     let title = title.get(store.language).unwrap_or("Raft Playground");
     match store.dialogs.shared {
@@ -152,7 +161,7 @@ fn said(store: &Store) -> String {
             let title = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
             let page = store.address.split('?').next().unwrap_or_default();
             let home = page.trim_end_matches("index.html");
-            let link = store.shared_link().unwrap_or_default();
+            let link = shared(store);
             format!(
                 r#"<script defer src="{home}embed.js"></script> <raft-playground src="{page}#{link}" title="{title}"></raft-playground>"#
             )

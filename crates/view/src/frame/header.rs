@@ -34,7 +34,9 @@ impl Header {
             return seldom(|| of_log(log, store.language));
         }
         let world = store.timeline().world();
-        let title = match store.play.lesson() {
+        // With the rules put back, a run is not what its title says.
+        let is_other = store.play.pair().is_some_and(|pair| pair.is_changed);
+        let title = match store.play.lesson().filter(|it| it.name.is_some() || !is_other) {
             Some(lesson) => lesson.scenario.title.read(store.language).to_owned(),
             None => String::new(),
         };

@@ -1,6 +1,7 @@
 //! The inspector: the fields of the selection by the paper's names, and acts on it.
 
 use super::clock::clock;
+use super::cluster::role;
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
@@ -134,7 +135,7 @@ fn server(store: &Store, server: &Server) -> Inspector {
         title: id.to_string(),
         server: Some(id),
         term: node.current_term(),
-        state: language.part("standing", server.standing().id(), 0).to_owned(),
+        state: role(store.timeline().world(), server, language).to_owned(),
         fields,
         peers,
         doings: first(store, server),

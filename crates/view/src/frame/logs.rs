@@ -1,6 +1,7 @@
 //! The log tables.
 
 use super::seldom;
+use crate::saved::is_safe;
 use crate::state::layout::Layout;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -8,7 +9,7 @@ use playback::told::{self, Concern, command, entry};
 use playback::{Observed, OpenLog, Seen};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
-use sim::{Server, Standing};
+use sim::{Server, Standing, World};
 
 /// The log tables.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,7 +70,7 @@ pub struct Cell {
     pub brief: String,
     /// True if the entry holds a configuration.
     pub is_configuration: bool,
-    /// True if this server knows that the entry is committed.
+    /// True if this server knows that the entry is committed, or is down and has what others committed.
     pub is_committed: bool,
     /// True if the entry is on the server's disk.
     pub is_durable: bool,
@@ -95,7 +96,7 @@ impl Logs {
             (Some(world), _) => {
                 let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
                 let servers = world.servers().iter();
-                servers.map(|server| row(server, leader, indexes, store.language)).collect()
+                servers.map(|server| row(world, server, leader, indexes, store.language)).collect()
             }
             (None, Some(log)) => seldom(|| of_log(log, &shown.servers, indexes)),
             (None, None) => Vec::new(),
@@ -136,6 +137,7 @@ fn name_configurations(rows: &mut [LogRow]) {
 }
 
 fn row(
+    world: &World,
     server: &Server,
     leader: Option<&Node>,
     (first, columns): (Index, u64),
@@ -145,11 +147,15 @@ fn row(
     let leads = leader.filter(|leader| leader.id() == node.id()).is_some();
     let progress = leader.and_then(|leader| progress(leader, node));
     let rival = leader.filter(|_| !leads).map(Node::log);
+    let is_down = server.standing() == Standing::Down;
     let cells = (first.0..first.0 + columns).map(|index| {
         let index = Index(index);
         let entry = node.log().entry(index)?;
         let is_corrupt = server.disk().corrupt() == Some(index);
-        Some(Cell { is_corrupt, ..cell(node, index, entry, rival) })
+        let cell = cell(node, index, entry, rival);
+        // A crash loses what a server knows of commits, and nothing that was saved.
+        let is_saved = || is_down && is_safe(world, index, entry.term);
+        Some(Cell { is_corrupt, is_committed: cell.is_committed || is_saved(), ..cell })
     });
     LogRow {
         id: node.id(),
@@ -173,7 +179,14 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
     let state = |id: NodeId| log.trace.state(id, log.record).map(|moment| moment.state);
     let leaders = servers.iter().filter(|server| server.standing == Standing::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
+    // An entry that a crashed server saved is committed if another one knows that.
+    let is_saved = |index: Index, place: trace::Place| {
+        let known = servers.iter().filter_map(|it| state(it.id)).filter(|it| index <= it.commit);
+        let mut places = known.filter_map(|it| log.trace.entry(it.log, index));
+        places.any(|theirs| theirs.place == place)
+    };
     let row = |server: &Seen| {
+        let is_down = server.standing == Standing::Down;
         let state = state(server.id)?;
         let cell = |index| {
             let entry = log.trace.entry(state.log, Index(index)).filter(|it| Term(0) < it.term)?;
@@ -184,7 +197,8 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
                 brief: label.clone(),
                 label,
                 is_configuration: false,
-                is_committed: Index(index) <= state.commit,
+                is_committed: Index(index) <= state.commit
+                    || is_down && is_saved(Index(index), entry.place),
                 is_durable: true,
                 conflicts: theirs.is_some_and(|theirs| theirs.place != entry.place),
                 is_corrupt: false,

@@ -49,7 +49,7 @@ pub use header::Header;
 pub use inspector::{Doing, Inspector, PeerView};
 pub use lamps::{Lamp, Lamps};
 pub use lesson::LessonView;
-pub use log::LogView;
+pub use log::{ClusterRow, LogView};
 pub use logs::{Cell, LogRow, Logs, Volatile};
 pub use marks::{LinkView, Mark};
 pub use menu::{Item, MenuView, Row as MenuRow, Section as MenuSection};

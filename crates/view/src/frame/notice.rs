@@ -36,6 +36,10 @@ impl NoticeView {
                 let said = language.find("nothing-found", jump.id(), way);
                 (false, said.unwrap_or_default().to_owned())
             }
+            Notice::Word(word) => {
+                let name = word.forms(language).next().unwrap_or_default();
+                (false, format!("{name}: {}", word.says(language)))
+            }
         };
         Self { is_error, text }
     }

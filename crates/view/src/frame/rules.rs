@@ -6,7 +6,7 @@ use crate::state::choice::Listed;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use raft::{Guarantee, Rule, RuleSet, Term};
-use scenario::{Change, corpus, say};
+use scenario::{Change, Word, corpus, say};
 use sim::{Amount, Bounds, Firing, Setting};
 
 /// The rules.
@@ -20,6 +20,8 @@ pub struct RulesView {
     pub words: String,
     /// The listed chapters.
     pub chapters: Vec<ChapterView>,
+    /// The words of Raft that are sought, with their meanings.
+    pub explained: Vec<(&'static str, &'static str)>,
     /// Runs with partial connectivity, by name and title.
     pub runs: Vec<Runs>,
     /// The number of rules that are off, and the setting that switches them all on.
@@ -95,12 +97,24 @@ impl RulesView {
             listed: list.listed,
             words: list.words.clone(),
             chapters,
+            explained: explained(&list.words, language),
             runs: runs(store),
             off: setting.filter(|_| 0 < count).map(|setting| {
                 (say!(language, "rules-off", count = count), setting, Amount::Rules(RuleSet::NONE))
             }),
         }
     }
+}
+
+/// The words that are sought by one of their forms, or by its beginning.
+fn explained(sought: &str, language: Language) -> Vec<(&'static str, &'static str)> {
+    let sought = sought.trim().to_lowercase();
+    let is_it = |word: &Word| {
+        2 <= sought.chars().count()
+            && word.forms(language).any(|form| form.to_lowercase().starts_with(&sought))
+    };
+    let words = Word::ALL.iter().copied().filter(is_it);
+    words.map(|it| (it.forms(language).next().unwrap_or_default(), it.says(language))).collect()
 }
 
 /// A heading, its explanation, and runs by name and title.
@@ -268,5 +282,18 @@ mod tests {
         let found: Vec<Rule> =
             Rule::ALL.iter().copied().filter(|rule| is_listed(&store, *rule)).collect();
         assert_eq!(found, [Rule::LogNotUpToDate]);
+        store.drawer.rules.words = "counting copies".to_owned();
+        assert!(is_listed(&store, Rule::OldTermNotCounted), "as the lessons say it");
+    }
+
+    #[test]
+    fn a_word_that_is_sought_is_explained() {
+        let names = |sought| {
+            let words = explained(sought, Language::ENGLISH);
+            words.into_iter().map(|(name, _)| name).collect::<Vec<_>>()
+        };
+        assert_eq!(names("no-op"), ["noop"]);
+        assert_eq!(names("Terms"), ["term"]);
+        assert_eq!(names("t"), [""; 0]);
     }
 }

@@ -1,7 +1,7 @@
 //! A server's full status.
 
 use super::clock::span;
-use super::cluster::waiting_for;
+use super::cluster::{role, waiting_for};
 use super::marks::{self, Mark};
 use super::metrics::MetricsView;
 use crate::state::selection::Selection;
@@ -180,7 +180,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let well = well.unwrap_or_else(|| say!(language, "healthy").to_owned());
     vec![
         (say!(language, "status-health"), well),
-        (say!(language, "status-role"), language.part("standing", summary.standing, 0).to_owned()),
+        (say!(language, "status-role"), role(world, server, language).to_owned()),
         ("currentTerm", summary.term.to_string()),
         ("votedFor", name(summary.voted_for)),
         (say!(language, "status-leader"), name(leader.map(|id| id.to_string()))),

@@ -61,9 +61,6 @@ pub enum State {
     Failed,
 }
 
-/// The number of suggested words.
-const OFFERED: usize = 8;
-
 impl TextView {
     pub(crate) fn of(store: &Store) -> Self {
         let language = store.language;
@@ -72,8 +69,7 @@ impl TextView {
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
         let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
         let mistakes = mistakes.iter().map(|error| mistake(error, language)).collect();
-        let mut completions = draft.map_or(Vec::new(), |draft| complete(&draft.line, language));
-        completions.truncate(OFFERED);
+        let completions = draft.map_or(Vec::new(), |draft| complete(&draft.line, language));
         let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
         let verdicts = verdicts.iter().map(|verdict| view(store, verdict));
         let (mut verdicts, others): (Vec<_>, Vec<_>) =

@@ -10,6 +10,8 @@ pub(crate) struct Dialogs {
     pub(crate) open: Option<Opening>,
     pub(crate) shared: Shared,
     pub(crate) copied: bool,
+    /// True if a lesson is shared at the moment that is shown, and not from its beginning.
+    pub(crate) is_here: bool,
     /// The choices for a moving picture, once one was asked for.
     pub(crate) film: Option<Film>,
     /// The text that the browser refused to copy.
@@ -20,7 +22,7 @@ pub(crate) struct Dialogs {
 
 impl Dialogs {
     pub(crate) fn open(&mut self, opening: Opening) {
-        (self.open, self.copied) = (Some(opening), false);
+        (self.open, self.copied, self.is_here) = (Some(opening), false, false);
         self.film = None;
         self.dropped = None;
     }
@@ -35,6 +37,10 @@ impl Dialogs {
         if shared == Shared::Moving {
             self.film.get_or_insert_with(|| Film::before(now));
         }
+    }
+
+    pub(crate) fn share_from_start(&mut self, is_so: bool) {
+        (self.is_here, self.copied) = (!is_so, false);
     }
 
     /// Shows a text that the browser refused to copy, so that the reader can.

@@ -3,8 +3,8 @@
 use crate::state::choice::Jump;
 use crate::state::embed::OptionError;
 use playback::Remark;
-use scenario::OpenError;
 use scenario::link::LinkError;
+use scenario::{OpenError, Word};
 
 /// A notice.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +25,8 @@ pub(crate) enum Notice {
     LogTooLong(usize, usize),
     /// Nothing of the kind happens soon.
     NothingFound(Jump, bool),
+    /// The meaning of a word.
+    Word(Word),
 }
 
 /// The notice that is shown, if one is.

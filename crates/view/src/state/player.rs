@@ -14,11 +14,13 @@ pub(crate) struct Player {
     owed: f64,
     /// True if it was playing before an interruption, and continues after it.
     is_interrupted: bool,
+    /// The moment at which it stops.
+    until: Option<Time>,
 }
 
 impl Default for Player {
     fn default() -> Self {
-        Self { is_playing: true, speed: 17, owed: 0.0, is_interrupted: false }
+        Self { is_playing: true, speed: 17, owed: 0.0, is_interrupted: false, until: None }
     }
 }
 
@@ -36,15 +38,25 @@ impl Player {
     const PASSAGE_MS: f64 = 4_000.0;
 
     pub(crate) fn toggle(&mut self) {
-        self.is_playing = !self.is_playing;
+        (self.is_playing, self.until) = (!self.is_playing, None);
     }
 
     pub(crate) fn play(&mut self) {
-        self.is_playing = true;
+        (self.is_playing, self.until) = (true, None);
+    }
+
+    /// Plays up to this moment.
+    pub(crate) fn play_until(&mut self, until: Time) {
+        (self.is_playing, self.until) = (true, Some(until));
+    }
+
+    /// True if it has come to the moment at which it stops.
+    pub(crate) fn is_at_end(&self, now: Time) -> bool {
+        self.until.is_some_and(|until| until <= now)
     }
 
     pub(crate) fn pause(&mut self) {
-        self.is_playing = false;
+        (self.is_playing, self.until) = (false, None);
     }
 
     /// Pauses until [`Player::resume`].
@@ -115,6 +127,7 @@ impl Player {
         let whole = self.owed as u64;
         self.owed -= whole as f64;
         let time = Time(now.0.saturating_add(whole));
+        let time = self.until.map_or(time, |until| time.min(until.max(now)));
         Some(passage.map_or(time, |passage| time.min(passage.until.max(now))))
     }
 }

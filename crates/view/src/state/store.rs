@@ -50,6 +50,8 @@ pub struct Store {
     pub(crate) address: String,
     /// The state of an embedded playground, if this is one.
     pub(crate) embedded: Option<Embedded>,
+    /// True if the log is read on while it grows; none if its files cannot be read again.
+    pub(crate) follows: Option<bool>,
 }
 
 /// A request to the browser.
@@ -129,6 +131,7 @@ impl Store {
             learned: Learned::default(),
             address,
             embedded: None,
+            follows: None,
         }
     }
 
@@ -285,8 +288,7 @@ impl Store {
             Msg::NotSaved => self.notices.show(Notice::NotSaved),
             Msg::Copied => self.dialogs.copied = true,
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::ShareAs(shared) => self.dialogs.share_as(shared, self.play.now()),
-            Msg::Film(film) => self.dialogs.film = Some(film),
+            Msg::ShareAs(_) | Msg::ShareFromStart(_) | Msg::Film(_) => self.choose_shared(msg),
             Msg::FocusConsole => self.show_console(),
             Msg::Dismiss => self.notices.dismiss(),
             Msg::Speak(language) => self.language = language,
@@ -300,6 +302,7 @@ impl Store {
             Msg::PlayAgain => self.play_again(),
             Msg::Drawer(ask) => requests.extend(self.ask(ask)),
             Msg::Rename(id, name) => self.rename(id, name.trim()),
+            Msg::Explain(word) => self.notices.show(Notice::Word(word)),
         }
     }
 
@@ -337,6 +340,12 @@ impl Store {
     #[must_use]
     pub fn open_trace(&self) -> Option<&trace::Trace> {
         self.play.log().map(|log| &*log.trace)
+    }
+
+    /// True if its files are to be read again whenever they grow.
+    #[must_use]
+    pub fn follows_log(&self) -> bool {
+        self.follows == Some(true)
     }
 
     /// All clusters of that log.
@@ -442,6 +451,18 @@ impl Store {
         // The drawer has its place.
         self.drawer.tool = None;
         self.show_panel(Tab::Client);
+    }
+
+    /// Chooses the form in which the moment is shared.
+    fn choose_shared(&mut self, msg: Msg) {
+        let now = self.play.now();
+        if let Msg::ShareAs(shared) = msg {
+            self.dialogs.share_as(shared, now);
+        } else if let Msg::ShareFromStart(is_so) = msg {
+            self.dialogs.share_from_start(is_so);
+        } else if let Msg::Film(film) = msg {
+            self.dialogs.film = Some(film);
+        }
     }
 
     fn open_dialog(&mut self, opening: Opening) {

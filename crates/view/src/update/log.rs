@@ -3,27 +3,45 @@
 use crate::state::choice::{Tab, Tool};
 use crate::state::notice::Notice;
 use crate::state::store::{Request, Store};
-use playback::{Destination, OpenLog, record_of};
+use playback::{Destination, Files, OpenLog, record_of};
 use sim::{Span, Time};
 use trace::{Trace, Unit};
 
 impl Store {
     /// Shows a log in the place of the run, which comes back when the log is closed.
-    pub(crate) fn open_log(&mut self, name: String, bytes: &[u8]) {
+    pub(crate) fn open_logs(&mut self, files: Vec<(String, Vec<u8>)>) {
         if self.embedded.is_some() {
             return;
         }
-        if Trace::MOST_BYTES < bytes.len() {
-            return self.notices.show(Notice::LogTooLong(bytes.len(), Trace::MOST_BYTES));
+        let bytes = files.iter().map(|(_, bytes)| bytes.len()).sum();
+        if Trace::MOST_BYTES < bytes {
+            return self.notices.show(Notice::LogTooLong(bytes, Trace::MOST_BYTES));
         }
-        // A single byte in another encoding does not spoil a log.
-        let text = scenario::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes));
-        let log = OpenLog::read(name, text.into_owned(), &[], None);
+        let files = Files::of(files);
+        let log = OpenLog::read(files.name, files.text, &[], None);
+        self.follows = None;
         self.notices.dismiss();
         self.leave_run();
         self.drawer.tool = Some(Tool::Log);
         self.play.open_log(log);
         self.fit_log();
+    }
+
+    /// The files of the log have grown. Who looks at its newest moment goes on with that.
+    pub(crate) fn grow_log(&mut self, files: Vec<(String, Vec<u8>)>) {
+        let text = Files::of(files).text;
+        if self.play.log().is_none_or(|log| log.trace.text() == text) {
+            return;
+        }
+        self.play.change_log(|log| log.grown(text));
+    }
+
+    pub(crate) fn follow_log(&mut self, does: bool) {
+        self.follows = self.follows.map(|_| does);
+        if does {
+            let end = self.play.last_moment();
+            self.seek(end);
+        }
     }
 
     /// Shows another cluster of the log that is open, by its place in [`Store::open_traces`].
@@ -78,6 +96,7 @@ impl Store {
     /// Back to the run.
     pub(crate) fn close_log(&mut self) {
         if self.play.log().is_some() {
+            self.follows = None;
             self.play.close_log();
             self.leave_run();
             self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Log);
@@ -152,6 +171,62 @@ mod tests {
         store.update(Msg::Drawer(Ask::CloseLog));
         assert!(store.play.log().is_none());
         assert_eq!(Frame::of(&store).header.servers, 5);
+    }
+
+    fn show(store: &Store) -> crate::frame::LogView {
+        match Frame::of(store).drawer.map(|drawer| drawer.content) {
+            Some(crate::frame::Content::Log(view)) => view,
+            other => panic!("the log is open: {other:?}"),
+        }
+    }
+
+    #[test]
+    fn several_files_are_one_log_and_each_of_its_clusters_can_be_shown() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let line = |group: &str, node: u8, term: u8| {
+            format!(
+                "{{\"t\":100,\"group\":\"{group}\",\"node\":{node},\"role\":\"leader\",\"term\":{term}}}\n"
+            )
+        };
+        let one = [line("a", 1, 1), line("b", 1, 1)].concat();
+        let other = [line("a", 2, 1), line("b", 2, 2)].concat();
+        let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
+        store.update(Msg::Drawer(Ask::OpenLogs(files)));
+        let view = show(&store);
+        let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
+        assert_eq!(
+            view.clusters.iter().map(of).collect::<Vec<_>>(),
+            [(true, true), (false, false)]
+        );
+        store.update(Msg::Drawer(Ask::ShowCluster(1)));
+        assert!(show(&store).clusters[1].is_shown);
+    }
+
+    #[test]
+    fn a_log_that_grows_shows_its_newest_moment_unless_somebody_looks_back() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let line = |t: u32, node: u32, term: u32| {
+            format!("{{'t':{t},'node':{node},'role':'leader','term':{term}}}\n")
+        };
+        let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
+        let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
+        store.update(Msg::Drawer(Ask::OpenLogs(files(&lines))));
+        assert_eq!(show(&store).follows, None);
+        store.update(Msg::Drawer(Ask::CanFollow(true)));
+        store.update(Msg::Drawer(Ask::Follow(true)));
+        assert!(store.follows_log());
+        lines.push(line(300, 3, 3));
+        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        assert_eq!(now(&store), (3, Time::ms(300)));
+        store.update(Msg::Seek(Time::ms(100)));
+        lines.push(line(400, 1, 4));
+        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        assert_eq!(now(&store), (1, Time::ms(100)));
+        store.update(Msg::ToEnd);
+        // A broken property is shown, also when more comes after it.
+        lines.extend([line(500, 2, 4), line(600, 3, 5)]);
+        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        assert_eq!(now(&store), (5, Time::ms(500)));
     }
 
     #[test]

@@ -18,7 +18,8 @@ impl Store {
         let passage = self.play.passage();
         let Some(time) = self.player.tick(ms, self.play.now(), passage) else { return };
         let time = self.not_beyond_end(time);
-        if self.play.play_to(time, Player::MOST_PER_TICK) {
+        let stops = self.play.play_to(time, Player::MOST_PER_TICK);
+        if stops || self.player.is_at_end(self.play.now()) {
             self.player.pause();
         }
         self.end_of_embed();

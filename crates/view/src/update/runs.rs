@@ -1,14 +1,18 @@
 //! Opening a run, and keeping the runs that it replaces.
 
-use crate::state::choice::Tab;
+use crate::state::choice::{Tab, Tool};
 use crate::state::notice::Notice;
 use crate::state::past::{Past, Replaced};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
+use crate::update::tools::BEFORE_IT_BREAKS;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
-use sim::{BranchId, Script};
+use sim::{BranchId, Script, Span, Time};
+
+/// The time for which a run plays on behind the moment at which it broke without a rule.
+const AFTER_IT_BROKE: Span = Span::ms(20);
 
 impl Store {
     /// Shows another run in the place of this one.
@@ -49,10 +53,20 @@ impl Store {
         }
     }
 
-    /// The same acts once more, and no rule is off.
+    /// The same acts once more, and no rule is off: beside the run that broke, from shortly before that moment
+    /// to shortly after it. If they cannot stand side by side, from the beginning.
     pub(crate) fn play_again(&mut self) {
-        self.replace(self.play.with_all_rules());
-        self.player.play();
+        let steps = self.play.account().map(|account| account.steps.as_slice());
+        let broke = steps.and_then(|steps| Some(steps.last()?.record.time));
+        let Some((mut play, broke)) = self.play.with_rules_beside().zip(broke) else {
+            self.replace(self.play.with_all_rules());
+            return self.player.play();
+        };
+        play.leap_to(Time::ZERO + broke.since(BEFORE_IT_BREAKS));
+        self.replace(play);
+        self.name_pair();
+        self.drawer.tool = Some(Tool::Compare);
+        self.player.play_until(broke + AFTER_IT_BROKE);
     }
 
     pub(crate) fn replace_script(&mut self, script: Script) {

@@ -37,7 +37,7 @@ pub(super) fn with_unit(setting: &Setting, typed: &str) -> String {
 }
 
 /// The time before a broken property at which its run is shown.
-const BEFORE_IT_BREAKS: Time = Time::ms(300);
+pub(crate) const BEFORE_IT_BREAKS: Time = Time::ms(300);
 /// The time before the first act at which a run is shown.
 const BEFORE_AN_ACT: Time = Time::ms(100);
 
@@ -90,7 +90,12 @@ impl Store {
             Ask::Turn => self.turn_pair(),
             Ask::ToDifference => self.seek_difference(),
             Ask::EndComparison => self.play.end_comparison(),
-            Ask::OpenLog(name, bytes) => self.open_log(name, &bytes),
+            Ask::OpenLog(name, bytes) => self.open_logs(vec![(name, bytes)]),
+            Ask::OpenLogs(files) => self.open_logs(files),
+            Ask::Grow(files) => self.grow_log(files),
+            Ask::CanFollow(can) => self.follows = can.then_some(false),
+            Ask::Follow(does) => self.follow_log(does),
+            Ask::ShowCluster(place) => self.show_cluster(place),
             Ask::Patterns(typed) => self.type_patterns(typed),
             Ask::LogUnit(unit) => self.choose_unit(unit),
             Ask::ReadAgain => self.read_again(),

@@ -4,8 +4,9 @@ use crate::markup::html;
 use crate::panel::button::sign_button;
 use crate::panel::button::tells;
 use crate::panel::term_class;
+use crate::panel::word::word;
 use raft::NodeId;
-use scenario::say;
+use scenario::{Word, say};
 use sim::MessageKind;
 use view::choice::MenuOf;
 use view::frame::{self, Doing, Joint, Mark, PeerView};
@@ -129,7 +130,11 @@ fn card(
 ) -> Html {
     let field = |(name, value): &(&'static str, String)| {
         let class = (SHORT < value.chars().count()).then_some("is-long");
-        html! { <div key={format!("{name} {value}")} {class}><dt>{ *name }</dt><dd>{ value }</dd></div> }
+        let name_of = match Word::of_field(name) {
+            Some(known) => word(known, name, language, dispatch),
+            None => html! { { name.to_string() } },
+        };
+        html! { <div key={format!("{name} {value}")} {class}><dt>{ name_of }</dt><dd>{ value }</dd></div> }
     };
     let doings = inspector.doings.iter().map(|it| doing(it, dispatch));
     let (title, state) = (&inspector.title, &inspector.state);

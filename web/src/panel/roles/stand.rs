@@ -6,7 +6,6 @@ use raft::{NodeId, Term};
 use sim::Standing;
 use view::geometry;
 use view::geometry::{Rect, Round};
-use view::words::Language;
 use yew::prelude::*;
 
 /// From one chip to the next, where there is room.
@@ -21,13 +20,12 @@ const SQUARE: f64 = 9.0;
 /// A box with its name and its servers.
 pub(crate) fn stand(
     stand: geometry::Stand,
+    name: &'static str,
     servers: &[(NodeId, Standing, Term)],
-    language: Language,
 ) -> Html {
     let rect = stand.rect;
     let is_low = matches!(stand.standing, Standing::Down | Standing::Learner);
     let is_down = stand.standing == Standing::Down;
-    let name = language.part("standing", stand.standing.id(), 0);
     let (x, y, anchor) = if is_low {
         (rect.x + 12.0, rect.y + 17.5, "start")
     } else {

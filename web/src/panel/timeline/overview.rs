@@ -9,7 +9,7 @@ use sim::Sorted;
 use std::fmt::Write as _;
 use view::choice::Opening;
 use view::frame::{self, Lane};
-use view::geometry::{Lanes, Point, Round, Size, translate};
+use view::geometry::{Lanes, Point, Round, Size, text_width, translate};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -18,6 +18,10 @@ use yew::prelude::*;
 /// The area of the strip, and the line that is the moment.
 pub(crate) const OVERVIEW: &str = "overview";
 pub(crate) const NOW: &str = "overview-now";
+
+/// The distance of a name from the end of its line, and the size of its letters.
+const NAME_GAP: f64 = 8.0;
+const NAME_SIZE: f64 = 11.5;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -34,7 +38,12 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
     let strip = use_node_ref();
     let (from, to) = (lanes.x(overview.window.0), lanes.x(overview.window.1));
     let lane = |(place, lane): (usize, &Lane)| {
-        line(place, lane, &lanes, 1 < overview.lanes.len(), dispatch)
+        let begin = lanes.x(lane.end);
+        let end = begin + NAME_GAP + text_width(&lane.name, NAME_SIZE);
+        let lies_there = |(time, _): &(sim::Time, bool)| (begin..end).contains(&lanes.x(*time));
+        // The notes of a lesson stand on the first line.
+        let has_room = 0 < place || !overview.notes.iter().any(lies_there);
+        line(place, lane, &lanes, 1 < overview.lanes.len() && has_room, dispatch)
     };
     let note = |(time, read): &(sim::Time, bool)| {
         html! {
@@ -134,7 +143,7 @@ fn line(
             { for leads.iter().map(lead) }
             <path class="hit" d={format!("M{} {}H{}", begin.px(), y.px(), end.max(begin + 24.0).px())} />
             if lanes.has_names() && can_name {
-                <text class="name" x={(end + 8.0).px().to_string()} y={(y + 4.0).px().to_string()}>{ &lane.name }</text>
+                <text class="name" x={(end + NAME_GAP).px().to_string()} y={(y + 4.0).px().to_string()}>{ &lane.name }</text>
             }
         </g>
     }
