@@ -16,6 +16,7 @@ use yew::Callback;
 extern "C" {
     /// A file that can be read again.
     #[wasm_bindgen(extends = Object)]
+    #[derive(Clone)]
     type Handle;
 
     #[wasm_bindgen(method, catch, js_name = getFile)]
@@ -147,7 +148,7 @@ impl Drop for Follower {
 }
 
 async fn follow(lives: Rc<Cell<bool>>, dispatch: Callback<Msg>) {
-    let handles = HANDLES.take();
+    let handles = HANDLES.with_borrow(Vec::clone);
     let (mut known, mut pause) = (Vec::new(), PAUSE_MS);
     while lives.get() {
         let begin = js_sys::Date::now();
@@ -165,12 +166,6 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Callback<Msg>) {
         }
         rest(pause).await;
     }
-    // The next one that follows needs them again.
-    HANDLES.with_borrow_mut(|kept| {
-        if kept.is_empty() {
-            *kept = handles;
-        }
-    });
 }
 
 async fn rest(ms: f64) {

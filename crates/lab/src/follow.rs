@@ -28,16 +28,18 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
     let mut told = Told::default();
     let mut pause = PAUSE;
     loop {
-        let mut grows = false;
+        // Asked before reading, so that the last lines of the input are not lost.
+        let is_complete = sources.iter().all(Source::has_ended);
+        let has_ended = is_complete || interrupt::is_asked();
+        let mut grows = is_complete;
         for source in &mut sources {
             grows |= source.read_on()?;
         }
-        let has_ended = sources.iter().all(Source::has_ended) || interrupt::is_asked();
         if grows {
             let begin = Instant::now();
             let files =
                 sources.iter().map(|source| (source.name.clone(), source.bytes.clone())).collect();
-            let files = Files::of(files);
+            let files = if is_complete { Files::of(files) } else { Files::growing(files) };
             let log = open(&files, asked)?;
             let news = told.news(&log, &files, asked.language.of);
             if !news.is_empty() {

@@ -41,11 +41,39 @@ impl Files {
         all
     }
 
+    /// The same for files that are still being written. A last line without its end is left out: `term=1`
+    /// may be the beginning of `term=12`, and would accuse a server falsely.
+    #[must_use]
+    pub fn growing(mut files: Vec<(String, Vec<u8>)>) -> Self {
+        for (_, bytes) in &mut files {
+            let end = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
+            // In UTF-16LE a zero byte belongs to the line break.
+            let is_wide = end % 2 == 1 && bytes.get(end) == Some(&0);
+            bytes.truncate(end + usize::from(is_wide));
+        }
+        Self::of(files)
+    }
+
     /// The file of a line in the text, and the number of the line there, from 1. A single file has no name.
     #[must_use]
     pub fn place(&self, line: u32) -> (Option<&str>, u32) {
         let part = self.parts.iter().rfind(|(_, first)| *first <= line);
         let (name, first) = part.map_or(("", 0), |(name, first)| (name.as_str(), *first));
         (Some(name).filter(|_| 1 < self.parts.len()), line - first + 1)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_that_is_half_written_waits_for_its_end() {
+        let text = "node=1 role=leader term=1\nnode=2 role=leader term=1";
+        let wide = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for bytes in [text.as_bytes().to_vec(), wide] {
+            let files = Files::growing(vec![("a.log".into(), bytes)]);
+            assert_eq!(files.text, "node=1 role=leader term=1\n");
+        }
     }
 }

@@ -46,8 +46,8 @@ impl OpenLog {
         Self { unit: self.unit, ..Self::of(name, clusters, cluster) }
     }
 
-    /// The same log after more was written to it. Who looked at its newest moment goes on with that, or with
-    /// the first property that broke since; who looked at another one stays there.
+    /// The same log after more was written to it. From its newest moment it goes on to the new
+    /// one, or to the first property that broke since; at an older moment it stays.
     #[must_use]
     pub fn grown(&self, text: String) -> Self {
         let patterns: Vec<Pattern> =

@@ -27,9 +27,13 @@ impl Store {
         self.fit_log();
     }
 
-    /// The files of the log have grown. Who looks at its newest moment goes on with that.
+    /// Reads the grown files of the log. The newest moment stays shown if it was.
     pub(crate) fn grow_log(&mut self, files: Vec<(String, Vec<u8>)>) {
-        let text = Files::of(files).text;
+        let text = Files::growing(files).text;
+        if Trace::MOST_BYTES < text.len() {
+            self.follows = None;
+            return self.notices.show(Notice::LogTooLong(text.len(), Trace::MOST_BYTES));
+        }
         if self.play.log().is_none_or(|log| log.trace.text() == text) {
             return;
         }
