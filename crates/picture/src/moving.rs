@@ -177,18 +177,25 @@ impl Scenes {
         Ok(())
     }
 
-    /// The notes of this part of the run; before the first one, what happened.
+    /// The notes of this part of the run, and the events that no note covers.
     fn captions(&self) -> Vec<(Time, String)> {
         let begin = self.said.first().map_or(self.until, |(begin, _)| *begin);
         let notes = self.store.scenario().notes;
-        // The last note before the beginning is still about it.
         let early = notes.iter().rposition(|note| note.moment.at <= begin).unwrap_or(0);
         let notes = notes[early..].iter().filter(|note| note.moment.at <= self.until);
         let text = |text: &Text| text.read(self.store.language()).to_owned();
         let notes: Vec<_> = notes.map(|note| (note.moment.at, text(&note.text))).collect();
-        let first = notes.first().map_or(Time::NEVER, |(at, _)| *at);
-        let before = self.said.iter().filter(|(at, _)| *at < first).cloned();
-        before.chain(notes).collect()
+        // A note holds until the next act. From there to the next note, the events tell what happens.
+        let acts = &self.store.timeline().branch().script().acts;
+        let holds = |noted: Time, at: Time| !acts.iter().any(|cue| noted < cue.at && cue.at <= at);
+        let is_noted = |at: Time| {
+            notes.iter().rfind(|(noted, _)| *noted <= at).is_some_and(|(noted, _)| holds(*noted, at))
+        };
+        let events = self.said.iter().filter(|(at, _)| !is_noted(*at));
+        let current = notes.iter().filter(|(noted, _)| holds(*noted, begin));
+        let mut captions: Vec<_> = events.chain(current).cloned().collect();
+        sim::ascend(&mut captions, |(at, _)| *at);
+        captions
     }
 }
 

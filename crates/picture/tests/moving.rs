@@ -119,3 +119,11 @@ fn the_picture_of_the_read_me_is_of_today() {
     }
     assert!(std::fs::read_to_string(file).unwrap() == svg, "run this test with UPDATE=1");
 }
+
+#[test]
+fn a_note_is_no_caption_after_the_next_act() {
+    let store = picture::open("lesson/real-systems", None, scenario::Language::ENGLISH).unwrap();
+    let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slower: 20.0 };
+    let svg = Picture::default().play(&store, passage).unwrap();
+    assert!(!svg.contains("is about to crash") && svg.contains("there is a new leader"));
+}

@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Opening, Shared};
 use crate::state::film::Film;
-use sim::Time;
+use playback::Playback;
 
 /// The open dialog, and the state of the one for sharing.
 #[derive(Clone, Debug, Default)]
@@ -32,10 +32,10 @@ impl Dialogs {
     }
 
     /// Chooses a form; a moving picture shows what was before this moment.
-    pub(crate) fn share_as(&mut self, shared: Shared, now: Time) {
+    pub(crate) fn share_as(&mut self, shared: Shared, play: &Playback) {
         (self.shared, self.copied) = (shared, false);
         if shared == Shared::Moving {
-            self.film.get_or_insert_with(|| Film::before(now));
+            self.film.get_or_insert_with(|| Film::of(play));
         }
     }
 

@@ -1,6 +1,7 @@
 //! The choices for a moving picture.
 
 use crate::state::choice::{Panel, Tab, Theme};
+use playback::Playback;
 use sim::{Span, Time};
 
 /// The choices for a moving picture of a part of the run.
@@ -39,6 +40,21 @@ impl Film {
         Self { from, until: from + Self::LENGTH, slower: 20, panels, theme: Theme::System }
     }
 
+    /// The step of a lesson that is shown: from its first act, or else from the note before. Without a
+    /// lesson, the moments before this one.
+    pub(crate) fn of(play: &Playback) -> Self {
+        let film = Self::before(play.now());
+        let lesson = play.lesson().filter(|_| play.is_at_note());
+        let begin = lesson.and_then(|lesson| {
+            let noted = lesson.scenario.notes.get(lesson.place.checked_sub(1)?)?.moment.at;
+            let mut acts = lesson.scenario.script.acts.iter().map(|cue| cue.at);
+            Some(acts.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
+        });
+        let Some(begin) = begin else { return film };
+        let from = Time((begin.0 / Self::STEP).saturating_sub(2) * Self::STEP);
+        Self { from, until: Time(play.now().0.next_multiple_of(Self::STEP)), ..film }
+    }
+
     /// The same with these ends. One that passes the other takes it along.
     #[must_use]
     pub fn with_ends(mut self, from: Time, until: Time) -> Self {
@@ -67,6 +83,13 @@ impl Film {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_picture_of_a_step_begins_before_the_crash_that_it_is_about() {
+        let step = playback::Opening::lesson("real-systems", 1).expect("a lesson");
+        let film = Film::of(&Playback::open(step).playback);
+        assert_eq!((film.from, film.until), (Time::ms(3_980), Time::ms(5_300)));
+    }
 
     #[test]
     fn its_ends_never_cross() {

@@ -455,9 +455,8 @@ impl Store {
 
     /// Chooses the form in which the moment is shared.
     fn choose_shared(&mut self, msg: Msg) {
-        let now = self.play.now();
         if let Msg::ShareAs(shared) = msg {
-            self.dialogs.share_as(shared, now);
+            self.dialogs.share_as(shared, &self.play);
         } else if let Msg::ShareFromStart(is_so) = msg {
             self.dialogs.share_from_start(is_so);
         } else if let Msg::Film(film) = msg {
