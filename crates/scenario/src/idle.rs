@@ -33,7 +33,7 @@ pub fn idle(scenario: &Scenario, language: Language) -> Vec<Idle> {
         let (moment, act) = (Moment::new(record.time), act.clone());
         let why = match &record.refused {
             Some(refusal) => Some(why_not(refusal, language)),
-            None => silent(&act, play.world(), language),
+            None => stays_silent(&act, play.world(), language),
         };
         idle.extend(why.map(|why| Idle { moment, act: written(&act), why }));
     }
@@ -42,7 +42,8 @@ pub fn idle(scenario: &Scenario, language: Language) -> Vec<Idle> {
 
 /// The reason why an act will come to nothing, though it was done: a server with a new disk has lost its
 /// promises, and stays silent under its old name.
-fn silent(act: &Act, world: &World, language: Language) -> Option<String> {
+#[must_use]
+pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
     let (Act::Member(MemberAct::Add(id)) | Act::Member(MemberAct::AddLearner(id))) = act else {
         return None;
     };

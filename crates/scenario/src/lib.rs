@@ -66,7 +66,7 @@ pub use explain::{
     headline, mark, shown, verb, why_not,
 };
 pub use glossary::Word;
-pub use idle::{Idle, idle};
+pub use idle::{Idle, idle, stays_silent};
 pub use language::{Language, Line, fill, line};
 pub use moment::Moment;
 pub use open::{OpenError, OpenedRun, Run, open};

@@ -1346,3 +1346,14 @@ fn the_end_of_a_scenario_is_where_its_text_ends() {
     fresh.update(Msg::ToEnd);
     assert_eq!(fresh.timeline().now(), Time::ms(600));
 }
+
+#[test]
+fn a_wiped_server_is_not_added_again_and_the_page_says_what_helps() {
+    let mut store = open(
+        "raft-scenario 1\nservers 3\nseed 7\nat 700ms crash S3\nat 750ms wipe S3\nat 800ms restart S3\nat 1s remove S3\n",
+    );
+    store.update(Msg::Seek(Time::ms(1_500)));
+    store.update(Msg::Act(MemberAct::Add(server(3)).into()));
+    assert!(Frame::of(&store).notice.is_some_and(|it| it.text.contains("add S4")));
+    assert!(!store.timeline().world().members().contains(server(3)));
+}

@@ -36,6 +36,7 @@ impl NoticeView {
                 let said = language.find("nothing-found", jump.id(), way);
                 (false, said.unwrap_or_default().to_owned())
             }
+            Notice::Refused(why) => (true, say!(language, "not-done", why = why)),
             Notice::Word(word) => {
                 let name = word.forms(language).next().unwrap_or_default();
                 (false, format!("{name}: {}", word.says(language)))

@@ -27,6 +27,8 @@ pub(crate) enum Notice {
     NothingFound(Jump, bool),
     /// The meaning of a word.
     Word(Word),
+    /// The reason why an act would come to nothing, without a full stop.
+    Refused(String),
 }
 
 /// The notice that is shown, if one is.

@@ -425,6 +425,13 @@ impl Store {
 
     /// Performs several acts at this moment, which can be undone together. True if any was possible.
     pub(crate) fn act_all(&mut self, acts: impl IntoIterator<Item = Act>) -> bool {
+        let acts: Vec<Act> = acts.into_iter().collect();
+        // Refused here and not by the engine, so that old links with such an act keep their run.
+        let silent = |act| scenario::stays_silent(act, self.timeline().world(), self.language);
+        if let Some(why) = acts.iter().find_map(silent) {
+            self.notices.show(Notice::Refused(why));
+            return false;
+        }
         let Done { count, refused } = self.play.act(acts);
         self.name_pair();
         self.past.deeds += u64::from(0 < count);
