@@ -38,6 +38,8 @@ pub struct Node {
     pub(crate) last_contact: Option<(NodeId, LocalTime)>,
     /// The clock at the first step since the last start; only set if leases are used.
     pub(crate) woke_at: Option<LocalTime>,
+    /// True if a leader sends entries again that a follower acknowledged and then lost.
+    pub(crate) repairs_losses: bool,
 }
 
 impl Node {
@@ -62,6 +64,7 @@ impl Node {
             now: LocalTime(0),
             last_contact: None,
             woke_at: None,
+            repairs_losses: false,
         }
     }
 
@@ -75,7 +78,14 @@ impl Node {
 
     /// Restarts from `disk`: everything else is lost. A write that was not durable never completes.
     pub fn crash(&mut self, disk: Persistent) {
-        *self = Self::new(self.id, self.config, disk);
+        let repairs_losses = self.repairs_losses;
+        *self = Self { repairs_losses, ..Self::new(self.id, self.config, disk) };
+    }
+
+    /// Makes a leader step back behind a follower's `matchIndex` when that refuses there, as Figure 2
+    /// does. Otherwise such a refusal counts as stale, which it is unless a disk lost entries.
+    pub const fn repair_losses(&mut self, is_on: bool) {
+        self.repairs_losses = is_on;
     }
 
     /// Handles `input`, and passes the effects and the fired rules to `out`.

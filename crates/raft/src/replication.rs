@@ -70,6 +70,7 @@ impl Node {
         verdict: Verdict,
         out: &mut impl Out,
     ) {
+        let repairs = self.repairs_losses;
         let Some((desk, peer)) = self.answered_by(from, term) else {
             out.fired(Fired::StaleResponse { from, theirs: term });
             return;
@@ -88,6 +89,11 @@ impl Node {
                 if news {
                     self.pending.sends.insert(from);
                 }
+            }
+            Verdict::Refused { previous, conflict } if repairs && previous == peer.match_index => {
+                // A smaller matchIndex is always safe: it only delays commits.
+                peer.match_index = Index::ZERO;
+                self.on_refusal(from, previous, conflict, out);
             }
             Verdict::Refused { previous, .. } if peer.knows_better(previous) => {
                 out.fired(Fired::StaleResponse { from, theirs: term });

@@ -715,3 +715,22 @@ fn a_disk_is_replaced_only_while_its_server_is_down() {
     let back = tried(&wiped, ServerAct::Restart(down));
     assert_eq!(back.server(down).expect("it is up").standing(), Standing::Follower);
 }
+
+/// Figure 2: "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry".
+#[test]
+fn a_follower_that_lost_acknowledged_entries_gets_them_again_if_losses_are_repaired() {
+    for repairs_losses in [false, true] {
+        let settings = Settings { servers: 3, repairs_losses, ..Settings::default() };
+        let mut script = Script { settings, seed: 7, acts: vec![] };
+        script.settings.raft.off = [Rule::LostItsIdentity].into_iter().collect();
+        script.acts = vec![
+            act(400, ask(LEADER, put("x", 1))),
+            act(600, ServerAct::Crash(server(3))),
+            act(610, ServerAct::Wipe(server(3))),
+            act(620, ServerAct::Restart(server(3))),
+        ];
+        let run = play(&script, Time::ms(1_500));
+        let s3 = run.world().server(server(3)).expect("it is up again").node();
+        assert_eq!(s3.log().last_index(), Index(if repairs_losses { 2 } else { 0 }));
+    }
+}

@@ -49,6 +49,7 @@ impl Cluster {
         let before = server.summary();
         let now = server.clock.shows(self.now);
         let mut output = core::mem::take(&mut self.output);
+        server.node.repair_losses(self.settings.repairs_losses);
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {
                 let (note, memory) = (results.note.take(), &mut running.memory);

@@ -208,6 +208,7 @@ impl Setting {
         29 "client sessions" Clients Live Number(0, 1_000) = 0 => clients.sessions;
         30 "client timeout" Clients Live Span(Span::ZERO, LONGEST) = Span::ZERO => clients.timeout;
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
+        37 "raft repair-losses" Mechanisms Live Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
         14 "rules off" Rules Live Rules = RuleSet::NONE => raft.off;
     };
@@ -376,6 +377,7 @@ mod tests {
             group_wait: _,
             batch_wait: _,
             clients: ClientSettings { sessions: _, timeout: _, retries: _ },
+            repairs_losses: _,
             own: _,
             raft:
                 Config {
@@ -401,7 +403,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 35, "seventeen of the world and eighteen of Raft");
+        assert_eq!(Setting::ALL.len(), 36, "seventeen of the world and nineteen of Raft");
         // Each row changes a field of its own, and reads back what it wrote.
         for setting in Setting::ALL {
             let other = match setting.unsaid {

@@ -27,6 +27,8 @@ pub struct Settings {
     /// The settings of each server. Voters and minimum election timeout follow from the fields
     /// above ([`Settings::config`]) and are ignored here.
     pub raft: Config,
+    /// True if a leader sends entries again that a follower acknowledged and then lost.
+    pub repairs_losses: bool,
     /// The servers that run another program, if any do. No link holds it.
     pub own: Option<Own>,
 }
@@ -55,6 +57,7 @@ impl Default for Settings {
             batch_wait: Span::ZERO,
             clients: ClientSettings::default(),
             raft: Config::new(NodeSet::EMPTY),
+            repairs_losses: false,
             own: None,
         }
     }
