@@ -1,10 +1,13 @@
 //! Every sum that is printed is that of the decision, also while members change.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use raft::Rule;
+use raft::{Rule, RuleSet};
 use scenario::{Language, explain_in, parse};
 use sim::{Record, Time, Timeline};
 use std::fmt::Write;
+
+/// The decisions that print a sum. The sentences about reads have none.
+const DECISIONS: [Rule; 4] = [Rule::WinsElection, Rule::WinsPreVote, Rule::Commits, Rule::LosesQuorum];
 
 /// Numbers below a bound that look random and are the same each time.
 struct Dice(u64);
@@ -22,6 +25,9 @@ fn storm(seed: u64) -> String {
     let mut dice = Dice(seed);
     let all = 3 + dice.below(3);
     let mut text = format!("raft-scenario 1\nservers {all}\nseed {seed}\n");
+    if seed % 2 == 1 {
+        text += "raft pre-vote on\nraft check-quorum on\n";
+    }
     for step in 0..24 {
         let at = 400 + 45 * step + dice.below(40);
         let mut server = || 1 + dice.below(all);
@@ -43,6 +49,9 @@ fn sums(says: &str) -> Vec<(u32, u32)> {
     let words: Vec<&str> = says.split([' ', ',', ':', '.']).filter(|it| !it.is_empty()).collect();
     let number = |place: usize| words.get(place)?.parse::<u32>().ok();
     let of = |(place, word): (usize, &&str)| {
+        if *word == "majority" {
+            return Some(((0..place).rev().find_map(number)?, number(place + 2)?));
+        }
         (*word == "of")
             .then(|| Some((number(place.checked_sub(1)?)?, number(place + 1)?)))
             .flatten()
@@ -58,7 +67,7 @@ fn said(record: &Record, rule: Rule) -> Option<String> {
 
 #[test]
 fn a_printed_sum_is_enough_exactly_where_it_decides() {
-    let (mut counted, mut joint) = (0, 0);
+    let (mut counted, mut joint, mut decided) = (0, 0, RuleSet::NONE);
     for seed in 0..150 {
         let text = storm(seed);
         let scenario = parse(&text).unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -77,10 +86,16 @@ fn a_printed_sum_is_enough_exactly_where_it_decides() {
                 assert_eq!(is_enough, has_won, "seed {seed}, {}: {says}", record.time);
                 (counted, joint) = (counted + 1, joint + usize::from(1 < sums.len()));
             }
-            if let Some(says) = said(record, Rule::Commits) {
-                assert!(sums(&says).iter().all(|(agree, needed)| needed <= agree), "{says}");
+            for rule in DECISIONS {
+                let Some(says) = said(record, rule) else { continue };
+                let sums = sums(&says);
+                let is_enough = sums.iter().all(|(agree, needed)| needed <= agree);
+                assert!(!sums.is_empty(), "{says}");
+                assert_eq!(is_enough, rule != Rule::LosesQuorum, "seed {seed}: {says}");
+                decided = decided.with(rule);
             }
         }
     }
+    assert!(DECISIONS.iter().all(|rule| decided.contains(*rule)), "{decided:?}");
     assert!(500 < counted && 5 < joint, "{counted} sums, {joint} of them of two configurations");
 }
