@@ -5,7 +5,7 @@ use crate::ports;
 use js_sys::{Array, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::msg::{Ask, Msg};
+use view::intent::Intent;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -46,13 +46,13 @@ pub(crate) fn can_choose() -> bool {
 }
 
 /// Opens files as one log.
-pub(crate) fn open(files: Vec<File>, dispatch: &Callback<Msg>) {
+pub(crate) fn open(files: Vec<File>, dispatch: &Callback<Intent>) {
     let dispatch = dispatch.clone();
     spawn_local(async move { show(&files, &dispatch).await });
 }
 
 /// Opens the files that were dropped, and keeps what they can be read with again.
-pub(crate) fn open_dropped(event: &Event, dispatch: &Callback<Msg>) {
+pub(crate) fn open_dropped(event: &Event, dispatch: &Callback<Intent>) {
     let Some(transfer) = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer) else {
         return;
     };
@@ -81,7 +81,7 @@ pub(crate) fn open_dropped(event: &Event, dispatch: &Callback<Msg>) {
 }
 
 /// Lets a person choose files, and follows them at once.
-pub(crate) fn choose_and_follow(dispatch: &Callback<Msg>) {
+pub(crate) fn choose_and_follow(dispatch: &Callback<Intent>) {
     let dispatch = dispatch.clone();
     spawn_local(async move {
         let options = Object::new();
@@ -94,19 +94,19 @@ pub(crate) fn choose_and_follow(dispatch: &Callback<Msg>) {
         show(&files_of(&handles).await, &dispatch).await;
         let can = !handles.is_empty();
         keep(handles, can, &dispatch);
-        dispatch.emit(Msg::Drawer(Ask::Follow(can)));
+        dispatch.emit(Intent::Follow(can));
     });
 }
 
-fn keep(handles: Vec<Handle>, can: bool, dispatch: &Callback<Msg>) {
+fn keep(handles: Vec<Handle>, can: bool, dispatch: &Callback<Intent>) {
     HANDLES.set(handles);
-    dispatch.emit(Msg::Drawer(Ask::CanFollow(can)));
+    dispatch.emit(Intent::CanFollow(can));
 }
 
-async fn show(files: &[File], dispatch: &Callback<Msg>) {
+async fn show(files: &[File], dispatch: &Callback<Intent>) {
     let read = contents(files).await;
     if !read.is_empty() {
-        dispatch.emit(Msg::Drawer(Ask::OpenLogs(read)));
+        dispatch.emit(Intent::OpenLogs(read));
     }
 }
 
@@ -134,7 +134,7 @@ async fn contents(files: &[File]) -> Vec<(String, Vec<u8>)> {
 pub(crate) struct Follower(Rc<Cell<bool>>);
 
 impl Follower {
-    pub(crate) fn new(dispatch: &Callback<Msg>) -> Self {
+    pub(crate) fn new(dispatch: &Callback<Intent>) -> Self {
         let lives = Rc::new(Cell::new(true));
         spawn_local(follow(Rc::clone(&lives), dispatch.clone()));
         Self(lives)
@@ -147,7 +147,7 @@ impl Drop for Follower {
     }
 }
 
-async fn follow(lives: Rc<Cell<bool>>, dispatch: Callback<Msg>) {
+async fn follow(lives: Rc<Cell<bool>>, dispatch: Callback<Intent>) {
     let handles = HANDLES.with_borrow(Vec::clone);
     let (mut known, mut pause) = (Vec::new(), PAUSE_MS);
     while lives.get() {
@@ -159,7 +159,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Callback<Msg>) {
             let read = contents(&files).await;
             if lives.get() && read.len() == files.len() {
                 known = now;
-                dispatch.emit(Msg::Drawer(Ask::Grow(read)));
+                dispatch.emit(Intent::Grow(read));
             }
             // A long log leaves time for everything else.
             pause = PAUSE_MS.max(2.0 * (js_sys::Date::now() - begin));

@@ -189,7 +189,10 @@ impl Scenes {
         let acts = &self.store.timeline().branch().script().acts;
         let holds = |noted: Time, at: Time| !acts.iter().any(|cue| noted < cue.at && cue.at <= at);
         let is_noted = |at: Time| {
-            notes.iter().rfind(|(noted, _)| *noted <= at).is_some_and(|(noted, _)| holds(*noted, at))
+            notes
+                .iter()
+                .rfind(|(noted, _)| *noted <= at)
+                .is_some_and(|(noted, _)| holds(*noted, at))
         };
         let events = self.said.iter().filter(|(at, _)| !is_noted(*at));
         let current = notes.iter().filter(|(noted, _)| holds(*noted, begin));

@@ -7,7 +7,8 @@ use sim::{Record, Time, Timeline};
 use std::fmt::Write;
 
 /// The decisions that print a sum. The sentences about reads have none.
-const DECISIONS: [Rule; 4] = [Rule::WinsElection, Rule::WinsPreVote, Rule::Commits, Rule::LosesQuorum];
+const DECISIONS: [Rule; 4] =
+    [Rule::WinsElection, Rule::WinsPreVote, Rule::Commits, Rule::LosesQuorum];
 
 /// Numbers below a bound that look random and are the same each time.
 struct Dice(u64);

@@ -1041,7 +1041,7 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.update(Msg::Select(server(3)));
     store.update(Msg::Drawer(Ask::Open(Tool::Status)));
     let frame = Frame::of(&store);
-    assert!(frame.roles.has_left);
+    assert!(view::frame::Annex::of(&store).has_left);
     assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "No member");
     assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("No member"));
     let Some(Content::Status(Some(status))) = frame.drawer.map(|it| it.content) else {
@@ -1063,7 +1063,7 @@ fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
         other => panic!("{other:?}"),
     };
     assert!(link(&store).ends_with("#lesson/cut-off-leader"));
-    store.update(Msg::ShareFromStart(false));
+    store.intend(view::intent::Intent::ShareFromStart(false));
     assert!(!link(&store).ends_with("#lesson/cut-off-leader"));
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";

@@ -28,13 +28,15 @@ use std::rc::Rc;
 use view::choice::{MenuOf, Panel, Place, Tab};
 use view::embed::Embed;
 use view::finder::Task;
-use view::frame::{Frame, Motion, PageFile};
+use view::frame::{Annex, Frame, Motion, PageFile};
 use view::geometry::{Lanes, Ring, Scale};
+use view::intent::Intent;
 use view::keys::{self, Situation};
 use view::msg::{Ask, Msg};
 use view::queries::{Asked, Question, State};
 use view::shapes;
 use view::store::{Request, Store};
+use view::visit::Visit;
 use view::words::Language;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
@@ -63,9 +65,11 @@ pub(crate) struct Props {
 pub(crate) struct App {
     pub(super) store: Store,
     pub(super) frame: Rc<Frame>,
+    pub(super) annex: Rc<Annex>,
     /// The run beside the shown one, on a screen that has room for both.
     pub(super) other: Option<Rc<Frame>>,
     pub(super) dispatch: Callback<Msg>,
+    pub(super) intend: Callback<Intent>,
     pub(super) sizes: Sizes,
     mover: Mover,
     /// Moves the parts of the other run.
@@ -132,10 +136,12 @@ impl Component for App {
             move |now| link.send_message(Heard::Frame(now))
         });
         Self {
+            annex: Rc::new(Annex::of(&store)),
             store,
             frame,
             other: None,
             dispatch: link.callback(Heard::Told),
+            intend: link.callback(Heard::Intended),
             sizes: Sizes::default(),
             mover: Mover::new(ctx.props().playground.clone()),
             second: None,
@@ -156,6 +162,11 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
         match heard {
             Heard::Told(msg) => self.tell(ctx, msg),
+            Heard::Intended(intent) => {
+                let requests = self.store.intend(intent);
+                self.carry_out(ctx, requests, None);
+                self.refresh()
+            }
             Heard::Frame(now) => {
                 let elapsed = self.ticker.elapsed(now);
                 self.store.needs_time() && self.tell(ctx, Msg::Tick(elapsed))
@@ -286,12 +297,20 @@ impl App {
             .then(|| self.frame.inspector.as_ref()?.server)
             .flatten();
         let before = (!self.is_embedded && msg.is_deed()).then(|| self.store.visit());
-        let mut focus = None;
         let mut requests = self.store.update(msg);
         let language = self.store.language();
         if language != self.frame.language && !rest::speaks(language) {
             requests.extend(self.store.update(Msg::Speak(Language::ENGLISH)));
         }
+        if let Some(id) = leaves {
+            self.focus(ctx, cluster::name_of(id), FOCUS_TRIES);
+        }
+        self.carry_out(ctx, requests, before.as_ref());
+        self.refresh()
+    }
+
+    /// Carries out the store's requests. `before` is the visit that a step in the history leaves.
+    fn carry_out(&mut self, ctx: &Context<Self>, requests: Vec<Request>, before: Option<&Visit>) {
         for request in requests {
             match request {
                 // Options of the page around this one are no choice of the reader's.
@@ -311,7 +330,7 @@ impl App {
                 Request::Save(name, text) => ports::save(&name, &text, "text/plain"),
                 Request::Step => {
                     self.follow = None;
-                    if let Some(before) = &before {
+                    if let Some(before) = before {
                         let kept = ports::replace_visit(before);
                         if !(ports::push_visit(&self.store.visit()) && kept) {
                             self.follow_in(ctx, AGAIN_MS);
@@ -326,23 +345,24 @@ impl App {
                         move || link.send_message(Heard::Told(Msg::CopyRefused(told.clone())));
                     ports::copy(&text, || {}, refused);
                 }
-                Request::Focus(place) => focus = Some(name_of(place).to_owned()),
+                Request::Focus(place) => self.focus(ctx, name_of(place).to_owned(), FOCUS_TRIES),
             }
         }
         self.follow_log();
-        if let Some(name) = focus.or(leaves.map(cluster::name_of)) {
-            self.focus(ctx, name, FOCUS_TRIES);
-        }
-        let frame = Frame::of(&self.store);
+    }
+
+    /// Computes what there is to show. True if the page must be redrawn.
+    fn refresh(&mut self) -> bool {
+        let (frame, annex) = (Frame::of(&self.store), Annex::of(&self.store));
         if let Some(host) = &mut self.host {
             host.tell(&self.store, &frame);
         }
         let other = self.other_frame(&frame);
-        if frame == *self.frame && other == self.other {
+        if frame == *self.frame && other == self.other && annex == *self.annex {
             self.move_things();
             return false;
         }
-        self.other = other;
+        (self.other, self.annex) = (other, Rc::new(annex));
         self.film.follow(frame.dialog.as_ref(), &self.store);
         let worn = |frame: &Frame| (frame.language, frame.theme, frame.header.title.clone());
         if worn(&frame) != worn(&self.frame) {
@@ -355,7 +375,7 @@ impl App {
     /// Begins to read the log again while it grows, or stops.
     fn follow_log(&mut self) {
         if self.store.follows_log() != self.follower.is_some() {
-            let follower = || Follower::new(&self.dispatch);
+            let follower = || Follower::new(&self.intend);
             self.follower = self.store.follows_log().then(follower);
         }
     }

@@ -9,6 +9,7 @@ use crate::ports;
 use scenario::say;
 use view::choice::{Opening, Theme, Tool};
 use view::frame::{BranchView, Dialog};
+use view::intent::Intent;
 use view::msg::{Ask, Msg};
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
@@ -27,6 +28,9 @@ pub(crate) struct Props {
     pub(crate) theme: Theme,
     pub(crate) language: Language,
     pub(crate) dispatch: Callback<Msg>,
+    /// True if the shared link leads to the beginning of the open lesson; none without one.
+    pub(crate) begins: Option<bool>,
+    pub(crate) intend: Callback<Intent>,
 }
 
 /// The one dialog element. It stays in the document, so that closing it gives the focus back to
@@ -94,7 +98,14 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
         Dialog::Lessons(view) => course(view, language, &props.dispatch),
         Dialog::Share { .. } => {
             let Props { film, engine, dispatch, .. } = props;
-            share(dialog, film.as_deref(), engine, language, dispatch)
+            share(
+                dialog,
+                film.as_deref(),
+                engine,
+                language,
+                dispatch,
+                (props.begins, &props.intend),
+            )
         }
         Dialog::Text(text) => refused(text, language),
         Dialog::Help(keys) => help(keys),

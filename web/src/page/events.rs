@@ -2,11 +2,13 @@
 
 use super::host::FromHost;
 use super::panes::Pane;
+use crate::panel::word;
 use crate::ports::{self, Listener};
 use crate::{follow, front};
 use std::cell::Cell;
 use std::rc::Rc;
 use view::geometry::Size;
+use view::intent::Intent;
 use view::msg::Msg;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
@@ -16,6 +18,8 @@ use yew::prelude::*;
 pub(crate) enum Heard {
     /// A person, or a link.
     Told(Msg),
+    /// The same, with an intent.
+    Intended(Intent),
     /// The browser draws a frame at this time.
     Frame(f64),
     /// A panel has this size.
@@ -37,8 +41,11 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
-    let pressed = by_pointer.clone();
+    let (pressed, words) = (by_pointer.clone(), told.clone());
     let on_click = move |event: Event| {
+        if let Some(word) = word::pressed(&event) {
+            words.emit(Heard::Intended(Intent::Explain(word)));
+        }
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
         pressed.set(is_pointers);
         if is_pointers {
@@ -61,7 +68,7 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
         }
     };
     let (leave, popped) = (told.clone(), told.clone());
-    let dropped = told.reform(Heard::Told);
+    let dropped = told.reform(Heard::Intended);
     let on_leave = move |_: Event| leave.emit(Heard::Follow);
     // Back and Forward bring what was kept; an address that a person typed has nothing with it.
     let on_pop = move |_: Event| {

@@ -53,7 +53,10 @@ impl App {
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => {
                 let (roles, room) = (Part::of(frame, |frame| &frame.roles), self.sizes.roles);
-                drawn("roles", Roles { roles, room, language, dispatch })
+                drawn(
+                    "roles",
+                    Roles { roles, room, language, dispatch, has_left: self.annex.has_left },
+                )
             }
             Panel::Tab(Tab::Logs) => {
                 let logs = Part::of(frame, |frame| &frame.logs);
@@ -63,7 +66,10 @@ impl App {
             }
             Panel::Tab(Tab::Lesson) => {
                 let lesson = Part::of(frame, |frame| &frame.lesson);
-                drawn("lesson", Lesson { lesson, language, dispatch })
+                drawn(
+                    "lesson",
+                    Lesson { lesson, language, dispatch, words: self.annex.words.clone() },
+                )
             }
             Panel::Tab(Tab::Why) if frame.broken.is_some() => {
                 let broken = Part::of(frame, |frame| &frame.broken);
@@ -92,7 +98,8 @@ impl App {
         let (language, dispatch) = (frame.language, self.dispatch.clone());
         let drawer = Part::of(frame, |frame| &frame.drawer);
         let is_readonly = frame.embed.as_ref().is_some_and(|embed| embed.is_readonly);
-        drawn("drawer", Drawer { drawer, is_readonly, language, dispatch })
+        let (annex, intend) = (Rc::clone(&self.annex), self.intend.clone());
+        drawn("drawer", Drawer { drawer, is_readonly, language, dispatch, annex, intend })
     }
 
     pub(super) fn menu(&self) -> Html {
@@ -108,6 +115,7 @@ impl App {
         html! {
             <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
+                begins={self.annex.begins} intend={self.intend.clone()}
                 film={self.film.picture()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
         }
     }

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use view::choice::{Panel, Shared, Tab, Theme};
 use view::film::Film;
 use view::frame::{Dialog, FilmView, PageFile};
+use view::intent::Intent;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -56,8 +57,9 @@ pub(super) fn share(
     engine: &str,
     language: Language,
     dispatch: &Callback<Msg>,
+    (begins, intend): (Option<bool>, &Callback<Intent>),
 ) -> Html {
-    let Dialog::Share { said, shared, copied, text, film, page, begins } = dialog else {
+    let Dialog::Share { said, shared, copied, text, film, page } = dialog else {
         return Html::default();
     };
     let (shared, copied) = (*shared, *copied);
@@ -81,10 +83,10 @@ pub(super) fn share(
         <div class="share">
             <div class="seek">
                 <div role="group" aria-label={say!(language, "share-as")}>{ for Shared::ALL.map(form) }</div>
-                if let Some(begins) = *begins {
+                if let Some(begins) = begins {
                     <div role="group" aria-label={say!(language, "share-from")}>
-                        { choice("", say!(language, "share-begin"), begins, Msg::ShareFromStart(true), dispatch) }
-                        { choice("", say!(language, "share-moment"), !begins, Msg::ShareFromStart(false), dispatch) }
+                        { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), intend) }
+                        { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), intend) }
                     </div>
                 }
             </div>

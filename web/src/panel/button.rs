@@ -5,7 +5,7 @@ use view::msg::Msg;
 use yew::prelude::*;
 
 /// A handler that sends `msg` at a press.
-pub(crate) fn tells(dispatch: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+pub(crate) fn tells<M: Clone + 'static>(dispatch: &Callback<M>, msg: M) -> Callback<MouseEvent> {
     dispatch.reform(move |_| msg.clone())
 }
 
@@ -31,12 +31,12 @@ pub(crate) fn sign_button(
 }
 
 /// One of several, of which one is on.
-pub(crate) fn choice(
+pub(crate) fn choice<M: Clone + 'static>(
     class: &'static str,
     says: impl Into<AttrValue>,
     is_on: bool,
-    msg: Msg,
-    dispatch: &Callback<Msg>,
+    msg: M,
+    dispatch: &Callback<M>,
 ) -> Html {
     let says = says.into();
     let class = classes!(class, is_on.then_some("is-on"));

@@ -13,8 +13,10 @@ use super::text::text;
 use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use scenario::say;
+use std::rc::Rc;
 use view::choice::Tool;
-use view::frame::{Content, DrawerView};
+use view::frame::{Annex, Content, DrawerView};
+use view::intent::Intent;
 use view::msg::{Ask, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -68,6 +70,8 @@ pub(crate) struct Drawer {
     pub(crate) is_readonly: bool,
     pub(crate) language: Language,
     pub(crate) dispatch: Callback<Msg>,
+    pub(crate) annex: Rc<Annex>,
+    pub(crate) intend: Callback<Intent>,
 }
 
 impl Drawing for Drawer {
@@ -102,7 +106,7 @@ impl Drawer {
                     Content::Status(None) => Html::default(),
                     Content::Find(view) => find(view, *language, dispatch),
                     Content::Compare(view) => compare(view, *language, dispatch),
-                    Content::Log(view) => own_log(view, *language, dispatch),
+                    Content::Log(view) => own_log(view, &self.annex, *language, dispatch, &self.intend),
                 }) }
             </section>
         }

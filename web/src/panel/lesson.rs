@@ -6,7 +6,7 @@ use super::question::{goal, question};
 use super::word::told;
 use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
-use scenario::say;
+use scenario::{Word, say};
 use view::frame::LessonView;
 use view::msg::Msg;
 use view::words::Language;
@@ -21,11 +21,13 @@ pub(crate) struct Lesson {
     pub(crate) lesson: Part<Option<LessonView>>,
     pub(crate) language: Language,
     pub(crate) dispatch: Callback<Msg>,
+    /// The words that explain themselves.
+    pub(crate) words: Vec<Word>,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self { lesson, language, dispatch } = self;
+        let Self { lesson, language, dispatch, words } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
@@ -53,7 +55,7 @@ impl Drawing for Lesson {
                 </div>
                 <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p>
                 <div data-name={NOTE} class={classes!("note", lesson.is_passing.then_some("is-passing"))} aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
-                    if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, &lesson.words, *language, dispatch) }</p> }
+                    if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p> }
                     if let Some(asked) = &lesson.question { { question(asked, *language, dispatch) } }
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {

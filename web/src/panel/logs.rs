@@ -46,7 +46,7 @@ impl Drawing for Logs {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
-                    { legend(*language, term, *is_log, dispatch) }
+                    { legend(*language, term, *is_log) }
                     { scrolling(logs, *language, dispatch) }
                 </div>
                 <div data-name={TABLE} class="log-scroll" tabindex="0" role="group" aria-label={say!(language, "panel.logs")}>
@@ -55,9 +55,9 @@ impl Drawing for Logs {
                             <tr>
                                 <td><span class="unseen">{ say!(language, "server") }</span></td>
                                 { for heads }
-                                <th class="number" scope="col">{ named("committed", say!(language, "commit"), *language, dispatch) }</th>
-                                <th class="number" scope="col">{ named("applied", say!(language, "applied"), *language, dispatch) }</th>
-                                <th class="stored" scope="col">{ named("store", say!(language, "store"), *language, dispatch) }</th>
+                                <th class="number" scope="col">{ named("committed", say!(language, "commit"), *language) }</th>
+                                <th class="number" scope="col">{ named("applied", say!(language, "applied"), *language) }</th>
+                                <th class="stored" scope="col">{ named("store", say!(language, "store"), *language) }</th>
                             </tr>
                         </thead>
                         <tbody>{ for logs.rows.iter().map(row) }</tbody>
@@ -70,16 +70,16 @@ impl Drawing for Logs {
 }
 
 /// The meaning of borders and marks, in the colour of the latest term.
-fn legend(language: Language, term: Term, is_log: bool, dispatch: &Callback<Msg>) -> Html {
+fn legend(language: Language, term: Term, is_log: bool) -> Html {
     let swatch = |class: &'static str| html! { <i class={classes!("swatch", class)} /> };
     html! {
         <p class={classes!("legend", term_class(term))}>
-            <span>{ swatch("is-committed") }{ named("committed", say!(language, "legend-solid"), language, dispatch) }</span>
+            <span>{ swatch("is-committed") }{ named("committed", say!(language, "legend-solid"), language) }</span>
             <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
             if !is_log {
                 <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
-                <span><b>{ "▲" }</b>{ named("next", say!(language, "legend-next"), language, dispatch) }</span>
-                <span><b>{ "◆" }</b>{ named("match", say!(language, "legend-match"), language, dispatch) }</span>
+                <span><b>{ "▲" }</b>{ named("next", say!(language, "legend-next"), language) }</span>
+                <span><b>{ "◆" }</b>{ named("match", say!(language, "legend-match"), language) }</span>
             }
         </p>
     }

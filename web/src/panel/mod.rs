@@ -30,7 +30,7 @@ mod status;
 pub(crate) mod text;
 pub(crate) mod timeline;
 pub(crate) mod why;
-mod word;
+pub(crate) mod word;
 
 use raft::Term;
 use sim::Standing;

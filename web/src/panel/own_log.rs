@@ -4,19 +4,26 @@ use super::button::{button, tells};
 use crate::follow;
 use crate::markup::html;
 use scenario::say;
-use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
+use view::frame::{Annex, ClusterRow, LeftOutView, LogFile, LogView};
+use view::intent::Intent;
 use view::msg::{Ask, Msg, Unit};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub(crate) fn own_log(view: &LogView, language: Language, dispatch: &Callback<Msg>) -> Html {
+pub(crate) fn own_log(
+    view: &LogView,
+    annex: &Annex,
+    language: Language,
+    dispatch: &Callback<Msg>,
+    intend: &Callback<Intent>,
+) -> Html {
     html! {
         <>
             <div class="drawer-body trace">
-                { chooser(view, language, dispatch) }
-                if !view.clusters.is_empty() { { clusters(&view.clusters, language, dispatch) } }
+                { chooser(view.file.as_ref(), annex.follows, language, intend) }
+                if !annex.clusters.is_empty() { { clusters(&annex.clusters, language, intend) } }
                 if let Some(file) = &view.file { { understood(file, language, dispatch) } } else {
                     <p class="hint">{ &view.format }</p>
                     { lines(language, dispatch) }
@@ -35,9 +42,13 @@ pub(crate) fn own_log(view: &LogView, language: Language, dispatch: &Callback<Ms
     }
 }
 
-fn chooser(view: &LogView, language: Language, dispatch: &Callback<Msg>) -> Html {
-    let file = view.file.as_ref();
-    let follow = follow_button(view.follows, language, dispatch);
+fn chooser(
+    file: Option<&LogFile>,
+    follows: Option<bool>,
+    language: Language,
+    dispatch: &Callback<Intent>,
+) -> Html {
+    let follow = follow_button(follows, language, dispatch);
     let dispatch = dispatch.clone();
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
@@ -69,11 +80,11 @@ fn chooser(view: &LogView, language: Language, dispatch: &Callback<Msg>) -> Html
 }
 
 /// The button that reads on while the log grows; without a log that can be followed, one to choose it.
-fn follow_button(follows: Option<bool>, language: Language, dispatch: &Callback<Msg>) -> Html {
+fn follow_button(follows: Option<bool>, language: Language, dispatch: &Callback<Intent>) -> Html {
     let hint = say!(language, "log-follow-hint");
     match follows {
         Some(is_on) => {
-            let onclick = tells(dispatch, Msg::Drawer(Ask::Follow(!is_on)));
+            let onclick = tells(dispatch, Intent::Follow(!is_on));
             html! { <button key="follow" class={is_on.then_some("primary")} aria-pressed={is_on.to_string()} title={hint} {onclick}>{ say!(language, "log-follow") }</button> }
         }
         None if follow::can_choose() => {
@@ -86,9 +97,9 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Callback<
 }
 
 /// The clusters of a file that tells of several, with what happened in each.
-fn clusters(all: &[ClusterRow], language: Language, dispatch: &Callback<Msg>) -> Html {
+fn clusters(all: &[ClusterRow], language: Language, dispatch: &Callback<Intent>) -> Html {
     let row = |(place, it): (usize, &ClusterRow)| {
-        let onclick = tells(dispatch, Msg::Drawer(Ask::ShowCluster(place)));
+        let onclick = tells(dispatch, Intent::ShowCluster(place));
         html! {
             <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>

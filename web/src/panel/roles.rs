@@ -26,11 +26,13 @@ pub(crate) struct Roles {
     pub(crate) room: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Callback<Msg>,
+    /// True if all servers that stand where learners do were removed.
+    pub(crate) has_left: bool,
 }
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { roles, room, language, dispatch } = self;
+        let Self { roles, room, language, dispatch, .. } = self;
         let diagram = Diagram::of(*room, roles.occurs);
         let shown = diagram.shown_in(*room);
         let view_box =
@@ -39,7 +41,7 @@ impl Drawing for Roles {
         let stands = diagram.stands.iter().map(|stand| {
             let mut on_it = roles.servers.clone();
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
-            let has_left = stand.standing == Standing::Learner && roles.has_left;
+            let has_left = stand.standing == Standing::Learner && self.has_left;
             let id = if has_left { "no-member" } else { stand.standing.id() };
             stand::stand(*stand, language.part("standing", id, 0), &on_it)
         });
@@ -56,7 +58,7 @@ impl Drawing for Roles {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.roles") }</h2>
-                    <span key={majority.clone()} class="majority">{ named("majority", &majority, *language, dispatch) }</span>
+                    <span key={majority.clone()} class="majority">{ named("majority", &majority, *language) }</span>
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
                     <svg viewBox={view_box} role="group" aria-label={say!(language, "panel.roles")}>

@@ -15,6 +15,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Callback<Msg>) -> Html {
+    let explained = view.explained(language);
     let oninput = dispatch.reform(|event: InputEvent| {
         let words = event.target_unchecked_into::<HtmlInputElement>().value();
         Msg::Drawer(Ask::Words(words))
@@ -34,14 +35,14 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Callback<Ms
                     <input type="text" role="searchbox" placeholder={words} aria-label={words} value={view.words.clone()} autocomplete="off" {oninput} />
                     <div role="group" aria-label={say!(language, "rules-listed")}>{ for Listed::ALL.iter().map(kind) }</div>
                 </div>
-                if !view.explained.is_empty() {
-                    <dl class="explained">{ for view.explained.iter().map(|(word, says)| html! {
+                if !explained.is_empty() {
+                    <dl class="explained">{ for explained.iter().map(|(word, says)| html! {
                         <div key={*word}><dt>{ *word }</dt><dd>{ *says }</dd></div>
                     }) }</dl>
                 }
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
-                if view.chapters.is_empty() && view.explained.is_empty() { <p class="hint">{ say!(language, "rules-none") }</p> }
+                if view.chapters.is_empty() && explained.is_empty() { <p class="hint">{ say!(language, "rules-none") }</p> }
             </div>
             if let Some((told, setting, none)) = &view.off {
                 <footer>

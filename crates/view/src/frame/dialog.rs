@@ -28,8 +28,6 @@ pub enum Dialog {
         film: Option<FilmView>,
         /// The page in one file, if that is the form.
         page: Option<PageFile>,
-        /// True if the link leads to the beginning of the open lesson; none without one.
-        begins: Option<bool>,
     },
     /// A text that the browser refused to copy.
     Text(String),
@@ -77,7 +75,6 @@ impl Dialog {
                 text: scenario::print(&store.scenario()),
                 film: film(store),
                 page: (store.dialogs.shared == Shared::Page).then(|| page(store)),
-                begins: store.play.first_fragment().map(|_| !store.dialogs.is_here),
             },
             Opening::Text => Self::Text(store.dialogs.refused.clone()),
             Opening::Help => Self::Help(keys::help(language)),

@@ -2,7 +2,6 @@
 
 use super::question::{GoalView, QuestionView};
 use crate::state::store::Store;
-use scenario::Word;
 
 /// The open lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,8 +14,6 @@ pub struct LessonView {
     pub title: String,
     /// The text of the note; empty where only a question or a goal stands.
     pub note: String,
-    /// The words of Raft that the lesson says here for the first time.
-    pub words: Vec<Word>,
     /// The question of this note, or the one that it answers.
     pub question: Option<QuestionView>,
     /// The task of this note.
@@ -43,14 +40,11 @@ impl LessonView {
         let goal = GoalView::of(store, lesson);
         let section =
             if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
-        let before = notes.iter().take(lesson.place).map(|note| note.text.read(store.language));
-        let text = note.text.read(store.language);
         Some(Self {
-            words: Word::first_said(text, &before.collect::<Vec<_>>(), store.language),
             place: lesson.place + 1,
             of: notes.len(),
             title: lesson.scenario.title.read(store.language).to_owned(),
-            note: text.to_owned(),
+            note: note.text.read(store.language).to_owned(),
             question: QuestionView::of(store, lesson),
             is_left: goal.is_none() && store.play.lesson_is_left(),
             goal,

@@ -1,6 +1,7 @@
 //! The contents of the whole page at one moment, as plain values. Components draw them and know
 //! nothing else; [`Motion`] is the part that moves between two records.
 
+mod annex;
 mod branches;
 mod client;
 mod clock;
@@ -35,6 +36,7 @@ mod text;
 mod timeline;
 mod why;
 
+pub use annex::{Annex, ClusterRow};
 pub use branches::BranchView;
 pub use client::{Client, RequestState, RequestView};
 pub use cluster::{Cluster, Joint, ServerView};
@@ -49,7 +51,7 @@ pub use header::Header;
 pub use inspector::{Doing, Inspector, PeerView};
 pub use lamps::{Lamp, Lamps};
 pub use lesson::LessonView;
-pub use log::{ClusterRow, LogView};
+pub use log::LogView;
 pub use logs::{Cell, LogRow, Logs, Volatile};
 pub use marks::{LinkView, Mark};
 pub use menu::{Item, MenuView, Row as MenuRow, Section as MenuSection};

@@ -2,7 +2,7 @@
 
 use super::clock::clock;
 use crate::geometry::Occurs;
-use playback::{Observed, Seen};
+use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::{Language, say};
 use sim::{Edge, RoleChange, Standing};
@@ -18,8 +18,6 @@ pub struct Roles {
     pub occurs: Occurs,
     /// The number of votes for a majority, and the number of voters.
     pub majority: (usize, usize),
-    /// True if all that stand where learners do are no members any more.
-    pub has_left: bool,
 }
 
 /// One edge of the role diagram.
@@ -69,11 +67,6 @@ impl Roles {
             shown.servers.iter().any(|server| server.standing == standing)
                 || 0 < history.taken_by(edge, known).0
         };
-        let learns = |it: &&Seen| it.standing == Standing::Learner;
-        let mut outside = shown.servers.iter().filter(learns).peekable();
-        let members = shown.world.map(|world| world.configuration().0.members());
-        let has_left = outside.peek().is_some()
-            && members.is_some_and(|members| outside.all(|it| !members.contains(it.id)));
         let has_pre_vote = shown.world.is_some_and(|world| world.settings().raft.pre_vote);
         Self {
             servers: shown.servers.iter().map(|it| (it.id, it.standing, it.term)).collect(),
@@ -83,7 +76,6 @@ impl Roles {
                 learners: occurs(Standing::Learner, Edge::BecomesVoter),
             },
             majority: shown.majority,
-            has_left,
         }
     }
 }

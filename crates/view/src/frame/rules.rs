@@ -20,8 +20,6 @@ pub struct RulesView {
     pub words: String,
     /// The listed chapters.
     pub chapters: Vec<ChapterView>,
-    /// The words of Raft that are sought, with their meanings.
-    pub explained: Vec<(&'static str, &'static str)>,
     /// Runs with partial connectivity, by name and title.
     pub runs: Vec<Runs>,
     /// The number of rules that are off, and the setting that switches them all on.
@@ -67,6 +65,12 @@ pub struct RuleRow {
 }
 
 impl RulesView {
+    /// The words of Raft that are sought, with their meanings.
+    #[must_use]
+    pub fn explained(&self, language: Language) -> Vec<(&'static str, &'static str)> {
+        explained(&self.words, language)
+    }
+
     pub(super) fn of(store: &Store) -> Self {
         let (language, list) = (store.language, &store.drawer.rules);
         let off = store.timeline().world().settings().raft.off;
@@ -97,7 +101,6 @@ impl RulesView {
             listed: list.listed,
             words: list.words.clone(),
             chapters,
-            explained: explained(&list.words, language),
             runs: runs(store),
             off: setting.filter(|_| 0 < count).map(|setting| {
                 (say!(language, "rules-off", count = count), setting, Amount::Rules(RuleSet::NONE))

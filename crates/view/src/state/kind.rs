@@ -57,7 +57,6 @@ impl Msg {
             | Self::Dismiss
             | Self::Speak(_)
             | Self::Paint(_)
-            | Self::Explain(_)
             | Self::CloseAccount => Kind::View,
             Self::SelectMessage(_)
             | Self::Compose(_)
@@ -71,7 +70,6 @@ impl Msg {
             | Self::CopyRefused(_)
             | Self::NotSaved
             | Self::ShareAs(_)
-            | Self::ShareFromStart(_)
             | Self::Film(_)
             | Self::OpenRequest(_)
             | Self::NextNote
@@ -116,11 +114,6 @@ impl Ask {
             | Self::Shut
             | Self::Widen(_)
             | Self::OpenLog(..)
-            | Self::OpenLogs(_)
-            | Self::Grow(_)
-            | Self::CanFollow(_)
-            | Self::Follow(_)
-            | Self::ShowCluster(_)
             | Self::Patterns(_)
             | Self::LogUnit(_)
             | Self::ReadAgain

@@ -9,6 +9,7 @@ pub mod embed;
 pub mod film;
 pub(crate) mod groups;
 pub(crate) mod hunt;
+pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;
 pub mod learned;

@@ -8,7 +8,7 @@ use crate::state::film::Film;
 use crate::text::words::Language;
 use playback::Visit;
 use raft::{Index, NodeId, RequestId, Rule};
-use scenario::{Change, Profile, Word};
+use scenario::{Change, Profile};
 use sim::{Act, Amount, BranchId, Edge, MessageId, ReadBy, Setting, Time, Trouble, Ways};
 pub use trace::Unit;
 
@@ -147,10 +147,6 @@ pub enum Msg {
     Drawer(Ask),
     /// Give this branch a name; an empty one takes it away.
     Rename(BranchId, String),
-    /// Explain this word.
-    Explain(Word),
-    /// Share a lesson from its beginning, or this moment of it.
-    ShareFromStart(bool),
 }
 
 impl Msg {
@@ -282,16 +278,6 @@ pub enum Ask {
     EndComparison,
     /// Show the log of another cluster: the name of its file, and its contents.
     OpenLog(String, Vec<u8>),
-    /// The same for several files.
-    OpenLogs(Vec<(String, Vec<u8>)>),
-    /// More was written to the files of the log.
-    Grow(Vec<(String, Vec<u8>)>),
-    /// True if the browser can read the files again; then they can be followed.
-    CanFollow(bool),
-    /// Read on while the log grows, or no more.
-    Follow(bool),
-    /// Show this cluster of the log, by its place.
-    ShowCluster(usize),
     /// The patterns for its plain prints, as typed.
     Patterns(String),
     /// The unit of its times.

@@ -288,7 +288,8 @@ impl Store {
             Msg::NotSaved => self.notices.show(Notice::NotSaved),
             Msg::Copied => self.dialogs.copied = true,
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::ShareAs(_) | Msg::ShareFromStart(_) | Msg::Film(_) => self.choose_shared(msg),
+            Msg::ShareAs(shared) => self.dialogs.share_as(shared, &self.play),
+            Msg::Film(film) => self.dialogs.film = Some(film),
             Msg::FocusConsole => self.show_console(),
             Msg::Dismiss => self.notices.dismiss(),
             Msg::Speak(language) => self.language = language,
@@ -302,7 +303,6 @@ impl Store {
             Msg::PlayAgain => self.play_again(),
             Msg::Drawer(ask) => requests.extend(self.ask(ask)),
             Msg::Rename(id, name) => self.rename(id, name.trim()),
-            Msg::Explain(word) => self.notices.show(Notice::Word(word)),
         }
     }
 
@@ -458,17 +458,6 @@ impl Store {
         // The drawer has its place.
         self.drawer.tool = None;
         self.show_panel(Tab::Client);
-    }
-
-    /// Chooses the form in which the moment is shared.
-    fn choose_shared(&mut self, msg: Msg) {
-        if let Msg::ShareAs(shared) = msg {
-            self.dialogs.share_as(shared, &self.play);
-        } else if let Msg::ShareFromStart(is_so) = msg {
-            self.dialogs.share_from_start(is_so);
-        } else if let Msg::Film(film) = msg {
-            self.dialogs.film = Some(film);
-        }
     }
 
     fn open_dialog(&mut self, opening: Opening) {

@@ -122,8 +122,10 @@ const MOST_AT_FIRST: Span = Span::ms(6_000);
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::frame::Annex;
     use crate::frame::Frame;
     use crate::state::choice::{Jump, Theme};
+    use crate::state::intent::Intent;
     use crate::state::msg::{Ask, Msg};
     use crate::text::words::Language;
     use sim::ServerAct;
@@ -177,13 +179,6 @@ mod tests {
         assert_eq!(Frame::of(&store).header.servers, 5);
     }
 
-    fn show(store: &Store) -> crate::frame::LogView {
-        match Frame::of(store).drawer.map(|drawer| drawer.content) {
-            Some(crate::frame::Content::Log(view)) => view,
-            other => panic!("the log is open: {other:?}"),
-        }
-    }
-
     #[test]
     fn several_files_are_one_log_and_each_of_its_clusters_can_be_shown() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
@@ -195,15 +190,15 @@ mod tests {
         let one = [line("a", 1, 1), line("b", 1, 1)].concat();
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
         let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
-        store.update(Msg::Drawer(Ask::OpenLogs(files)));
-        let view = show(&store);
+        store.intend(Intent::OpenLogs(files));
+        let view = Annex::of(&store);
         let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
-        store.update(Msg::Drawer(Ask::ShowCluster(1)));
-        assert!(show(&store).clusters[1].is_shown);
+        store.intend(Intent::ShowCluster(1));
+        assert!(Annex::of(&store).clusters[1].is_shown);
     }
 
     #[test]
@@ -214,22 +209,22 @@ mod tests {
         };
         let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
         let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
-        store.update(Msg::Drawer(Ask::OpenLogs(files(&lines))));
-        assert_eq!(show(&store).follows, None);
-        store.update(Msg::Drawer(Ask::CanFollow(true)));
-        store.update(Msg::Drawer(Ask::Follow(true)));
+        store.intend(Intent::OpenLogs(files(&lines)));
+        assert_eq!(Annex::of(&store).follows, None);
+        store.intend(Intent::CanFollow(true));
+        store.intend(Intent::Follow(true));
         assert!(store.follows_log());
         lines.push(line(300, 3, 3));
-        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        store.intend(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (3, Time::ms(300)));
         store.update(Msg::Seek(Time::ms(100)));
         lines.push(line(400, 1, 4));
-        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        store.intend(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (1, Time::ms(100)));
         store.update(Msg::ToEnd);
         // A broken property is shown, also when more comes after it.
         lines.extend([line(500, 2, 4), line(600, 3, 5)]);
-        store.update(Msg::Drawer(Ask::Grow(files(&lines))));
+        store.intend(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (5, Time::ms(500)));
     }
 

@@ -4,6 +4,7 @@ mod compose;
 mod course;
 mod embed;
 mod hunt;
+mod intent;
 mod lesson;
 mod log;
 mod menu;

@@ -16,8 +16,6 @@ const COMMIT: &str = include_str!("../../released.txt");
 
 /// The crates that no program of others is written against.
 const OWN: [&str; 4] = ["peers", "xtask", "later", "web"];
-/// The model of the page, which grows with each thing that the page shows. Its tests must compile too.
-const MODEL: &str = "view";
 
 /// Compares today's crates with the last release, if the clone has it.
 pub(super) fn check() -> Outcome<Verdict> {
@@ -82,8 +80,11 @@ fn types(sources: &Tree) -> Types {
         else {
             continue;
         };
-        let is_own = name == MODEL || OWN.contains(&name.as_ref());
+        let is_own = OWN.contains(&name.as_ref());
         if first == "crates" && source == "src" && !is_own {
+            // Types of one name in two modules of the page's model are two types.
+            let module = folders.next().filter(|_| name == "view");
+            let name = module.map_or(name.to_string(), |module| format!("{name}/{module}"));
             read(&name, &text, &mut types);
         }
     }

@@ -131,7 +131,7 @@ fn card(
     let field = |(name, value): &(&'static str, String)| {
         let class = (SHORT < value.chars().count()).then_some("is-long");
         let name_of = match Word::of_field(name) {
-            Some(known) => word(known, name, language, dispatch),
+            Some(known) => word(known, name, language),
             None => html! { { name.to_string() } },
         };
         html! { <div key={format!("{name} {value}")} {class}><dt>{ name_of }</dt><dd>{ value }</dd></div> }

@@ -1,0 +1,85 @@
+//! The contents of the page that a frame cannot take: programs write its structs in full.
+
+use crate::state::choice::Opening;
+use crate::state::store::Store;
+use playback::told::count_broken;
+use playback::{Lesson, OpenLog};
+use scenario::{Language, Word, say};
+use sim::{Standing, World};
+use std::rc::Rc;
+use trace::Trace;
+
+/// The rest of the page at one moment. More may be added.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Annex {
+    /// The words of Raft that the lesson says here for the first time.
+    pub words: Vec<Word>,
+    /// True if all servers that stand where learners do were removed.
+    pub has_left: bool,
+    /// True if the shared link leads to the beginning of the open lesson; none without one.
+    pub begins: Option<bool>,
+    /// The clusters of the log, if it tells of several.
+    pub clusters: Vec<ClusterRow>,
+    /// True if the log is read on while it grows; none if the browser cannot do that.
+    pub follows: Option<bool>,
+}
+
+/// A cluster of a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterRow {
+    /// The name of its group or test.
+    pub name: String,
+    /// `3 servers, 2 elections`.
+    pub told: String,
+    /// `1 property broken`; none if nothing broke.
+    pub broken: Option<String>,
+    /// True if it is shown.
+    pub is_shown: bool,
+}
+
+impl Annex {
+    /// The annex of the frame that the store shows now.
+    #[must_use]
+    pub fn of(store: &Store) -> Self {
+        let (play, language) = (&store.play, store.language);
+        let shares = store.dialogs.open == Some(Opening::Share) && play.first_fragment().is_some();
+        Self {
+            words: play.lesson().map_or(Vec::new(), |lesson| words(lesson, language)),
+            has_left: play.log().is_none() && has_left(play.timeline().world()),
+            begins: shares.then_some(!store.dialogs.is_here),
+            clusters: play.log().map_or(Vec::new(), |log| clusters(log, language)),
+            follows: store.follows,
+        }
+    }
+}
+
+fn words(lesson: &Lesson, language: Language) -> Vec<Word> {
+    let notes = lesson.scenario.notes.iter().take(lesson.place + 1);
+    let texts: Vec<&str> = notes.map(|note| note.text.read(language)).collect();
+    texts.split_last().map_or(Vec::new(), |(text, before)| Word::first_said(text, before, language))
+}
+
+fn has_left(world: &World) -> bool {
+    let mut outside =
+        world.servers().iter().filter(|it| it.standing() == Standing::Learner).peekable();
+    outside.peek().is_some()
+        && outside.all(|it| !world.configuration().0.members().contains(it.node().id()))
+}
+
+fn clusters(log: &OpenLog, language: Language) -> Vec<ClusterRow> {
+    if log.clusters.len() < 2 {
+        return Vec::new();
+    }
+    let row = |trace: &Rc<Trace>| {
+        let (servers, leaders) = (trace.servers().len(), trace.leaders().len());
+        let broken = trace.broken().len();
+        ClusterRow {
+            name: trace.name().unwrap_or("–").to_owned(),
+            told: say!(language, "log-cluster-told", servers = servers, leaders = leaders),
+            broken: (0 < broken).then(|| count_broken(broken, language)),
+            is_shown: Rc::ptr_eq(trace, &log.trace),
+        }
+    };
+    log.clusters.iter().map(row).collect()
+}

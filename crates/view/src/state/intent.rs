@@ -1,0 +1,23 @@
+//! The messages that [`Msg`](crate::state::msg::Msg) cannot take: programs match that enum in full.
+
+use scenario::Word;
+
+/// A message to the page. More may be added.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Intent {
+    /// Explain this word.
+    Explain(Word),
+    /// Share a lesson from its beginning, or this moment of it.
+    ShareFromStart(bool),
+    /// Show files as one log, each with its name and its contents.
+    OpenLogs(Vec<(String, Vec<u8>)>),
+    /// More was written to the files of the log.
+    Grow(Vec<(String, Vec<u8>)>),
+    /// True if the browser can read the files again; then they can be followed.
+    CanFollow(bool),
+    /// Read on while the log grows, or no more.
+    Follow(bool),
+    /// Show this cluster of the log, by its place.
+    ShowCluster(usize),
+}

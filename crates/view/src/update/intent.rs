@@ -1,0 +1,25 @@
+//! The effect of each [`Intent`].
+
+use crate::state::intent::Intent;
+use crate::state::notice::Notice;
+use crate::state::store::{Request, Store};
+
+impl Store {
+    /// Handles an intent, as [`Store::update`] handles a message.
+    pub fn intend(&mut self, intent: Intent) -> Vec<Request> {
+        let before = self.play.now();
+        match intent {
+            Intent::Explain(word) => self.notices.show(Notice::Word(word)),
+            Intent::ShareFromStart(is_so) => self.dialogs.share_from_start(is_so),
+            Intent::OpenLogs(files) => self.open_logs(files),
+            Intent::Grow(files) => self.grow_log(files),
+            Intent::CanFollow(can) => self.follows = can.then_some(false),
+            Intent::Follow(does) => self.follow_log(does),
+            Intent::ShowCluster(place) => self.show_cluster(place),
+        }
+        if before != self.play.now() {
+            self.window_shows_now();
+        }
+        Vec::new()
+    }
+}
