@@ -1,7 +1,7 @@
 //! Every sum that is printed is that of the decision, also while members change.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use raft::{Rule, RuleSet};
+use raft::Rule;
 use scenario::{Language, explain_in, parse};
 use sim::{Record, Time, Timeline};
 use std::fmt::Write;
@@ -68,7 +68,7 @@ fn said(record: &Record, rule: Rule) -> Option<String> {
 
 #[test]
 fn a_printed_sum_is_enough_exactly_where_it_decides() {
-    let (mut counted, mut joint, mut decided) = (0, 0, RuleSet::NONE);
+    let (mut counted, mut joint, mut decided) = (0, 0, Vec::new());
     for seed in 0..150 {
         let text = storm(seed);
         let scenario = parse(&text).unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -93,10 +93,10 @@ fn a_printed_sum_is_enough_exactly_where_it_decides() {
                 let is_enough = sums.iter().all(|(agree, needed)| needed <= agree);
                 assert!(!sums.is_empty(), "{says}");
                 assert_eq!(is_enough, rule != Rule::LosesQuorum, "seed {seed}: {says}");
-                decided = decided.with(rule);
+                decided.push(rule);
             }
         }
     }
-    assert!(DECISIONS.iter().all(|rule| decided.contains(*rule)), "{decided:?}");
+    assert!(DECISIONS.iter().all(|rule| decided.contains(rule)));
     assert!(500 < counted && 5 < joint, "{counted} sums, {joint} of them of two configurations");
 }

@@ -77,7 +77,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
 #[test]
 fn what_is_printed_reads_as_it_was_whatever_it_says() {
     let mut seen: BTreeMap<String, u32> = BTreeMap::new();
-    for seed in 0..2_000 {
+    for seed in 0..3_000 {
         let scenario = common::scenario(seed);
         let text = print(&scenario);
         match parse(&text) {

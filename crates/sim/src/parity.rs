@@ -25,7 +25,9 @@ pub const END: Time = Time::ms(3_000);
 pub const WRITTEN: u64 = 20;
 /// The runs of Raft. Those after them elect leaders as in Paxos.
 const OF_RAFT: u64 = 220;
-const RUNS: u64 = 240;
+/// The last run of Paxos. Those after it are of Raft again, and repair losses.
+const OF_PAXOS: u64 = 240;
+const RUNS: u64 = 250;
 const ACTS: u64 = 100;
 
 /// The digest at [`END`] of the run of this seed.
@@ -93,6 +95,7 @@ fn settings(seed: u64) -> Settings {
         group_wait: Span::ZERO,
         batch_wait: Span::ZERO,
         own: None,
+        repairs_losses: false,
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
             eager_commit: nth(&[1, 0], 2) == 1,
@@ -140,7 +143,8 @@ fn any_settings(seed: u64) -> Settings {
             setting.set(&mut settings, any_amount(setting.bounds, draw(64 + number)));
         }
     }
-    settings.raft.paxos = OF_RAFT < seed;
+    settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
+    settings.repairs_losses = OF_PAXOS < seed;
     settings
 }
 
@@ -195,9 +199,9 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // The way in which leaders are elected never changes, and its row leaves the older
-                // runs as they are.
-                let rows = Setting::ALL.iter().filter(|row| row.name != "raft paxos");
+                // These two never change in a run, and their rows leave the older runs as they are.
+                let later = ["raft paxos", "raft repair-losses"];
+                let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))
             }

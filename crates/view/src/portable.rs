@@ -46,7 +46,11 @@ pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) ->
         page = with(page, ELSEWHERE, &format!("{home}#{run}"));
     }
     let page = with(with(page, RUN, run), HOME, home);
-    if page.contains(WAITS) { page } else { page.replacen("<html ", WAITS, 1) }
+    if page.contains(WAITS) || !page.contains(ELSEWHERE) {
+        page
+    } else {
+        page.replacen("<html ", WAITS, 1)
+    }
 }
 
 /// The same with the log of another cluster, which it shows at once.

@@ -138,7 +138,7 @@ fn parted(list: &str) -> Vec<&str> {
 mod tests {
     use super::*;
 
-    const PAGE: &str = "<head><meta content=\"style-src 'self'\"><link rel=\"stylesheet\" href=\"./a.css\"/></head>\
+    const PAGE: &str = "<head><meta content=\"style-src 'self'\"><script>a()</script><link rel=\"stylesheet\" href=\"./a.css\"/></head>\
         <body><main class=\"panels of-why\"><i></i></main><script src=\"./loader.js\"></script></body>";
 
     #[test]

@@ -134,7 +134,8 @@ impl Playback {
             };
             notes.find(|(place, _)| asks(place)).map(|(_, note)| note.moment.at)
         });
-        next.map_or(Time(u64::MAX), |at| at.max(self.timeline.now()))
+        // A moment behind the question has given its answer away already.
+        next.filter(|at| self.timeline.now() <= *at).unwrap_or(Time(u64::MAX))
     }
 
     /// The address at which an open lesson begins; none without one, or if no link can hold it.

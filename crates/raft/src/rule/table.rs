@@ -347,7 +347,7 @@ rules! {
     "In Paxos the new leader takes for each index the entry with the greatest term that it or its voters have, and writes it again with its own term."
 
     /// In Paxos, an entry takes the place of another one, and what follows stays.
-    ReplacesEntries = 97 { first: Index, last: Index } "replaces-entries" "our addition to Howard §3"
+    ReplacesEntries = 97 { first: Index, last: Index } "replaces-entries" "Howard §3, our addition"
     "In Paxos each index is decided by itself: a new entry replaces the one in its place, and the entries after it stay."
 
     /// A change of the servers or a snapshot is refused, because Paxos as stated here has neither.

@@ -208,7 +208,7 @@ impl Setting {
         29 "client sessions" Clients Live Number(0, 1_000) = 0 => clients.sessions;
         30 "client timeout" Clients Live Span(Span::ZERO, LONGEST) = Span::ZERO => clients.timeout;
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
-        37 "raft repair-losses" Mechanisms Live Switch = false => repairs_losses;
+        37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
         14 "rules off" Rules Live Rules = RuleSet::NONE => raft.off;
     };
