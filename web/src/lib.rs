@@ -17,6 +17,8 @@ mod markup;
 pub mod page;
 mod panel;
 mod ports;
+mod preferences;
 mod rest;
+mod scene;
 mod ticker;
 mod whole;

@@ -277,6 +277,30 @@ pub(crate) fn go_to(fragment: &str) {
     }
 }
 
+/// Shows the page in full screen, or no more. A browser that refuses leaves it in its window.
+pub(crate) fn fill_screen(fills: bool) {
+    let Some(root) = document().document_element().filter(|_| fills != is_full_screen()) else {
+        return;
+    };
+    let (target, name): (JsValue, _) = if fills {
+        (root.into(), "requestFullscreen")
+    } else {
+        (document().into(), "exitFullscreen")
+    };
+    let asked = js_sys::Reflect::get(&target, &name.into())
+        .and_then(|ask| ask.dyn_into::<js_sys::Function>()?.call0(&target));
+    if let Ok(answer) = asked.and_then(JsCast::dyn_into::<js_sys::Promise>) {
+        wasm_bindgen_futures::spawn_local(async {
+            drop(wasm_bindgen_futures::JsFuture::from(answer).await)
+        });
+    }
+}
+
+/// True if the page fills the screen.
+pub(crate) fn is_full_screen() -> bool {
+    document().fullscreen_element().is_some()
+}
+
 /// The number of processors, as far as the browser tells.
 pub(crate) fn processors() -> u32 {
     window().navigator().hardware_concurrency() as u32

@@ -100,6 +100,7 @@ test('a reload in a lesson shows the lesson at its note', async (t) => {
   await leaps(page, 'Lessons');
   await page.getByRole('dialog').getByRole('button', { name: /cut-off leader/ }).click();
   await page.waitForFunction(() => location.hash === '#lesson/cut-off-leader');
+  await leaps(page, 'Open the lab here');
   await leaps(page, 'Next');
   await page.waitForFunction(() => document.querySelectorAll('.steps .is-done').length === 1, undefined, { timeout: 20_000 });
   await settles(page);
@@ -181,10 +182,10 @@ test('a link that is typed into the address wins over what was kept', async (t) 
   await crash(page, 'S5');
   await settles(page);
   await page.evaluate(() => { location.hash = '#lesson/clean-election'; });
-  await page.locator('.lesson .note').waitFor();
+  await page.locator('.telling').waitFor();
   await watched.assertClean();
   await page.reload();
-  await page.locator('.lesson .note').waitFor();
+  await page.locator('.telling').waitFor();
   assert.match(page.url(), /#lesson\/clean-election$/);
 });
 

@@ -57,11 +57,11 @@ const QUESTION = {
 /** By the window, and by the address of the run. */
 const CASES = [
   [1366, 650, '', STATES],
-  [1366, 650, 'lesson/cut-off-leader', LESSON],
-  [1366, 650, 'lesson/up-to-date-log', QUESTION],
-  [1920, 940, 'lesson/raft-and-paxos', LESSON],
+  [1366, 650, 'lesson/cut-off-leader;lab', LESSON],
+  [1366, 650, 'lesson/up-to-date-log;lab', QUESTION],
+  [1920, 940, 'lesson/raft-and-paxos;lab', LESSON],
   [390, 844, '', SOME],
-  [390, 844, 'lesson/cut-off-leader', LESSON],
+  [390, 844, 'lesson/cut-off-leader;lab', LESSON],
 ];
 
 /** Opens a run in the page that is there: a window is sooner emptied than opened. Its address is new each

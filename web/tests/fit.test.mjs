@@ -30,7 +30,7 @@ const LESSON = [
 const LEADER = [['what a leader knows of the others', '.peers tr', 'selection']];
 const STATES = [
   ['at rest', '', ALWAYS, []],
-  ['in a lesson', '#lesson/cut-off-leader', [...ALWAYS, ...LESSON], LEADER],
+  ['in a lesson', '#lesson/cut-off-leader;lab', [...ALWAYS, ...LESSON], LEADER],
 ];
 
 const here = together();

@@ -5,8 +5,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import axe from 'axe-core';
-import { becomes, openPage, stands, together } from './support/browser.mjs';
+import { becomes, openPage, together } from './support/browser.mjs';
+import { faults } from './support/faults.mjs';
 
 const here = together();
 
@@ -124,17 +124,11 @@ for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1024, 700],
 test('axe finds nothing, before and after a crash, in both themes and languages', async (t) => {
   for (const [locale, colorScheme] of [['en-US', 'light'], ['ko-KR', 'dark']]) {
     const { page, button, offered } = await front(t, { locale, colorScheme });
-    await page.evaluate(axe.source);
-    const faults = async () => {
-      await stands(page);
-      const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
-      return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 200)}`));
-    };
-    assert.deepEqual(await faults(), []);
+    assert.deepEqual(await faults(page), []);
     await button.click();
-    assert.deepEqual(await faults(), []);
+    assert.deepEqual(await faults(page), []);
     await offered();
-    assert.deepEqual(await faults(), []);
+    assert.deepEqual(await faults(page), []);
   }
 });
 

@@ -17,13 +17,13 @@ async function open(t, fragment = '#lab', options = {}) {
     /** The same for a page that was loaded again, which asks for its files again. */
     noErrors: () => assert.deepEqual([watched.consoleErrors, watched.pageErrors, watched.violations], [[], [], []]),
     button: (name) => page.getByRole('button', { name, exact: true }),
-    place: () => page.locator('.lesson .place').textContent(),
+    place: () => page.locator('.lesson .place, .telling-turn > span').textContent(),
   };
 }
 
 test('a question is answered by a server, by a button and by a key, and the run shows who was right', async (t) => {
   const answer = async (press, yours) => {
-    const { page, button, place, clean } = await open(t, '#lesson/up-to-date-log');
+    const { page, button, place, clean } = await open(t, '#lesson/up-to-date-log;lab');
     await button('Next').click();
     await becomes(place, (text) => text === '2 of 5');
     await page.getByText('Press a server to answer').waitFor();
@@ -42,7 +42,7 @@ test('a question is answered by a server, by a button and by a key, and the run 
 });
 
 test('a task is done by acting on the cluster, and can be begun again', async (t) => {
-  const { page, button, place, clean } = await open(t, '#lesson/majorities');
+  const { page, button, place, clean } = await open(t, '#lesson/majorities;lab');
   for (let note = 2; note <= 5; note += 1) {
     await button('Next').click();
     await becomes(place, (text) => text === `${note} of 5`);
@@ -95,7 +95,7 @@ test('a lesson that was written here stays in the list and can be saved', async 
   await page.waitForSelector('.stage .server');
   await button('Lessons').click();
   await page.getByRole('button', { name: 'My own', exact: true }).click();
-  await page.locator('header .title', { hasText: 'My own' }).waitFor();
+  await page.locator('.telling h1', { hasText: 'My own' }).waitFor();
   await noErrors();
 });
 
@@ -108,7 +108,7 @@ const isInSight = (element) => {
 
 for (const [width, height] of [[1280, 585], [1366, 650]]) {
   test(`beside an open tool every answer is in sight, and so is a mistake, at ${width}×${height}`, async (t) => {
-    const { page, button, noErrors } = await open(t, '#lesson/way-of-a-command', { width, height });
+    const { page, button, noErrors } = await open(t, '#lesson/way-of-a-command;lab', { width, height });
     await button('Rules').click();
     await page.locator('.answers button').first().waitFor();
     for (const answer of await page.locator('.answers button').all()) {

@@ -5,9 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { finding } from './support/finding.mjs';
+import { following } from './support/following.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
-import { launch, openPage, serveDist, servePages } from './support/browser.mjs';
+import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
 
 const root = new URL('../../', import.meta.url);
 const ROUNDS = 15;
@@ -186,7 +187,7 @@ const browser = await launch();
 // Another build, to compare with: DIST=/its/folder.
 const dist = await serveDist(process.env.DIST);
 try {
-  console.table(await loading(browser, process.env.DIST));
+  console.table(await loading(browser, [DIST, process.env.DIST].filter(Boolean)));
   await navigation(browser, dist.lab);
   for (const [servers, fragment] of [[5, '#lab'], [25, CROWD]]) {
     const spent = await frames(browser, dist.url + fragment, 10);
@@ -201,6 +202,7 @@ try {
   }
   const { opened, step, longest } = await million(browser, dist.lab);
   console.log(`a log of a million lines: ${opened} ms until it is shown; a step in it ${step} ms, at most ${longest} ms`);
+  console.log('ms behind a log that grows by 1,000 lines a second:', await following(browser, dist.lab));
   await engine(browser);
 } finally {
   await browser.close();

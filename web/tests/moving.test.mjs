@@ -44,7 +44,7 @@ test('it stands still for readers who want less motion, and is dark for those wh
 });
 
 test('Share draws the last moments of the run, and its ends can be moved', async (t) => {
-  const watched = await openPage(here.browser, `${here.dist.url}#lesson/cut-off-leader`, { ready: '.lesson .note' });
+  const watched = await openPage(here.browser, `${here.dist.url}#lesson/cut-off-leader;lab`, { ready: '.lesson .note' });
   t.after(() => watched.close());
   const { page } = watched;
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -57,7 +57,7 @@ test('what was loaded once opens without a network, at any link, and asks nobody
   const later = await context.newPage();
   const failed = [];
   later.on('requestfailed', (request) => failed.push(request.url()));
-  await later.goto(`${dist.url}?utm_source=x#lesson/cut-off-leader`);
+  await later.goto(`${dist.url}?utm_source=x#lesson/cut-off-leader;lab`);
   await there(later);
   assert.equal(await later.locator('.lesson .name').textContent(), 'A cut-off leader cannot commit');
   await later.goto(`${dist.url}gallery.html`);

@@ -338,7 +338,7 @@ test('a broken or newer link is said beside a working cluster', async (t) => {
 test('a lesson is read to its end, in both languages', async (t) => {
   for (const [locale, next] of [['en-US', 'Next'], ['ko-KR', '다음']]) {
     // After the last one no other is offered, which would take the place of the dots.
-    const { page, button, clean } = await open(t, '#lesson/stale-read', { locale });
+    const { page, button, clean } = await open(t, '#lesson/stale-read;lab', { locale });
     const place = page.locator('.lesson .place');
     const [, count] = (await place.innerText()).match(/\d+/g).map(Number).sort((a, b) => a - b);
     const notes = new Set();
@@ -405,7 +405,7 @@ test('on a phone the whole timeline opens, with its jumps and its overview', asy
 });
 
 test('a word tells its meaning when it is pressed, and the search among the rules knows it', async (t) => {
-  const { page, button, clean } = await open(t, '#lesson/raft-and-paxos');
+  const { page, button, clean } = await open(t, '#lesson/raft-and-paxos;lab');
   await page.locator('.logs .word', { hasText: 'applied' }).first().click();
   await page.locator('.notices').getByText('applied: Carried out by the server itself, after it was committed.').waitFor();
   const inNote = page.locator('.lesson .note .word').first();

@@ -236,7 +236,7 @@ for (const [what, makeItSo] of Object.entries(BREAKS)) {
     for (const [locale, again] of [['en-US', 'Try again'], ['ko-KR', '다시 시도']]) {
       const page = await fresh(t, { locale });
       await makeItSo(page);
-      await page.goto(`${here.dist.url}#lesson/cut-off-leader`);
+      await page.goto(`${here.dist.url}#lesson/cut-off-leader;lab`);
       const card = page.getByRole('alert');
       await card.waitFor();
       assert.ok((await page.locator('.card code').textContent()).length > 5);

@@ -48,7 +48,7 @@ async function open(t, file) {
 
 test('saved by Share, it opens from a disk at the same moment, searches, and is saved again', async (t) => {
   const made = await folder(t);
-  const served = await openPage(here.browser, `${here.dist.url}#lesson/cut-off-leader`, { ready: '.lesson .note' });
+  const served = await openPage(here.browser, `${here.dist.url}#lesson/cut-off-leader;lab`, { ready: '.lesson .note' });
   t.after(() => served.close());
   await served.page.keyboard.press('End');
   const first = join(made, 'first.html');
@@ -89,7 +89,7 @@ test('raft-lab writes such a file', async (t) => {
   const file = join(await folder(t), 'split-votes.html');
   await promisify(execFile)(LAB, ['page', 'lesson/split-votes', '--page', DIST, '-o', file]);
   const copy = await open(t, file);
-  await copy.page.locator('.lesson .note').waitFor();
+  await copy.page.locator('.telling').waitFor();
   await copy.assertClean();
 });
 

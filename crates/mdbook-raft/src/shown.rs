@@ -8,6 +8,7 @@ use scenario::ParseError;
 use view::choice::{Panel, Tab};
 use view::embed::Embed;
 use view::frame::Frame;
+use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
 
@@ -63,7 +64,7 @@ impl Shown {
         let picture = if options.iter().any(|(name, _)| name == MOVING) {
             play(&picture, &store, &embed).map_err(first)?
         } else {
-            picture.draw(&store).map_err(|why| first(why.to_string()))?
+            picture.draw_on(&store, stage(&store, &embed)).map_err(|why| first(why.to_string()))?
         };
         // A text inside would be too long for many an address; the link says the same.
         let run = if has_text {
@@ -109,7 +110,12 @@ fn play(picture: &Picture, store: &Store, embed: &Embed) -> Result<String, Strin
     let until = embed.end().filter(|end| from < *end);
     let until = until.ok_or(format!("{MOVING}: expected an end after {from}, such as end=2s"))?;
     let passage = Passage { from, until, slower: embed.slower() };
-    picture.play(store, passage).map_err(|why| why.to_string())
+    picture.play_on(store, passage, stage(store, embed)).map_err(|why| why.to_string())
+}
+
+/// The size of the stage, if the fence asks for it and it has room for the run.
+fn stage(store: &Store, embed: &Embed) -> Option<Plan> {
+    embed.has_stage().then(|| Plan::of(&store.scenario())).flatten()
 }
 
 /// The mistake, with a guess at the intended text.

@@ -9,7 +9,9 @@ use std::io::{Read, Write, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::choice::{Panel, Theme};
+use view::embed::STAGE;
 use view::embed::rate;
+use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
 
@@ -26,7 +28,7 @@ struct Asked {
     /// The file to write; one that ends in .png gets a PNG.
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Of cluster, logs, roles, timeline, why.
+    /// Of cluster or stage, logs, roles, timeline, why.
     #[arg(long, default_value = "cluster,why", value_parser = panels)]
     panels: Panels,
     /// Light, dark, or auto for a moving picture that follows the reader.
@@ -61,8 +63,19 @@ struct Asked {
     png: Option<f32>,
 }
 
-/// The panels of a picture. Clap takes a bare `Vec` for an option that is repeated.
-type Panels = std::sync::Arc<[Panel]>;
+/// The panels of a picture.
+#[derive(Clone, Debug)]
+struct Panels {
+    all: Vec<Panel>,
+    /// True if the stage is drawn in the place of the cluster.
+    has_stage: bool,
+}
+
+impl Panels {
+    fn stage(&self, store: &view::store::Store) -> Option<Plan> {
+        self.has_stage.then(|| Plan::of(&store.scenario())).flatten()
+    }
+}
 
 /// Runs the command with these arguments, under the `name` by which its help calls it. It fails with 2 if
 /// it cannot read them or the run, and with 1 if it cannot write.
@@ -109,7 +122,7 @@ fn picture(asked: &Asked) -> Result<Picture, String> {
     }
     let usual = if moves { Theme::System } else { Theme::Light };
     let theme = asked.theme.unwrap_or(usual);
-    Ok(Picture { panels: asked.panels.to_vec(), theme, width: asked.width })
+    Ok(Picture { panels: asked.panels.all.clone(), theme, width: asked.width })
 }
 
 /// The scale of a PNG; none for an SVG.
@@ -173,7 +186,7 @@ fn told(asked: &Asked) -> Result<Vec<u8>, String> {
     if asked.from.is_some() || asked.to.is_some() {
         return moving(asked, &picture, &store);
     }
-    let svg = picture.draw(&store).map_err(|why| why.to_string())?;
+    let svg = picture.draw_on(&store, asked.panels.stage(&store)).map_err(|why| why.to_string())?;
     match scale_of(asked) {
         None => Ok(svg.into_bytes()),
         Some(scale) => drawn(&svg, scale),
@@ -192,7 +205,10 @@ fn moving(asked: &Asked, picture: &Picture, store: &Store) -> Result<Vec<u8>, St
         return Err(format!("--to: expected a moment after {from}, found {until}"));
     }
     let passage = Passage { from, until, slower: asked.speed };
-    picture.play(store, passage).map(String::into_bytes).map_err(|why| why.to_string())
+    picture
+        .play_on(store, passage, asked.panels.stage(store))
+        .map(String::into_bytes)
+        .map_err(|why| why.to_string())
 }
 
 #[cfg(feature = "png")]
@@ -230,12 +246,14 @@ fn span(value: &str) -> Result<(Time, Time), String> {
 }
 
 fn panels(value: &str) -> Result<Panels, String> {
-    let names = "cluster, logs, roles, timeline, why";
+    let names = "cluster, logs, roles, timeline, why, stage";
     let named = |name: &str| {
+        let name = if name == STAGE { Panel::Cluster.id() } else { name };
         let panel = Panel::all().find(|panel| panel.id() == name);
         panel.ok_or(format!("expected {names}, found {name}"))
     };
-    value.split(',').map(named).collect()
+    let all = value.split(',').map(named).collect::<Result<_, _>>()?;
+    Ok(Panels { all, has_stage: value.split(',').any(|name| name == STAGE) })
 }
 
 fn theme(value: &str) -> Result<Theme, String> {

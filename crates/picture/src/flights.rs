@@ -5,7 +5,7 @@ use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
 use raft::{NodeId, Timer};
 use sim::{Fate, MessageId, MessageKind, Span, Standing, Time, World};
-use view::geometry::{Point, Ring, Round, along, path, translate};
+use view::geometry::{Point, Round, along, path, translate};
 
 /// Everything that moved so far.
 #[derive(Debug)]
@@ -69,7 +69,12 @@ impl Flights {
     }
 
     /// Takes in the world at this moment.
-    pub(crate) fn see(&mut self, world: &World, ring: &Ring, now: Time) {
+    pub(crate) fn see(
+        &mut self,
+        world: &World,
+        place: &dyn Fn(NodeId) -> Option<Point>,
+        now: Time,
+    ) {
         let palette = self.palette;
         let flying = world.messages().filter(|flight| flight.fate != Fate::Waits);
         let flying = flying.filter_map(|flight| {
@@ -78,7 +83,7 @@ impl Flights {
                 kind: MessageKind::from(&flight.message.body),
                 colour: palette.term(flight.message.term).line,
                 is_doomed: flight.fate == Fate::LostHalfway,
-                ends: (ring.place(flight.id.from)?, ring.place(flight.id.to)?),
+                ends: (place(flight.id.from)?, place(flight.id.to)?),
                 sent: (flight.sent_at, flight.arrives_at),
             })
         });
@@ -92,7 +97,7 @@ impl Flights {
             let (server, term) = (server.node().id(), server.node().current_term());
             Some(Timeout {
                 server,
-                place: ring.place(server)?,
+                place: place(server)?,
                 colour: palette.term(term).line,
                 runs: running.runs(Timer::Election)?,
             })

@@ -22,6 +22,7 @@ mod pen;
 #[cfg(feature = "png")]
 mod png;
 mod roles;
+mod stage;
 mod timeline;
 
 #[cfg(feature = "command")]
@@ -38,6 +39,7 @@ use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
 use view::msg::Msg;
+use view::stage::{Plan, Scene, caption};
 use view::store::Store;
 use view::words::Language;
 
@@ -102,6 +104,14 @@ impl Picture {
     /// # Errors
     /// A panel that no picture has.
     pub fn draw(&self, store: &Store) -> Result<String, NoPicture> {
+        self.draw_on(store, None)
+    }
+
+    /// The same with a stage of this size in the place of the cluster, if one is given.
+    ///
+    /// # Errors
+    /// A panel that no picture has.
+    pub fn draw_on(&self, store: &Store, stage: Option<Plan>) -> Result<String, NoPicture> {
         self.check()?;
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
@@ -113,18 +123,29 @@ impl Picture {
         let motion = Motion::of(&store);
         let palette = Palette::of(self.theme);
         let mut pen = Pen::new(palette, frame.language);
-        self.panels(&mut pen, &frame, &motion);
+        let scene = stage.map(|plan| staged(&store, plan));
+        self.panels(&mut pen, &frame, &motion, scene.as_ref());
         let size = (width, pen.height() + 10.0);
         let said = in_words(&frame);
         Ok(whole(&frame, palette, (&motion.clock, &said), &pen.into_text(), size))
     }
 
     /// Draws every panel below the title.
-    fn panels(&self, pen: &mut Pen, frame: &Frame, motion: &Motion) {
+    fn panels(
+        &self,
+        pen: &mut Pen,
+        frame: &Frame,
+        motion: &Motion,
+        stage: Option<&(Scene, String)>,
+    ) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         pen.down(Self::TITLE);
+        if let Some((scene, sentence)) = stage {
+            stage::draw(pen, scene, sentence, width);
+        }
         for panel in &self.panels {
             match panel {
+                Panel::Cluster if stage.is_some() => {}
                 Panel::Cluster => cluster::draw(pen, frame, motion, width),
                 Panel::Tab(Tab::Logs) => logs::draw(pen, frame, width),
                 Panel::Tab(Tab::Roles) => roles::draw(pen, frame, width),
@@ -133,6 +154,13 @@ impl Picture {
             }
         }
     }
+}
+
+/// The stage at the store's moment, and its sentence.
+fn staged(store: &Store, plan: Plan) -> (Scene, String) {
+    let scene = Scene::of(store.playback(), plan, store.language());
+    let sentence = caption(store.playback(), &scene.stage, store.language());
+    (scene, sentence)
 }
 
 /// The sheet around the drawing, with its title, its time and its description.

@@ -7,7 +7,8 @@ use crate::flights::Flights;
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
-use crate::{NoPicture, Picture, cluster, in_words, logs, palette, whole};
+use crate::stage::Room;
+use crate::{NoPicture, Picture, cluster, in_words, logs, palette, staged, whole};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
@@ -15,6 +16,7 @@ use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
 use view::msg::Msg;
+use view::stage::{Plan, Stage};
 use view::store::Store;
 
 /// The most records of a moving picture.
@@ -66,18 +68,32 @@ impl Picture {
     /// # Errors
     /// A panel that no moving picture has, or that too much happens.
     pub fn play(&self, store: &Store, passage: Passage) -> Result<String, NoMotion> {
+        self.play_on(store, passage, None)
+    }
+
+    /// The same with a stage of this size in the place of the cluster, if one is given.
+    ///
+    /// # Errors
+    /// A panel that no moving picture has, or that too much happens.
+    pub fn play_on(
+        &self,
+        store: &Store,
+        passage: Passage,
+        stage: Option<Plan>,
+    ) -> Result<String, NoMotion> {
         self.check().map_err(NoMotion::Panel)?;
         if self.panels.contains(&Panel::Timeline) {
             return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
         }
         let (palette, Passage { from, until, slower }) = (Palette::of(self.theme), passage);
         let pace = Pace::new(from, until, slower);
-        let mut scenes = Scenes::new(self, store, passage);
+        let mut scenes = Scenes::new(self, store, passage, stage);
         let first = Frame::of(&scenes.store);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
         scenes.play()?;
-        let radius = cluster::ring(&first, scenes.picture.width).radius;
+        let radius =
+            scenes.room().map_or(cluster::ring(&first, scenes.picture.width).radius, Room::radius);
         let moved = scenes.flights.draw(pace, radius);
         let moves = scenes.parts.develop(pace, (cluster::FLIGHTS, &moved));
         let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
@@ -108,6 +124,7 @@ struct Scenes {
     /// The panels whose height is always the same come first.
     picture: Picture,
     store: Store,
+    stage: Option<Plan>,
     until: Time,
     parts: Parts,
     flights: Flights,
@@ -117,7 +134,7 @@ struct Scenes {
 }
 
 impl Scenes {
-    fn new(picture: &Picture, store: &Store, passage: Passage) -> Self {
+    fn new(picture: &Picture, store: &Store, passage: Passage, stage: Option<Plan>) -> Self {
         let Passage { from, until, .. } = passage;
         let order = [Panel::Cluster, Panel::Tab(Tab::Roles), Panel::Tab(Tab::Logs)];
         let panels = order.into_iter().filter(|panel| picture.panels.contains(panel)).collect();
@@ -132,6 +149,7 @@ impl Scenes {
         Self {
             picture: Picture { panels, theme: picture.theme, width },
             store,
+            stage,
             until,
             parts: Parts::default(),
             flights: Flights::new(Palette::of(picture.theme)),
@@ -142,8 +160,31 @@ impl Scenes {
 
     fn draw(&self, frame: &Frame, motion: &Motion) -> Pen {
         let mut pen = Pen::new(Palette::of(self.picture.theme), frame.language);
-        self.picture.panels(&mut pen, frame, motion);
+        let mut stage = self.stage.map(|plan| staged(&self.store, plan));
+        // Without a motion, messages and timers are animated by themselves.
+        if let Some((scene, _)) = stage.as_mut().filter(|_| *motion == Motion::default()) {
+            scene.stage.flights.clear();
+            scene.stage.servers.iter_mut().for_each(|actor| actor.waited = None);
+        }
+        self.picture.panels(&mut pen, frame, motion, stage.as_ref());
         pen
+    }
+
+    fn room(&self) -> Option<Room> {
+        self.stage.map(|plan| Room { width: self.picture.width, columns: plan.columns })
+    }
+
+    /// Takes in the messages and timers of this moment.
+    fn see(&mut self, frame: &Frame, now: Time) {
+        let ring = cluster::ring(frame, self.picture.width);
+        let stage = self.room().map(|room| (room, Stage::of(self.store.playback())));
+        let place = |id| match &stage {
+            Some((room, stage)) => {
+                stage.servers.iter().find(|it| it.id == id).map(|it| room.place(it))
+            }
+            None => ring.place(id),
+        };
+        self.flights.see(self.store.timeline().world(), &place, now);
     }
 
     /// Draws every record up to the end.
@@ -156,7 +197,7 @@ impl Scenes {
             if MOST < count {
                 return Err(NoMotion::TooMuch(now));
             }
-            self.flights.see(world, &cluster::ring(&frame, self.picture.width), now);
+            self.see(&frame, now);
             let pen = self.draw(&frame, &Motion::default());
             self.height = self.height.max(pen.height());
             self.parts.add(now, pen.into_parts());
@@ -172,8 +213,7 @@ impl Scenes {
             }
         }
         go(&mut self.store, self.until);
-        let (world, frame) = (self.store.timeline().world(), Frame::of(&self.store));
-        self.flights.see(world, &cluster::ring(&frame, self.picture.width), self.until);
+        self.see(&Frame::of(&self.store), self.until);
         Ok(())
     }
 

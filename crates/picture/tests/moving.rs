@@ -127,3 +127,17 @@ fn a_note_is_no_caption_after_the_next_act() {
     let svg = Picture::default().play(&store, passage).unwrap();
     assert!(!svg.contains("is about to crash") && svg.contains("there is a new leader"));
 }
+
+#[test]
+fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
+    let at = Time::ms(1_140);
+    let store =
+        picture::open("lesson/cut-off-leader", Some(at), scenario::Language::ENGLISH).unwrap();
+    let (picture, stage) = (Picture::default(), view::stage::Plan::of(&store.scenario()));
+    let still = picture.draw_on(&store, stage).unwrap();
+    assert!(still.contains(">x = 9 is on S3, S4 and S5") && still.contains(">Candidate<"));
+    assert_eq!(still.matches(">x = 9 · term 2<").count(), 3);
+    let passage = Passage { from: Time::ms(700), until: at, slower: 20.0 };
+    let moving = picture.play_on(&store, passage, stage).unwrap();
+    assert!(moving.contains(">x = 9 · term 2<") && moving.contains("<animateMotion"));
+}

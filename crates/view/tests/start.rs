@@ -135,10 +135,8 @@ fn every_sentence_about_a_random_run_is_true() {
             for _ in 0..below(200) {
                 start.update(Msg::Tick(50.0));
                 let view = View::of(&start);
-                if run % 4 != 0 {
-                    sentences += 1;
-                    check(&start, &view);
-                }
+                sentences += 1;
+                check(&start, &view);
             }
         }
         let world = start.playback().timeline().world();
@@ -174,8 +172,29 @@ fn check(start: &Start, view: &View) {
     if text.ends_with("one of them leads.") {
         assert!(view.stage.leader().is_some() && 3 <= up, "{text}");
     }
+    if text == "The network is cut." {
+        assert!(!view.stage.cuts.is_empty());
+    }
+    let whole = view.sentence.join(" ");
+    if let Some((_, value)) = whole.split_once("x is still ") {
+        let value = &value[..1];
+        assert_eq!(view::stage::saved(start.playback(), "x").as_deref(), Some(value), "{whole}");
+        let is_everywhere =
+            world.servers().iter().all(|it| view::stage::has(it.node(), "x", value));
+        assert!(is_everywhere || !whole.contains("every server"), "{whole}");
+    }
     if let Some((value, true)) = view.value {
         let saved = view::stage::saved(start.playback(), "x");
         assert_eq!(saved, Some(value.to_string()), "{text}");
     }
+}
+
+#[test]
+fn a_value_is_saved_again_after_the_ninth() {
+    let mut start = start();
+    for _ in 0..10 {
+        start.update(Msg::Write);
+        (0..200).for_each(|_| start.update(Msg::Tick(50.0)));
+    }
+    assert_eq!(View::of(&start).value, Some((2, true)));
 }

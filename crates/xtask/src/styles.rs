@@ -5,9 +5,10 @@ use crate::{Outcome, project, tight};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 18] = [
-    "tokens", "layout", "controls", "cluster", "panels", "timeline", "start", "front", "painted",
-    "drawer", "menu", "broken", "learning", "film", "narrow", "compare", "own-log", "embed",
+const FILES: [&str; 20] = [
+    "tokens", "layout", "controls", "cluster", "panels", "timeline", "start", "front", "scene",
+    "painted", "drawer", "menu", "broken", "learning", "film", "narrow", "compare", "own-log",
+    "embed", "telling",
 ];
 
 /// Writes `target/page.css`, if that changes it.

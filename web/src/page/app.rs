@@ -35,6 +35,7 @@ use view::keys::{self, Situation};
 use view::msg::{Ask, Msg};
 use view::queries::{Asked, Question, State};
 use view::shapes;
+use view::stage::{Screen, Telling};
 use view::store::{Request, Store};
 use view::visit::Visit;
 use view::words::Language;
@@ -66,6 +67,9 @@ pub(crate) struct App {
     pub(super) store: Store,
     pub(super) frame: Rc<Frame>,
     pub(super) annex: Rc<Annex>,
+    /// The stage, if that is shown, and on which screen.
+    pub(super) telling: Option<Telling>,
+    screen: Screen,
     /// The run beside the shown one, on a screen that has room for both.
     pub(super) other: Option<Rc<Frame>>,
     pub(super) dispatch: Callback<Msg>,
@@ -84,7 +88,7 @@ pub(crate) struct App {
     /// The address follows when it has rung.
     follow: Option<Timeout>,
     /// The listeners, which live as long as the page.
-    _listeners: [Listener; 7],
+    _listeners: [Listener; 8],
     watch: Option<Watch>,
     /// The page around this one, if it asked for a part of it.
     host: Option<Host>,
@@ -131,11 +135,14 @@ impl Component for App {
         let frame = Rc::new(Frame::of(&store));
         let host = frame.embed.as_ref().map(|_| Host::new(link.callback(Heard::Host)));
         ports::dress(&frame);
+        ports::keep_place(store.screen() == Screen::Lab);
         let ticker = Ticker::new({
             let link = link.clone();
             move |now| link.send_message(Heard::Frame(now))
         });
         Self {
+            telling: Telling::of(&store, &frame),
+            screen: store.screen(),
             annex: Rc::new(Annex::of(&store)),
             store,
             frame,
@@ -163,8 +170,10 @@ impl Component for App {
         match heard {
             Heard::Told(msg) => self.tell(ctx, msg),
             Heard::Intended(intent) => {
+                let may_act = !self.is_embedded && matches!(intent, Intent::Press(_));
+                let before = may_act.then(|| self.store.visit());
                 let requests = self.store.intend(intent);
-                self.carry_out(ctx, requests, None);
+                self.carry_out(ctx, requests, before.as_ref());
                 self.refresh()
             }
             Heard::Frame(now) => {
@@ -181,6 +190,10 @@ impl Component for App {
             }
             Heard::Key(event) => {
                 let key = self.key(&event);
+                if let Some(heard) = self.stage_key(&key) {
+                    event.prevent_default();
+                    return Component::update(self, ctx, heard);
+                }
                 // Out of the client's line, so that the page's keys work again.
                 if key == "Escape" && ports::focus_is_within(".client") {
                     ports::release_focus(ports::Choosing::Left);
@@ -247,6 +260,9 @@ impl Component for App {
         // browser that translates may have put elsewhere.
         if let Some(embed) = &frame.embed {
             return self.embedded(embed);
+        }
+        if let Some((telling, lesson)) = self.telling.as_ref().zip(frame.lesson.as_ref()) {
+            return self.stage_page(telling, lesson);
         }
         let header = Header {
             header: Part::of(frame, |frame| &frame.header),
@@ -358,7 +374,8 @@ impl App {
             host.tell(&self.store, &frame);
         }
         let other = self.other_frame(&frame);
-        if frame == *self.frame && other == self.other && annex == *self.annex {
+        let is_restaged = self.restage(&frame);
+        if !is_restaged && frame == *self.frame && other == self.other && annex == *self.annex {
             self.move_things();
             return false;
         }
@@ -370,6 +387,20 @@ impl App {
         }
         self.frame = Rc::new(frame);
         true
+    }
+
+    /// Computes the stage. True if it has changed.
+    fn restage(&mut self, frame: &Frame) -> bool {
+        let (telling, screen) = (Telling::of(&self.store, frame), self.store.screen());
+        let has_moved = screen != self.screen || telling.is_some() != self.telling.is_some();
+        if has_moved {
+            // Other panels are there to be measured.
+            self.watch = None;
+            ports::fill_screen(screen == Screen::Present);
+            ports::keep_place(screen == Screen::Lab);
+        }
+        self.screen = screen;
+        core::mem::replace(&mut self.telling, telling) != self.telling || has_moved
     }
 
     /// Begins to read the log again while it grows, or stops.

@@ -4,14 +4,18 @@
 use super::app::App;
 use super::notice::notice;
 use crate::markup::html;
+use crate::panel::button::button;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
 use crate::panel::scrubber::{EMBED, Scrubber};
 use crate::panel::why::why_line;
+use crate::scene::scene;
 use scenario::say;
 use view::choice::{Panel, Tab};
 use view::frame::EmbedView;
+use view::intent::Intent;
 use view::msg::Msg;
+use view::stage::Telling;
 use yew::prelude::*;
 
 impl App {
@@ -41,6 +45,9 @@ impl App {
             language,
             dispatch: dispatch.clone(),
         };
+        if let Some(telling) = &self.telling {
+            return self.embedded_stage(embed, telling, title);
+        }
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">
@@ -63,6 +70,33 @@ impl App {
                 <p class="unseen" role="status" aria-live="polite">
                     <span key={frame.announcement.clone()}>{ &frame.announcement }</span>
                 </p>
+            </article>
+        }
+    }
+
+    /// The stage with its one sentence, and any other panels below it.
+    fn embedded_stage(&self, embed: &EmbedView, telling: &Telling, title: &str) -> Html {
+        let (frame, language) = (&self.frame, self.frame.language);
+        let others = embed.panels.iter().filter(|panel| **panel != Panel::Cluster);
+        html! {
+            <article key={format!("{} stage", language.code())} data-name={EMBED} aria-label={title.to_owned()}
+                class={classes!("embed", embed.is_readonly.then_some("is-readonly"))}>
+                { notice("notice".to_owned(), frame.notice.as_ref(), language, &self.dispatch) }
+                <div class="front is-embedded">
+                    <h1 class={telling.is_long().then_some("is-long")} aria-live="polite">{ &telling.large }</h1>
+                    { scene(&telling.scene, &self.intend.reform(Intent::Press)) }
+                    <footer>
+                        if embed.has_controls {
+                            { button("plain", say!(language, "start-again"), Msg::ToStart, &self.dispatch) }
+                            if frame.timeline.is_playing { { button("plain", say!(language, "pause"), Msg::PlayOrPause, &self.dispatch) } }
+                        }
+                        if !frame.header.is_standard { <span class="badge is-modified">{ &frame.header.raft }</span> }
+                        <span class="front-spring" />
+                        { self.way_out(embed) }
+                    </footer>
+                </div>
+                if frame.broken.is_some() && !embed.panels.contains(&Panel::Tab(Tab::Why)) { { self.panel(Panel::Tab(Tab::Why)) } }
+                { for others.map(|panel| self.panel(*panel)) }
             </article>
         }
     }

@@ -10,6 +10,7 @@ use std::rc::Rc;
 use view::geometry::Size;
 use view::intent::Intent;
 use view::msg::Msg;
+use view::stage::Screen;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
@@ -37,7 +38,7 @@ pub(crate) enum Heard {
 }
 
 /// The listeners of the document, whose events go to `told`.
-pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
+pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 8] {
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -94,6 +95,13 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
             follow::open_dropped(&event, &dropped);
         }
     };
+    // The browser takes Escape for itself in full screen.
+    let resized = told.clone();
+    let on_screen = move |_: Event| {
+        if !ports::is_full_screen() && ports::find(".is-presented").is_some() {
+            resized.emit(Heard::Intended(Intent::Screen(Screen::Stage)));
+        }
+    };
     let window = ports::window();
     [
         Listener::new(window.clone().into(), "keydown", on_key),
@@ -102,6 +110,7 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 7] {
         Listener::new(window.clone().into(), "pagehide", on_leave),
         Listener::new(window.clone().into(), "popstate", on_pop),
         Listener::new(window.clone().into(), "dragover", on_drag),
+        Listener::new(window.clone().into(), "fullscreenchange", on_screen),
         Listener::new(window.into(), "drop", on_drop),
     ]
 }

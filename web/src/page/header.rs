@@ -6,12 +6,12 @@ use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::part::Part;
 use crate::ports;
+use crate::preferences::{colours, languages};
 use scenario::say;
 use view::choice::{Opening, Theme, Tool};
 use view::frame;
 use view::msg::{Ask, Msg};
 use view::words::Language;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Name, lessons, cluster, title; language, colours, share.
@@ -30,11 +30,9 @@ impl Drawing for Header {
     fn draw(&self) -> Html {
         let Self { header, language, theme, tool, is_log, dispatch } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
-        let theme = *theme;
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         let restart = dispatch.reform(|_: MouseEvent| Msg::Restart(ports::short_seed()));
-        let repaint = dispatch.reform(move |_: MouseEvent| Msg::Paint(ports::other_theme(theme)));
         html! {
             <header class="bar">
                 <h1 class="brand" title={say!(language, "tagline")}><a href="#start">{ "Raft Playground" }</a></h1>
@@ -63,13 +61,7 @@ impl Drawing for Header {
                 </span>
                 <span class="spring" />
                 { tools(*tool, needs_engine, *language, dispatch) }
-                { languages(*language, dispatch) }
-                <button class="plain icon colours" aria-label={say!(language, "colours")} title={say!(language, "colours")}
-                    onclick={repaint}>
-                    <svg viewBox="-9 -9 18 18" aria-hidden="true">
-                        <circle class="open" r="6.5" /><path d="M0-6.5a6.5 6.5 0 0 0 0 13Z" />
-                    </svg>
-                </button>
+                { preferences(*language, *theme, dispatch) }
                 <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={tell(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>
                 <button class="plain icon more" aria-label={say!(language, "menu")} title={say!(language, "menu")}
@@ -83,20 +75,12 @@ impl Drawing for Header {
     }
 }
 
-/// Every language that there is.
-fn languages(spoken: Language, dispatch: &Callback<Msg>) -> Html {
-    let onchange = dispatch.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>();
-        Msg::Speak(Language::from_code(&chosen.value()).unwrap_or_default())
-    });
-    let option = |it: &Language| {
-        let code = it.code();
-        html! { <option value={code} lang={code} selected={*it == spoken}>{ it.name() }</option> }
-    };
+/// The choice of language and colours.
+pub(super) fn preferences(language: Language, theme: Theme, dispatch: &Callback<Msg>) -> Html {
     html! {
-        <select class="plain speak" aria-label={say!(spoken, "language")}
-            title={say!(spoken, "language")} translate="no" {onchange}>
-            { for Language::ALL.iter().map(option) }
-        </select>
+        <>
+            { languages(language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
+            { colours(theme, say!(language, "colours"), &dispatch.reform(Msg::Paint)) }
+        </>
     }
 }

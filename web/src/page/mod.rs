@@ -21,6 +21,7 @@ mod panels;
 mod panes;
 mod root;
 mod share;
+mod stage;
 mod tabs;
 
 use crate::{finder, ports, rest};

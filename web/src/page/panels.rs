@@ -68,7 +68,13 @@ impl App {
                 let lesson = Part::of(frame, |frame| &frame.lesson);
                 drawn(
                     "lesson",
-                    Lesson { lesson, language, dispatch, words: self.annex.words.clone() },
+                    Lesson {
+                        lesson,
+                        language,
+                        dispatch,
+                        words: self.annex.words.clone(),
+                        stage: self.annex.fits_stage.then(|| self.intend.clone()),
+                    },
                 )
             }
             Panel::Tab(Tab::Why) if frame.broken.is_some() => {

@@ -50,7 +50,6 @@ fn look(shown: &Rc<RefCell<Option<Shown>>>, playground: &Element) {
 }
 
 fn open_lab(playground: &Element) -> Shown {
-    ports::keep_place(true);
     let props = app::Props { playground: playground.clone() };
     Shown::Lab(Renderer::<App>::with_root_and_props(playground.clone(), props).render())
 }

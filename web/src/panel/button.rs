@@ -20,12 +20,12 @@ pub(crate) fn button(
 }
 
 /// A button with a sign, and its meaning for screen readers.
-pub(crate) fn sign_button(
+pub(crate) fn sign_button<M: Clone + 'static>(
     class: &'static str,
     says: &'static str,
     sign: &'static str,
-    msg: Msg,
-    dispatch: &Callback<Msg>,
+    msg: M,
+    dispatch: &Callback<M>,
 ) -> Html {
     html! { <button {class} aria-label={says} title={says} onclick={tells(dispatch, msg)}>{ sign }</button> }
 }

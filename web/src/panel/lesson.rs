@@ -8,7 +8,9 @@ use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use scenario::{Word, say};
 use view::frame::LessonView;
+use view::intent::Intent;
 use view::msg::Msg;
+use view::stage::Screen;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -23,22 +25,16 @@ pub(crate) struct Lesson {
     pub(crate) dispatch: Callback<Msg>,
     /// The words that explain themselves.
     pub(crate) words: Vec<Word>,
+    /// The way to the stage, if that can show the lesson.
+    pub(crate) stage: Option<Callback<Intent>>,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self { lesson, language, dispatch, words } = self;
+        let Self { lesson, language, dispatch, words, stage } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
-        };
-        let step = |place: usize| {
-            let class = match place.cmp(&lesson.place) {
-                std::cmp::Ordering::Less => "is-done",
-                std::cmp::Ordering::Equal => "is-here",
-                std::cmp::Ordering::Greater => "",
-            };
-            html! { <i {class} /> }
         };
         html! {
             <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>
@@ -51,9 +47,12 @@ impl Drawing for Lesson {
                             onclick={tell(Msg::PreviousNote)}>{ say!(language, "back") }</button>
                         { onward(lesson, *language, dispatch) }
                     </span>
+                    if let Some(intend) = stage {
+                        { sign_button("plain icon small", say!(language, "stage-return"), "⤢", Intent::Screen(Screen::Stage), intend) }
+                    }
                     { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
-                <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p>
+                { steps(lesson) }
                 <div data-name={NOTE} class={classes!("note", lesson.is_passing.then_some("is-passing"))} aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
                     if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p> }
                     if let Some(asked) = &lesson.question { { question(asked, *language, dispatch) } }
@@ -68,8 +67,21 @@ impl Drawing for Lesson {
     }
 }
 
+/// The progress as a line.
+pub(crate) fn steps(lesson: &LessonView) -> Html {
+    let step = |place: usize| {
+        let class = match place.cmp(&lesson.place) {
+            std::cmp::Ordering::Less => "is-done",
+            std::cmp::Ordering::Equal => "is-here",
+            std::cmp::Ordering::Greater => "",
+        };
+        html! { <i {class} /> }
+    };
+    html! { <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p> }
+}
+
 /// The section to read next, of the paper or of the thesis.
-fn read_next(section: &str, language: Language) -> String {
+pub(crate) fn read_next(section: &str, language: Language) -> String {
     match section.strip_prefix("thesis ") {
         Some(section) => say!(language, "read-next-thesis", section = section),
         None => say!(language, "read-next", section = section),
@@ -77,7 +89,7 @@ fn read_next(section: &str, language: Language) -> String {
 }
 
 /// To the next note; at the last, to the next lesson, or on with the run.
-fn onward(lesson: &LessonView, language: Language, dispatch: &Callback<Msg>) -> Html {
+pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Callback<Msg>) -> Html {
     let (key, says, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.is_left => ("next", say!(language, "next"), Msg::NextNote),
         Some(name) => ("next-lesson", say!(language, "next-lesson"), Msg::OpenLesson(name)),

@@ -19,7 +19,7 @@ mod metrics;
 mod network;
 pub(crate) mod own_log;
 pub(crate) mod part;
-mod question;
+pub(crate) mod question;
 pub(crate) mod roles;
 mod rules;
 pub(crate) mod scrubber;

@@ -46,14 +46,6 @@ pub(crate) fn question(
 
 /// A task: the facts that must hold, and the number of faults that it took.
 pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Callback<Msg>) -> Html {
-    let aim = |aim: &AimView| {
-        let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
-        html! {
-            <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
-                <span aria-hidden="true">{ sign }</span><span>{ &aim.says }</span><small>{ &aim.stands }</small>
-            </li>
-        }
-    };
     let faults = match goal.reached {
         None => say!(language, "faults-so-far", faults = goal.faults),
         Some(_) => say!(language, "goal-reached", faults = goal.faults),
@@ -61,7 +53,7 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Callback<Msg>
     html! {
         <div class="goal">
             <p key={goal.text.clone()}><b>{ say!(language, "your-turn") }</b>{ " " }{ &goal.text }</p>
-            <ul>{ for goal.aims.iter().map(aim) }</ul>
+            { aims(goal) }
             <div class="tally">
                 <span key={faults.clone()} role="status" class={goal.reached.as_ref().map(|_| "holds")}>{ faults }</span>
                 { button("small", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
@@ -71,4 +63,17 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Callback<Msg>
             }
         </div>
     }
+}
+
+/// The facts that must hold, each with its state.
+pub(crate) fn aims(goal: &GoalView) -> Html {
+    let aim = |aim: &AimView| {
+        let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
+        html! {
+            <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
+                <span aria-hidden="true">{ sign }</span><span>{ &aim.says }</span><small>{ &aim.stands }</small>
+            </li>
+        }
+    };
+    html! { <ul>{ for goal.aims.iter().map(aim) }</ul> }
 }

@@ -47,7 +47,7 @@ for (const [name, { skip, launch }] of Object.entries(OTHERS)) {
     const opened = await becomes(() => seen(page), ({ engine }) => engine, LONG);
     assert.equal(opened.engine, crashed.engine);
     await page.goto('about:blank');
-    await page.goto(`${dist.url}#lesson/clean-election`);
+    await page.goto(`${dist.url}#lesson/clean-election;lab`);
     await becomes(() => seen(page), ({ place }) => place === '1 of 7', LONG);
     await press(page, '.turn .primary');
     await becomes(() => seen(page), ({ place }) => place === '2 of 7', LONG);

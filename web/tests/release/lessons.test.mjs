@@ -30,7 +30,7 @@ async function readThrough(page, choose) {
 }
 
 test('every question of every lesson can be answered rightly and wrongly', async (t) => {
-  const watched = await openPage(here.browser, `${here.dist.url}#lesson/why-consensus`, { ready: '.stage .server' });
+  const watched = await openPage(here.browser, `${here.dist.url}#lesson/why-consensus;lab`, { ready: '.stage .server' });
   t.after(() => watched.close());
   const { page } = watched;
   const gallery = readFileSync(new URL('../../gallery/gallery.js', import.meta.url), 'utf8');
@@ -42,7 +42,7 @@ test('every question of every lesson can be answered rightly and wrongly', async
       // Another run between, or the same address would change nothing.
       await page.evaluate(() => { location.hash = 'seed=1&at=900ms'; });
       await page.locator('.lesson').waitFor({ state: 'detached' });
-      await page.evaluate((name) => { location.hash = `lesson/${name}`; }, name);
+      await page.evaluate((name) => { location.hash = `lesson/${name};lab`; }, name);
       await page.waitForSelector('.lesson .steps');
       // From one note to the next it plays, and this is the fastest.
       await page.locator('.speed input').fill('40');

@@ -55,26 +55,33 @@ async function load(browser, url, { bits, latency, slower }) {
   await page.waitForFunction(() => window.readyAt, undefined, { timeout: 60_000 });
   const times = await page.evaluate(() => {
     const [paint] = performance.getEntriesByName('first-contentful-paint');
-    return [paint.startTime, window.movedAt, window.readyAt];
+    const shifts = new window.PerformanceObserver(() => {});
+    shifts.observe({ type: 'layout-shift', buffered: true });
+    return [paint.startTime, window.movedAt, window.readyAt, shifts.takeRecords().reduce((sum, it) => sum + it.value, 0)];
   });
   await context.close();
   return times;
 }
 
 /**
- * Medians in ms for each kind of reader.
+ * Medians in ms for each kind of reader. The builds are loaded in turn.
  * @param {import('playwright-core').Browser} browser
- * @param {string | undefined} folder
+ * @param {string[]} folders
  */
-export async function loading(browser, folder = DIST) {
-  const host = await compressed(folder);
+export async function loading(browser, folders = [DIST]) {
+  const hosts = await Promise.all(folders.map(compressed));
   const rows = [];
   for (const reader of READERS) {
-    const rounds = [];
-    for (let round = 0; round < ROUNDS; round += 1) rounds.push(await load(browser, host.url, reader));
-    const median = (at) => Math.round(rounds.map((times) => times[at]).sort((a, b) => a - b)[Math.floor(ROUNDS / 2)]);
-    rows.push({ name: reader.name, paint: median(0), moves: median(1), ready: median(2) });
+    const rounds = hosts.map(() => []);
+    for (let round = 0; round < ROUNDS; round += 1) {
+      for (const [build, host] of hosts.entries()) rounds[build].push(await load(browser, host.url, reader));
+    }
+    for (const [build, all] of rounds.entries()) {
+      const median = (at) => Math.round(all.map((times) => times[at]).sort((a, b) => a - b)[Math.floor(ROUNDS / 2)]);
+      const shift = Math.max(...all.map((times) => times[3]));
+      rows.push({ name: reader.name, build, paint: median(0), moves: median(1), ready: median(2), shift });
+    }
   }
-  await host.close();
+  await Promise.all(hosts.map((host) => host.close()));
   return rows;
 }

@@ -25,6 +25,9 @@ pub struct Visit {
     pub(crate) written: Option<(String, usize)>,
     /// The number of the selected server.
     pub selected: Option<u8>,
+    /// True if its lesson is shown on the stage. Older visits are in the laboratory.
+    #[serde(default)]
+    pub is_on_stage: bool,
     /// The acts that can be undone. Older visits have none.
     #[serde(default)]
     pub(crate) own: KeptDeeds,
@@ -70,6 +73,7 @@ impl Playback {
             lesson: lesson.and_then(|lesson| Some((lesson.name?.to_owned(), lesson.place))),
             written: written.map(|lesson| (lesson.words(), lesson.place)),
             selected: None,
+            is_on_stage: false,
             own: self.own.keep(),
             pair: self.kept_pair(),
         }

@@ -15,6 +15,8 @@ use trace::Trace;
 pub struct Annex {
     /// The words of Raft that the lesson says here for the first time.
     pub words: Vec<Word>,
+    /// True if the stage can show the open lesson.
+    pub fits_stage: bool,
     /// True if all servers that stand where learners do were removed.
     pub has_left: bool,
     /// True if the shared link leads to the beginning of the open lesson; none without one.
@@ -46,6 +48,7 @@ impl Annex {
         let shares = store.dialogs.open == Some(Opening::Share) && play.first_fragment().is_some();
         Self {
             words: play.lesson().map_or(Vec::new(), |lesson| words(lesson, language)),
+            fits_stage: store.fits_stage(),
             has_left: play.log().is_none() && has_left(play.timeline().world()),
             begins: shares.then_some(!store.dialogs.is_here),
             clusters: play.log().map_or(Vec::new(), |log| clusters(log, language)),

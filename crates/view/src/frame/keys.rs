@@ -255,6 +255,7 @@ pub const TABLE: &[Row] = &[
         keys: &["d"],
         message: |_, _| Some(Msg::Drawer(Ask::ToDifference)),
     },
+    Row { shown: "w", means: line("key-present"), keys: &[], message: |_, _| None },
     Row { shown: "u", means: line("key-undo"), keys: &["u"], message: |_, _| Some(Msg::Undo) },
     Row {
         shown: "?",

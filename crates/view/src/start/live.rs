@@ -3,7 +3,7 @@
 //! Invariant: a sentence follows from the state of the cluster. The run slows down so that each can be
 //! read, and none is skipped.
 
-use super::texts::say;
+use crate::stage::texts::say;
 use crate::stage::{has, saved};
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
@@ -326,8 +326,10 @@ impl Live {
         let (needed, all) = shown.majority;
         let (down, value) = (self.gone.len(), self.value);
         let up = all - down.min(all);
+        let kept = saved(&self.play, "x").unwrap_or_default();
         let text = |key: &str, values: &[(&str, &dyn core::fmt::Display)]| {
-            let known: [(&str, &dyn core::fmt::Display); 5] = [
+            let known: [(&str, &dyn core::fmt::Display); 6] = [
+                ("kept", &kept),
                 ("needed", &needed),
                 ("all", &all),
                 ("up", &up),
@@ -347,7 +349,11 @@ impl Live {
                 text("asks", &[("server", &server), ("votes", &votes)])
             }
             Said::Split(server, other) => text("split", &[("server", &server), ("other", &other)]),
-            Said::Crowned(server) => text("crowned", &[("server", &server)]),
+            Said::Crowned(server) => {
+                let mut servers = self.play.timeline().world().servers().iter();
+                let is_everywhere = servers.all(|it| has(it.node(), "x", &kept));
+                text(if is_everywhere { "crowned" } else { "crowned-most" }, &[("server", &server)])
+            }
             Said::Third(server) => text("third", &[("server", &server)]),
             Said::Stuck => text("stuck", &[]),
             Said::Back => text("back", &[]),

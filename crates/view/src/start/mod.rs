@@ -4,10 +4,10 @@
 
 mod doors;
 mod live;
-mod texts;
 mod view;
 
-pub use view::{Button, Door, Kind, Place, View};
+pub use crate::stage::{Button, Kind, Place};
+pub use view::{Door, View};
 
 use crate::state::choice::Theme;
 use crate::text::words::Language;

@@ -2,13 +2,11 @@
 
 use super::doors::{DOORS, LESSONS};
 use super::live::{Deed, Live};
-use super::texts::{parts, say};
 use super::{Open, Room, Start};
-use crate::stage::{Actor, Lane, Stage};
+use crate::stage::texts::{parts, say};
+use crate::stage::{Button, Kind, Place, Scene, Stage};
 use crate::state::choice::Theme;
 use crate::text::words::Language;
-use core::fmt::Display;
-use raft::NodeId;
 
 /// The first screen at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,41 +37,6 @@ pub struct View {
     pub is_touched: bool,
     /// The questions.
     pub doors: Vec<Door>,
-}
-
-/// The one button.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Button {
-    /// The text.
-    pub text: String,
-    /// The look.
-    pub kind: Kind,
-    /// The place.
-    pub place: Place,
-    /// The address to which it leads, if that is in the laboratory.
-    pub address: Option<String>,
-}
-
-/// The look of the button.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// Something breaks.
-    Breaks,
-    /// Something is mended, or goes on.
-    Mends,
-    /// The reader gives up.
-    Quiet,
-}
-
-/// The place of the button: at what it changes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
-    /// Beside this server.
-    Beside(NodeId),
-    /// The empty place of a leader.
-    Throne,
-    /// On the cut, right of so many columns.
-    Cut(usize),
 }
 
 /// A question.
@@ -126,7 +89,7 @@ impl View {
         };
         let leader = stage.leader().map(|it| it.id);
         let place = leader.map_or(Place::Throne, Place::Beside);
-        let place = stage.cut.map_or(place, Place::Cut);
+        let place = stage.cuts.first().map_or(place, |cut| Place::Cut(*cut));
         let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
         let address = is_broken.then(|| say(language, "without-a-rule", &[]));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
@@ -147,20 +110,22 @@ impl View {
         }
     }
 
+    /// The picture with what can be pressed on it.
+    #[must_use]
+    pub fn scene(&self) -> Scene {
+        let Self { is_free, can_cut, .. } = *self;
+        Scene {
+            button: self.button.clone(),
+            is_free,
+            can_cut,
+            ..Scene::plain(self.stage.clone(), self.language)
+        }
+    }
+
     /// A text of the screen, by its key.
     #[must_use]
     pub fn say(&self, key: &str) -> String {
-        say(
-            self.language,
-            key,
-            &[("needed", &self.stage.needed), ("all", &self.stage.servers.len())],
-        )
-    }
-
-    /// The same in its two parts.
-    #[must_use]
-    pub fn both(&self, key: &str) -> [String; 2] {
-        parts(&self.say(key))
+        say(self.language, key, &[])
     }
 
     /// The link to the course: its name, and the number of lessons.
@@ -175,38 +140,6 @@ impl View {
     pub fn next_value(&self) -> String {
         let next = self.value.map_or(1, |(value, _)| value % 9 + 1);
         say(self.language, "write", &[("value", &next)])
-    }
-
-    /// `term 2`.
-    #[must_use]
-    pub fn term(&self, actor: &Actor) -> String {
-        say(self.language, "term", &[("term", &actor.term.0)])
-    }
-
-    /// A server in words, for whom the picture is not there.
-    #[must_use]
-    pub fn describe(&self, actor: &Actor) -> String {
-        let log: Vec<&str> = actor.log.iter().map(|it| it.text.as_str()).collect();
-        let log = if log.is_empty() { say(self.language, "no-entry", &[]) } else { log.join(", ") };
-        let key = match actor.lane {
-            Lane::Leader => "server-leader",
-            Lane::Candidate => "server-candidate",
-            Lane::Follower => "server-follower",
-            Lane::Down => "server-down",
-        };
-        let values: [(&str, &dyn Display); 5] = [
-            ("server", &actor.id),
-            ("term", &actor.term.0),
-            ("votes", &actor.votes),
-            ("needed", &self.stage.needed),
-            ("log", &log),
-        ];
-        let text = say(self.language, key, &values);
-        if !self.is_free {
-            return text;
-        }
-        let does = if actor.lane == Lane::Down { "restart-it" } else { "crash-it" };
-        format!("{text}. {}", say(self.language, does, &[]))
     }
 }
 

@@ -14,6 +14,8 @@ use std::fmt;
 pub struct Embed {
     /// The panels, in this order.
     pub(crate) panels: Vec<Panel>,
+    /// True if the stage is shown in the place of the cluster, which it falls back to.
+    pub(crate) has_stage: bool,
     /// True if there are playback controls and a time line.
     pub(crate) has_controls: bool,
     /// True if readers cannot act on the cluster.
@@ -69,6 +71,7 @@ impl Default for Embed {
     fn default() -> Self {
         Self {
             panels: vec![Panel::Cluster],
+            has_stage: false,
             has_controls: true,
             is_readonly: false,
             autoplay: false,
@@ -94,6 +97,12 @@ impl Embed {
     #[must_use]
     pub fn panels(&self) -> &[Panel] {
         &self.panels
+    }
+
+    /// True if the stage is shown in the place of the cluster.
+    #[must_use]
+    pub const fn has_stage(&self) -> bool {
+        self.has_stage
     }
 
     /// The start, if it differs from the link's moment.
@@ -142,7 +151,10 @@ impl Embed {
     /// Sets an option; on an invalid value returns the allowed ones. Unknown names are ignored.
     pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         match name {
-            "panels" => self.panels = panels(value)?,
+            "panels" => {
+                self.panels = panels(value)?;
+                self.has_stage = value.split([',', ' ']).any(|name| name == STAGE);
+            }
             "controls" => self.has_controls = switch(value)?,
             "readonly" => self.is_readonly = switch(value)?,
             "autoplay" => self.autoplay = switch(value)?,
@@ -179,10 +191,14 @@ impl Embed {
     }
 }
 
+/// The name of the stage among the panels.
+pub const STAGE: &str = "stage";
+
 /// `cluster,logs`: each once.
 fn panels(value: &str) -> Result<Vec<Panel>, String> {
     let mut panels: Vec<Panel> = Vec::new();
     for name in value.split([',', ' ']).filter(|name| !name.is_empty()) {
+        let name = if name == STAGE { Panel::Cluster.id() } else { name };
         let panel = Panel::all().find(|panel| panel.id() == name);
         let panel = panel.filter(|panel| !panels.contains(panel)).ok_or_else(names)?;
         let is_tool = |panel: &Panel| matches!(panel, Panel::Tool(_));
@@ -199,7 +215,7 @@ fn names() -> String {
         let those = Panel::all().filter(|panel| matches!(panel, Panel::Tool(_)) == is_tool);
         those.map(Panel::id).collect::<Vec<_>>().join(", ")
     };
-    format!("{}; {} (1)", of(false), of(true))
+    format!("{}, {STAGE}; {} (1)", of(false), of(true))
 }
 
 /// An attribute without a value is on.
@@ -262,6 +278,7 @@ mod tests {
         assert_eq!(errors, []);
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tool(Tool::Settings)];
         let expected = Embed {
+            has_stage: false,
             panels,
             has_controls: false,
             is_readonly: true,
@@ -283,7 +300,7 @@ mod tests {
             (
                 "panels",
                 "clutser",
-                "cluster, timeline, why, logs, client, lesson, roles; settings, network, rules, compare, text, status, find (1)",
+                "cluster, timeline, why, logs, client, lesson, roles, stage; settings, network, rules, compare, text, status, find (1)",
             ),
             (
                 "panels",

@@ -1,5 +1,7 @@
 //! The messages that [`Msg`](crate::state::msg::Msg) cannot take: programs match that enum in full.
 
+use crate::state::staging::Screen;
+use raft::NodeId;
 use scenario::Word;
 
 /// A message to the page. More may be added.
@@ -20,4 +22,23 @@ pub enum Intent {
     Follow(bool),
     /// Show this cluster of the log, by its place.
     ShowCluster(usize),
+    /// Show the lesson there, at the same step and the same moment.
+    Screen(Screen),
+    /// Something on the stage was pressed.
+    Press(Press),
+    /// Play the step that led to this note once more.
+    Replay,
+    /// Go on, as a presenter's remote asks: past an open question only at the second time.
+    Advance,
+}
+
+/// A thing on the stage that can be pressed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Press {
+    /// The one button.
+    Button,
+    /// A server.
+    Server(NodeId),
+    /// The place right of so many columns.
+    Between(usize),
 }

@@ -18,6 +18,7 @@ use crate::state::past::Past;
 use crate::state::player::Player;
 use crate::state::request::Opened;
 use crate::state::selection::{Selected, Selection};
+use crate::state::staging::Staging;
 use crate::state::window::Window;
 use crate::text::words::Language;
 use playback::{Destination, Done, Playback, Remark};
@@ -52,6 +53,7 @@ pub struct Store {
     pub(crate) embedded: Option<Embedded>,
     /// True if the log is read on while it grows; none if its files cannot be read again.
     pub(crate) follows: Option<bool>,
+    pub(crate) staging: Staging,
 }
 
 /// A request to the browser.
@@ -132,6 +134,7 @@ impl Store {
             address,
             embedded: None,
             follows: None,
+            staging: Staging::default(),
         }
     }
 
@@ -175,6 +178,7 @@ impl Store {
         if self.play.log().is_none() {
             self.follow_run(self.past.deeds == deeds && kind != Kind::Address);
         }
+        self.follow_stage();
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if here != (self.timeline().current(), self.play.now()) {
             self.window_shows_now();

@@ -21,14 +21,14 @@ impl Store {
         let left = self.learned.reading.as_ref().filter(|(begun, _)| begun == name);
         let place = left.map_or(0, |(_, place)| *place);
         if let Some(lesson) = Opening::lesson(name, place) {
-            self.open_run(lesson);
+            self.open_chosen(lesson);
         }
     }
 
     fn open_own(&mut self, place: usize) {
         let text = self.learned.own.get(place);
         if let Some(scenario) = text.and_then(|text| scenario::parse(text).ok()) {
-            self.open_run(Opening::scenario(scenario));
+            self.open_chosen(Opening::scenario(scenario));
         }
     }
 

@@ -68,6 +68,8 @@ impl Store {
             Panel::Tool(tool) => Some(*tool),
             Panel::Cluster | Panel::Timeline | Panel::Tab(_) => None,
         });
+        self.plan_stage();
+        self.follow_stage();
     }
 
     fn embed(&self) -> Option<&Embed> {

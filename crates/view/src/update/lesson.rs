@@ -7,7 +7,7 @@ use playback::{Next, Opening};
 impl Store {
     pub(crate) fn open_lesson(&mut self, name: &str) {
         if let Some(lesson) = Opening::lesson(name, 0) {
-            self.open_run(lesson);
+            self.open_chosen(lesson);
         }
     }
 
@@ -66,7 +66,7 @@ impl Store {
     /// Returns to the moment of the goal, without the acts that came after it.
     pub(crate) fn start_again(&mut self) {
         if let Some(before) = self.play.before_goal() {
-            self.open_run(before);
+            self.open_chosen(before);
         }
     }
 }

@@ -12,4 +12,5 @@ mod pair;
 mod play;
 mod runs;
 mod share;
+mod stage;
 mod tools;

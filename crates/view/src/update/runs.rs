@@ -4,6 +4,7 @@ use crate::state::choice::{Tab, Tool};
 use crate::state::notice::Notice;
 use crate::state::past::{Past, Replaced};
 use crate::state::selection::Selection;
+use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::update::tools::BEFORE_IT_BREAKS;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
@@ -23,6 +24,13 @@ impl Store {
         self.notices.remark(remark);
     }
 
+    /// Shows a lesson that the reader chose.
+    pub(crate) fn open_chosen(&mut self, lesson: Opening) {
+        let screen = self.next_screen();
+        self.open_run(lesson);
+        self.enter(screen);
+    }
+
     /// The page for a run that was just opened.
     pub(crate) fn begin_run(&mut self, plays: bool) {
         self.show_notes();
@@ -33,6 +41,7 @@ impl Store {
     }
 
     fn show_notes(&mut self) {
+        self.plan_stage();
         if self.play.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
             self.layout.tab = Tab::Lesson;
         }
@@ -110,6 +119,7 @@ impl Store {
     fn restore(&mut self) {
         let Some(Replaced { play, window }) = self.past.replaced.pop() else { return };
         (self.play, self.window) = (play, window);
+        self.plan_stage();
         self.selected.clear();
         self.composing = None;
         self.layout.logs_from = None;
@@ -133,6 +143,7 @@ impl Store {
     pub fn visit(&self) -> Visit {
         let mut visit = self.play.visit();
         visit.selected = self.selected.server().map(NodeId::number);
+        visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }
 
@@ -151,6 +162,9 @@ impl Store {
         self.past.replaced = replaced;
         self.show_notes();
         self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);
+        if visit.is_on_stage {
+            self.enter(Screen::Stage);
+        }
         self.window_shows_now();
         true
     }

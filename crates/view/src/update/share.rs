@@ -4,12 +4,15 @@
 use crate::state::choice::{Tab, Tool};
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
+use crate::state::staging::Screen;
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::link::LinkError;
 
 /// Between the link and each word.
 const BETWEEN: char = ';';
+/// The word that opens a lesson in the laboratory, with nothing else.
+const LAB: &str = "lab";
 
 impl Store {
     /// The link to this moment, with the selection and the open panels.
@@ -38,15 +41,22 @@ impl Store {
         // The text of a lesson has its answers.
         let tells = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
         let tool = self.drawer.tool.filter(|tool| !tells(tool)).map(|tool| tool.id().to_owned());
-        selected.into_iter().chain(tab).chain(tool).collect()
+        let words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
+        let chose_lab =
+            self.fits_stage() && self.screen() == Screen::Lab && self.drawer.tool.is_none();
+        if words.is_empty() && chose_lab { vec![LAB.to_owned()] } else { words }
     }
 
-    /// Shows the panels and selections that the words name. Unknown words are reported.
+    /// Shows the panels and selections that the words name. Unknown words are reported. Without
+    /// words a lesson is on the stage.
     pub(crate) fn show_words(&mut self, words: &[String]) {
-        for word in words {
+        if words.is_empty() {
+            self.enter(Screen::Stage);
+        }
+        for word in words.iter().filter(|word| *word != LAB) {
             let word = word.as_str();
             let tab = Tab::ALL.iter().copied().find(|tab| tab.id() == word);
-            let tool = Tool::ALL.iter().copied().find(|tool| tool.id() == word);
+            let tool = Tool::ALL.iter().copied().chain([Tool::Log]).find(|tool| tool.id() == word);
             let selection = self.named(word);
             match (tab, tool, selection) {
                 (Some(tab), ..) => self.show_panel(tab),

@@ -1,20 +1,19 @@
 //! The first screen: a [`View`] drawn with Yew, and the messages that go back.
 
-mod scene;
-
 use crate::markup::html;
 use crate::ports::{self, Listener};
+use crate::preferences::{colours, languages};
 use crate::rest;
+use crate::scene::scene;
 use crate::ticker::Ticker;
 use crate::whole;
 use std::cell::RefCell;
-use view::choice::Theme;
 use view::embed::Embed;
 use view::shapes;
+use view::stage::Press;
 use view::start::{ADDRESS, Door, Msg, Start, View};
-use view::words::Language;
 use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlSelectElement, KeyboardEvent};
+use web_sys::{Event, KeyboardEvent};
 use yew::prelude::*;
 
 /// The place to which the laboratory is called.
@@ -34,8 +33,6 @@ pub(crate) enum Heard {
     Key(KeyboardEvent),
     /// To the laboratory, with the run that is shown.
     Lab,
-    /// The window has another size.
-    Resized,
 }
 
 thread_local! {
@@ -47,10 +44,7 @@ thread_local! {
 pub(crate) struct Front {
     start: Start,
     ticker: Ticker,
-    /// Width by height of the picture, for messages that point somewhere.
-    aspect: f32,
-    room: NodeRef,
-    _listeners: [Listener; 2],
+    _keys: Listener,
 }
 
 impl Component for Front {
@@ -60,14 +54,12 @@ impl Component for Front {
     fn create(ctx: &Context<Self>) -> Self {
         ports::define(&[shapes::SHAPES, shapes::MARKS, shapes::ARROW]);
         let link = ctx.link();
-        let (keys, sizes, frames) = (link.clone(), link.clone(), link.clone());
+        let (keys, frames) = (link.clone(), link.clone());
         let on_key = move |event: Event| {
             if let Ok(event) = event.dyn_into::<KeyboardEvent>() {
                 keys.send_message(Heard::Key(event));
             }
         };
-        let on_size = move |_: Event| sizes.send_message(Heard::Resized);
-        let window = ports::window();
         let (language, theme) = (ports::language(), ports::theme());
         let kept = KEPT.take().map(|mut start| {
             start.update(Msg::Speak(language));
@@ -86,16 +78,7 @@ impl Component for Front {
             start
         });
         ports::wear(language, theme);
-        Self {
-            start,
-            ticker,
-            aspect: 0.0,
-            room: NodeRef::default(),
-            _listeners: [
-                Listener::new(window.clone().into(), "keydown", on_key),
-                Listener::new(window.into(), "resize", on_size),
-            ],
-        }
+        Self { start, ticker, _keys: Listener::new(ports::window().into(), "keydown", on_key) }
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
@@ -122,15 +105,11 @@ impl Component for Front {
                 }
                 return false;
             }
-            Heard::Resized => return self.measure(),
         }
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        if self.aspect == 0.0 && self.measure() {
-            ctx.link().send_message(Heard::Told(Msg::Tick(0.0)));
-        }
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
         if self.start.is_moving() {
             self.ticker.ask();
         } else {
@@ -155,9 +134,10 @@ impl Component for Front {
                 <header class="front-bar">
                     <span class="front-brand">{ "Raft Playground" }</span>
                     <span class="front-spring" />
+                    <a class="front-link is-wide" href="#lab;log">{ view.say("log") }</a>
                     <button class="lab" onclick={link.callback(|_: MouseEvent| Heard::Lab)}>{ view.say("lab") }</button>
-                    { languages(&view, &link.callback(Heard::Told)) }
-                    { colours(&view, &link.callback(Heard::Told)) }
+                    { languages(view.language, &view.say("language"), &link.callback(|it| Heard::Told(Msg::Speak(it)))) }
+                    { colours(view.theme, &view.say("colours"), &link.callback(|it| Heard::Told(Msg::Paint(it)))) }
                 </header>
                 <main>
                     <section class="front-play">
@@ -182,7 +162,7 @@ impl Component for Front {
                                 <button class="plain leave" aria-label={view.say("leave")} title={view.say("leave")} onclick={tell(Msg::Leave)}>{ "×" }</button>
                             }
                         </div>
-                        { scene::scene(&view, self.aspect, &self.room, &link.callback(Heard::Told)) }
+                        { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
                                 <button class="plain" onclick={tell(Msg::Pause)}>{ pause }</button>
@@ -224,14 +204,14 @@ impl Front {
             ports::wear(self.start.wears().0, theme);
         }
     }
+}
 
-    /// Measures the picture. True if its shape has changed.
-    fn measure(&mut self) -> bool {
-        let Some(room) = self.room.cast::<web_sys::Element>() else { return false };
-        let size = room.get_bounding_client_rect();
-        let aspect = (size.width() / size.height().max(1.0)) as f32;
-        core::mem::replace(&mut self.aspect, aspect) != aspect
-    }
+const fn pressed(press: Press) -> Heard {
+    Heard::Told(match press {
+        Press::Button => Msg::Act,
+        Press::Server(id) => Msg::Server(id),
+        Press::Between(columns) => Msg::Between(columns),
+    })
 }
 
 /// The message of a key, where no control has the focus that takes it.
@@ -283,36 +263,6 @@ fn sign(number: usize) -> Html {
         }
     };
     html! { <svg class="term-0" viewBox="0 0 60 40" aria-hidden="true">{ inside }</svg> }
-}
-
-fn languages(view: &View, tell: &Callback<Msg>) -> Html {
-    let spoken = view.language;
-    let onchange = tell.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>();
-        Msg::Speak(Language::from_code(&chosen.value()).unwrap_or_default())
-    });
-    let option = |it: &Language| {
-        let code = it.code();
-        html! { <option value={code} lang={code} selected={*it == spoken}>{ it.name() }</option> }
-    };
-    html! {
-        <select class="plain speak" aria-label={view.say("language")} translate="no" {onchange}>
-            { for Language::ALL.iter().map(option) }
-        </select>
-    }
-}
-
-fn colours(view: &View, tell: &Callback<Msg>) -> Html {
-    let theme: Theme = view.theme;
-    let repaint = tell.reform(move |_: MouseEvent| Msg::Paint(ports::other_theme(theme)));
-    let label = view.say("colours");
-    html! {
-        <button class="plain icon colours" aria-label={label.clone()} title={label} onclick={repaint}>
-            <svg viewBox="-9 -9 18 18" aria-hidden="true">
-                <circle class="open" r="6.5" /><path d="M0-6.5a6.5 6.5 0 0 0 0 13Z" />
-            </svg>
-        </button>
-    }
 }
 
 /// True if the address asks for the first screen: by its name, or by nothing that a laboratory could show.

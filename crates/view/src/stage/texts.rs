@@ -1,4 +1,4 @@
-//! The texts of the first screen. They load with it, after the first seconds of the laboratory.
+//! The texts of the stage and the first screen. They load with the first part of the program.
 
 use crate::text::words::Language;
 use core::fmt::Display;
@@ -7,14 +7,14 @@ const ENGLISH: &str = include_str!("en.txt");
 const KOREAN: &str = include_str!("ko.txt");
 
 /// The text with this key and these values; the key itself if there is none.
-pub(super) fn say(language: Language, key: &str, values: &[(&str, &dyn Display)]) -> String {
+pub(crate) fn say(language: Language, key: &str, values: &[(&str, &dyn Display)]) -> String {
     let sheet = if language.code() == "ko" { KOREAN } else { ENGLISH };
     let text = sheet.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(": "));
     scenario::fill(text.unwrap_or(key), values)
 }
 
 /// The parts of such a text. Those that it does not have are empty.
-pub(super) fn parts<const N: usize>(text: &str) -> [String; N] {
+pub(crate) fn parts<const N: usize>(text: &str) -> [String; N] {
     let mut parts = text.split(" | ");
     core::array::from_fn(|_| parts.next().unwrap_or_default().to_owned())
 }

@@ -1,0 +1,160 @@
+//! The cluster at a moment, as the stage shows it.
+
+use super::flights::Flight;
+use super::lane::{Lane, column};
+use super::logs::{self, Saved};
+use crate::frame::{Motion, Moving};
+use crate::state::plan::{Plan, cuts};
+use playback::Playback;
+use raft::{Index, NodeId, Term};
+use sim::{Edge, MessageKind, Span, Standing, Time};
+
+/// The picture at a moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stage {
+    /// The size.
+    pub plan: Plan,
+    /// The servers, each in a column.
+    pub servers: Vec<Actor>,
+    /// The messages on their way.
+    pub flights: Vec<Flight>,
+    /// The borders of a cut network, each by the number of columns left of it.
+    pub cuts: Vec<usize>,
+    /// The change of a role that was just made.
+    pub taken: Option<Edge>,
+    /// The number of votes that a leader needs.
+    pub needed: usize,
+    /// The number of voters.
+    pub voters: usize,
+    /// The index in the first row, if indexes are shown.
+    pub first: Option<Index>,
+}
+
+/// A server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Actor {
+    /// The server.
+    pub id: NodeId,
+    /// The role.
+    pub standing: Standing,
+    /// The height at which it stands.
+    pub lane: Lane,
+    /// The term.
+    pub term: Term,
+    /// The share of its election timeout that has passed.
+    pub waited: Option<f32>,
+    /// The number of votes of a candidate.
+    pub votes: usize,
+    /// The last entries, the oldest first.
+    pub log: Vec<Saved>,
+    /// The ring around it.
+    pub ring: Option<Ring>,
+    /// A few words below it; may be empty.
+    pub note: String,
+}
+
+/// The meaning of a ring around a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ring {
+    /// A press on it answers the question.
+    Asked,
+    /// The server is a right answer.
+    Right,
+    /// The server made the mistake.
+    Wrong,
+}
+
+impl Stage {
+    /// The cluster of a run at its moment, on the smallest stage.
+    #[must_use]
+    pub fn of(play: &Playback) -> Self {
+        Self::planned(play, Plan::small(0))
+    }
+
+    /// The same on a stage of at least this size.
+    #[must_use]
+    pub fn planned(play: &Playback, plan: Plan) -> Self {
+        let world = play.timeline().world();
+        let plan = Plan { columns: plan.columns.max(world.servers().len()), ..plan };
+        let (shown, motion) = (play.shown(), Motion::of_run(world));
+        let actor = |seen: &playback::Seen| {
+            let node = world.server(seen.id).map(sim::Server::node);
+            let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
+            Actor {
+                id: seen.id,
+                standing: seen.standing,
+                lane: Lane::of(seen.standing),
+                term: seen.term,
+                waited: timer
+                    .map(|(_, over)| *over)
+                    .filter(|_| !matches!(seen.standing, Standing::Leader | Standing::Learner)),
+                votes: seen.votes.len(),
+                log: node.map(|node| logs::shown(world, node, plan)).unwrap_or_default(),
+                ring: None,
+                note: String::new(),
+            }
+        };
+        let mut stage = Self {
+            plan,
+            servers: shown.servers.iter().map(actor).collect(),
+            flights: Vec::new(),
+            cuts: cuts(world).unwrap_or_default(),
+            taken: taken(play),
+            needed: shown.majority.0,
+            voters: shown.majority.1,
+            first: plan.has_indexes.then(|| logs::first_index(world, plan)),
+        };
+        // Answers to heartbeats say nothing.
+        let has_news = |id: NodeId| {
+            stage.servers.iter().any(|it| it.id == id && it.log.iter().any(|entry| !entry.is_safe))
+        };
+        let told = motion
+            .messages
+            .iter()
+            .filter(|it| it.kind != MessageKind::Acknowledgement || has_news(it.id.from));
+        stage.flights = told.filter_map(|moving| stage.flight(moving)).collect();
+        stage
+    }
+
+    /// A message on this stage; none if its sender or its receiver is not there.
+    #[must_use]
+    pub fn flight(&self, moving: &Moving) -> Option<Flight> {
+        let lane = |id: NodeId| self.servers.iter().find(|it| it.id == id).map(|it| it.lane);
+        let lanes = [lane(moving.id.from)?, lane(moving.id.to)?];
+        Some(Flight::of(moving, lanes, self.plan.columns, &self.cuts))
+    }
+
+    /// The servers that believe that they lead.
+    pub fn leaders(&self) -> impl Iterator<Item = &Actor> {
+        self.servers.iter().filter(|it| it.lane == Lane::Leader)
+    }
+
+    /// The leader, or of two the newer one.
+    #[must_use]
+    pub fn leader(&self) -> Option<&Actor> {
+        self.leaders().max_by_key(|it| it.term)
+    }
+
+    /// The middle of a column, in percent from the left.
+    #[must_use]
+    pub fn column(place: usize, of: usize) -> f32 {
+        column(place, of)
+    }
+}
+
+impl Actor {
+    /// The number of its column, from 0.
+    #[must_use]
+    pub fn place(&self) -> usize {
+        usize::from(self.id.number()) - 1
+    }
+}
+
+/// The change of a role within the last moment.
+fn taken(play: &Playback) -> Option<Edge> {
+    const JUST_NOW: Span = Span::ms(60);
+    let (record, now) = (play.record(), play.now());
+    let changes = play.history().changes();
+    let last = changes.iter().rfind(|change| change.record <= record)?;
+    last.edge.filter(|_| now.since(last.time) <= JUST_NOW && Time::ZERO < last.time)
+}

@@ -1,0 +1,71 @@
+//! The messages on the stage.
+
+use super::lane::{Lane, column};
+use crate::frame::Moving;
+use raft::Term;
+use sim::{MessageId, MessageKind};
+
+/// A message on its way.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flight {
+    /// The message.
+    pub id: MessageId,
+    /// The kind.
+    pub kind: MessageKind,
+    /// The sender's term.
+    pub term: Term,
+    /// The ends of its way, in percent from the left and from the top.
+    pub ends: [(f32, f32); 2],
+    /// The share of its way that it has travelled.
+    pub way: f32,
+    /// True if it will not arrive. Its way ends where it is lost.
+    pub is_doomed: bool,
+    /// A word beside it; may be empty.
+    pub label: String,
+    /// True if it is the answer that broke a rule.
+    pub is_wrong: bool,
+}
+
+impl Flight {
+    /// A message between servers that stand in these lanes, on a stage with these columns and cuts.
+    pub(super) fn of(moving: &Moving, lanes: [Lane; 2], columns: usize, cuts: &[usize]) -> Self {
+        let Moving { id, kind, term, way, is_doomed } = *moving;
+        let [from, to] = [id.from, id.to].map(|id| usize::from(id.number()) - 1);
+        // A message keeps the way on which it was sent, also when its sender falls.
+        let of_leader = [MessageKind::Heartbeat, MessageKind::Entries, MessageKind::Snapshot];
+        let begins = if of_leader.contains(&kind) {
+            Lane::Leader
+        } else if kind == MessageKind::VoteRequest {
+            Lane::Candidate
+        } else {
+            lanes[0]
+        };
+        let (x, y) = (column(from, columns), begins.height());
+        let (dx, dy) = (column(to, columns) - x, lanes[1].height() - y);
+        let border = cuts.iter().find(|cut| (from.min(to) + 1..=from.max(to)).contains(cut));
+        let (reach, way) = match border {
+            _ if !is_doomed => (1.0, way),
+            Some(cut) => ((*cut as f32 * 100.0 / columns as f32 - x) / dx, 2.0 * way),
+            None => (0.5, 2.0 * way),
+        };
+        let ends = [(x, y), (x + dx * reach, y + dy * reach)];
+        Self {
+            id,
+            kind,
+            term,
+            ends,
+            way: way.min(1.0),
+            is_doomed,
+            label: String::new(),
+            is_wrong: false,
+        }
+    }
+
+    /// The place where it is now, which is never under a server.
+    #[must_use]
+    pub fn place(&self) -> (f32, f32) {
+        const MARGIN: f32 = 0.16;
+        let ([(x1, y1), (x2, y2)], way) = (self.ends, MARGIN + self.way * (1.0 - 2.0 * MARGIN));
+        (x1 + (x2 - x1) * way, y1 + (y2 - y1) * way)
+    }
+}

@@ -1,0 +1,117 @@
+//! The logs below the servers.
+
+use crate::saved::is_safe;
+use crate::state::plan::Plan;
+use playback::Playback;
+use playback::told::entry::{UNKNOWN, label, short};
+use raft::{Entry, Index, Node, Payload, Term};
+use sim::{Asked, Command, World};
+
+/// An entry, or a snapshot.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Saved {
+    /// `x = 1`; empty for a snapshot.
+    pub text: String,
+    /// The term.
+    pub term: Term,
+    /// The number of rows that a snapshot covers; 0 for an entry.
+    pub covers: usize,
+    /// True if it is committed, whoever knows that.
+    pub is_safe: bool,
+    /// True if the disk does not have it yet.
+    pub is_writing: bool,
+    /// True if the server's leader has another entry in its place.
+    pub conflicts: bool,
+    /// True if the text speaks of it.
+    pub is_lit: bool,
+}
+
+/// The index in the first row.
+pub(super) fn first_index(world: &World, plan: Plan) -> Index {
+    let longest = world.servers().iter().map(|it| it.node().log().last_index().0).max();
+    Index(longest.unwrap_or_default().saturating_sub(plan.rows as u64) + 1)
+}
+
+/// The part of a log that is shown.
+pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<Saved> {
+    let leader = world.leader().and_then(|id| world.server(id)).map(sim::Server::node);
+    let leader = leader.filter(|leader| leader.current_term() == node.current_term());
+    let cell = |(index, entry): (Index, &Entry)| Saved {
+        text: text(world, node, (index, entry), if plan.columns < 7 { spaced } else { short }),
+        term: entry.term,
+        is_safe: is_safe(world, index, entry.term),
+        is_writing: world.settings().own.is_none() && node.durable_index() < index,
+        conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
+        ..Saved::default()
+    };
+    let (log, compacted) = (node.log(), node.log().compacted());
+    if plan.has_indexes {
+        let first = first_index(world, plan);
+        let covers = compacted.index.next().0.saturating_sub(first.0) as usize;
+        let snapshot = Saved { term: compacted.term, covers, is_safe: true, ..Saved::default() };
+        let entries = log.iter_from(first.max(compacted.index.next())).map(cell);
+        return (0 < covers).then_some(snapshot).into_iter().chain(entries).collect();
+    }
+    let entries = (compacted.index.next().0..=log.last_index().0).rev().map(Index);
+    let entries = entries.filter_map(|index| Some((index, log.entry(index)?)));
+    let commands = entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
+    let mut last: Vec<Saved> = commands.take(plan.rows).map(cell).collect();
+    last.reverse();
+    last
+}
+
+/// The text of an entry. A server that joined later does not know the first members, and another does.
+fn text(
+    world: &World,
+    node: &Node,
+    (index, entry): (Index, &Entry),
+    said: fn(&Command) -> String,
+) -> String {
+    let others = world
+        .servers()
+        .iter()
+        .map(sim::Server::node)
+        .filter(|it| it.log().holds(index, entry.term));
+    let mut texts =
+        [node].into_iter().chain(others).map(|it| label(it, index, &entry.payload, said));
+    texts.find(|text| text != UNKNOWN).unwrap_or_else(|| UNKNOWN.to_owned())
+}
+
+/// `x = 1`.
+fn spaced(command: &Command) -> String {
+    let Command::Put { key, value } = command else { return short(command) };
+    format!("{key} = {value}")
+}
+
+/// The last value that was saved under a key.
+#[must_use]
+pub fn saved(play: &Playback, key: &str) -> Option<String> {
+    let world = play.timeline().world();
+    let last = |server: &sim::Server| {
+        let entries = server.node().log().iter_from(Index(1));
+        let mut found = None;
+        for (index, entry) in entries {
+            if let Some(value) = value(entry, key).filter(|_| is_safe(world, index, entry.term)) {
+                found = Some((index, value));
+            }
+        }
+        found
+    };
+    let newest = world.servers().iter().filter_map(last).max_by_key(|(index, _)| *index);
+    newest.map(|(_, value)| value)
+}
+
+/// True if this server has this value as the last one of a key in its log, saved or not.
+#[must_use]
+pub fn has(node: &Node, key: &str, wanted: &str) -> bool {
+    let values = node.log().iter_from(Index(1)).filter_map(|(_, entry)| value(entry, key));
+    values.last().as_deref() == Some(wanted)
+}
+
+fn value(entry: &Entry, of: &str) -> Option<String> {
+    let Payload::Command(bytes) = &entry.payload else { return None };
+    match Asked::decode(bytes)? {
+        Asked::Command(Command::Put { key, value }) if key == of => Some(value),
+        Asked::Command(_) | Asked::InSession(..) | Asked::Session(_) => None,
+    }
+}

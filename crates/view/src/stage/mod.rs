@@ -1,0 +1,25 @@
+//! The stage: cluster, roles and logs as one picture. The roles are the room in which the servers stand;
+//! each keeps its column, and its log stands below.
+//!
+//! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be pressed, and a [`Telling`] the
+//! text of a lesson. All places are shares of the picture, so that it fits every size without being
+//! measured.
+
+mod cluster;
+mod flights;
+mod lane;
+mod logs;
+mod scene;
+mod telling;
+pub(crate) mod texts;
+
+pub use crate::state::intent::Press;
+pub use crate::state::plan::Plan;
+pub use crate::state::staging::Screen;
+pub use cluster::{Actor, Ring, Stage};
+pub use flights::Flight;
+pub use lane::Lane;
+pub use logs::{Saved, has, saved};
+pub use scene::{Button, Kind, Place, Scene};
+pub(crate) use telling::wanted_write;
+pub use telling::{Telling, caption};

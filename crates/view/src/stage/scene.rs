@@ -1,0 +1,191 @@
+//! The stage with its words, and with what can be pressed on it.
+
+use super::cluster::{Actor, Ring, Stage};
+use super::lane::Lane;
+use super::texts::{parts, say};
+use crate::state::plan::{Plan, cuts};
+use crate::text::words::Language;
+use core::fmt::Display;
+use playback::Playback;
+use raft::{NodeId, NodeSet};
+use sim::{Standing, World};
+
+/// Everything that the component of the stage draws.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Scene {
+    /// The language.
+    pub language: Language,
+    /// The cluster.
+    pub stage: Stage,
+    /// The one thing to do.
+    pub button: Option<Button>,
+    /// The request in the Leader lane to press a server; may be empty.
+    pub hint: String,
+    /// The old and the new members during joint consensus, each with the copies of that entry.
+    pub members: Vec<String>,
+    /// True if a press on a server crashes it or brings it back.
+    pub is_free: bool,
+    /// True if the network can be cut between two servers.
+    pub can_cut: bool,
+}
+
+/// The one button.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Button {
+    /// The text.
+    pub text: String,
+    /// The look.
+    pub kind: Kind,
+    /// The place.
+    pub place: Place,
+    /// The address to which it leads, if that is in the laboratory.
+    pub address: Option<String>,
+}
+
+/// The look of the button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Something breaks.
+    Breaks,
+    /// Something is mended, or goes on.
+    Mends,
+    /// The reader gives up.
+    Quiet,
+}
+
+/// The place of the button: at what it changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// Beside this server.
+    Beside(NodeId),
+    /// The empty place of a leader.
+    Throne,
+    /// On the cut, right of so many columns.
+    Cut(usize),
+}
+
+impl Scene {
+    /// A stage on which nothing can be pressed.
+    #[must_use]
+    pub const fn plain(stage: Stage, language: Language) -> Self {
+        Self {
+            language,
+            stage,
+            button: None,
+            hint: String::new(),
+            members: Vec::new(),
+            is_free: false,
+            can_cut: false,
+        }
+    }
+
+    /// The same for any run, with words for what has no place of its own.
+    #[must_use]
+    pub fn of(play: &Playback, plan: Plan, language: Language) -> Self {
+        let (mut stage, world) = (Stage::planned(play, plan), play.timeline().world());
+        let (members, has_borders) = (world.configuration().0.members(), cuts(world).is_some());
+        for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
+            let id = actor.id;
+            let reached = world.all().iter().filter(|to| *to == id || world.connects(id, *to));
+            let note = if !members.contains(id) {
+                language.part("standing", "no-member", 0)
+            } else if matches!(actor.standing, Standing::Learner | Standing::PreCandidate) {
+                language.part("standing", actor.standing.id(), 0)
+            } else if !has_borders && reached.count() < stage.needed {
+                scenario::say!(language, "stage-cut-off")
+            } else {
+                ""
+            };
+            note.clone_into(&mut actor.note);
+        }
+        Self { members: joint(world, language), ..Self::plain(stage, language) }
+    }
+
+    /// Adds the one button, beside the leader or in its empty place.
+    pub fn offer(&mut self, text: String, kind: Kind) {
+        let place = self.stage.leader().map_or(Place::Throne, |leader| Place::Beside(leader.id));
+        let cut = self.stage.cuts.first().filter(|_| 1 < self.stage.leaders().count());
+        let place = cut.map_or(place, |cut| Place::Cut(*cut));
+        self.button = Some(Button { text, kind, place, address: None });
+    }
+
+    /// True if a press on this server does something.
+    #[must_use]
+    pub fn takes_press(&self, actor: &Actor) -> bool {
+        self.is_free || actor.ring == Some(Ring::Asked)
+    }
+
+    /// A text of the stage, by its key.
+    #[must_use]
+    pub fn say(&self, key: &str) -> String {
+        say(self.language, key, &[("needed", &self.stage.needed), ("all", &self.stage.voters)])
+    }
+
+    /// The same in its two parts.
+    #[must_use]
+    pub fn both(&self, key: &str) -> [String; 2] {
+        parts(&self.say(key))
+    }
+
+    /// `term 2`.
+    #[must_use]
+    pub fn term(&self, term: raft::Term) -> String {
+        say(self.language, "term", &[("term", &term.0)])
+    }
+
+    /// A server in words, for a screen reader.
+    #[must_use]
+    pub fn describe(&self, actor: &Actor) -> String {
+        let log: Vec<String> = actor.log.iter().map(|it| self.entry(it)).collect();
+        let log = if log.is_empty() { say(self.language, "no-entry", &[]) } else { log.join(", ") };
+        let key = match actor.lane {
+            Lane::Leader => "server-leader",
+            Lane::Candidate => "server-candidate",
+            Lane::Follower => "server-follower",
+            Lane::Down => "server-down",
+        };
+        let values: [(&str, &dyn Display); 5] = [
+            ("server", &actor.id),
+            ("term", &actor.term.0),
+            ("votes", &actor.votes),
+            ("needed", &self.stage.needed),
+            ("log", &log),
+        ];
+        let mut text = say(self.language, key, &values);
+        if !actor.note.is_empty() {
+            text = format!("{text}, {}", actor.note);
+        }
+        if !self.is_free {
+            return text;
+        }
+        let does = if actor.lane == Lane::Down { "restart-it" } else { "crash-it" };
+        format!("{text}. {}", say(self.language, does, &[]))
+    }
+
+    /// The text of an entry or a snapshot.
+    #[must_use]
+    pub fn entry(&self, saved: &super::logs::Saved) -> String {
+        if saved.covers == 0 { saved.text.clone() } else { self.say("snapshot") }
+    }
+}
+
+/// `Old members S1 S2 S3: 2 of 3 ✓`, and the same for the new ones.
+fn joint(world: &World, language: Language) -> Vec<String> {
+    let (configuration, index) = world.configuration();
+    if !configuration.is_joint() {
+        return Vec::new();
+    }
+    let has_it =
+        |id: &NodeId| world.server(*id).is_some_and(|it| index <= it.node().configuration().1);
+    let line = |name: &str, members: NodeSet| {
+        let (copies, of) = (members.iter().filter(has_it).count(), members.len());
+        let names: Vec<String> = members.iter().map(|id| id.to_string()).collect();
+        let sum = scenario::say!(language, "note-of", place = copies, of = of);
+        let sign = if members.majority() <= copies { " ✓" } else { "" };
+        format!("{name} {}: {sum}{sign}", names.join(" "))
+    };
+    vec![
+        line(scenario::say!(language, "stage-old"), configuration.outgoing),
+        line(scenario::say!(language, "stage-new"), configuration.voters),
+    ]
+}

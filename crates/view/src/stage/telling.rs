@@ -1,0 +1,195 @@
+//! A lesson or an embedded run as the stage tells it: one large sentence, and the rest below.
+
+use super::cluster::{Ring, Stage};
+use super::lane::Lane;
+use super::logs::has;
+use super::scene::{Kind, Scene};
+use crate::frame::{Frame, GoalView, LessonView, QuestionView};
+use crate::state::plan::Plan;
+use crate::state::staging::Screen;
+use crate::state::store::Store;
+use crate::text::words::Language;
+use playback::{Lesson, Playback};
+use scenario::{Aim, Word, say};
+use sim::MessageKind;
+
+/// The picture and its text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Telling {
+    /// The picture.
+    pub scene: Scene,
+    /// The number of the lesson in the course; none for a reader's own.
+    pub number: Option<usize>,
+    /// The small line above: the question that was answered, or "Your turn". May be empty.
+    pub above: String,
+    /// The open question; else the goal; else the first sentence of the note.
+    pub large: String,
+    /// The rest of the note.
+    pub rest: String,
+    /// The word that is explained in the place of the rest.
+    pub word: Option<Word>,
+    /// The last request of a client with its outcome, if the note speaks of clients. May be empty.
+    pub client: String,
+}
+
+impl Telling {
+    /// The stage of this store with its frame; none while the laboratory's panels are shown.
+    #[must_use]
+    pub fn of(store: &Store, frame: &Frame) -> Option<Self> {
+        let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
+        let has_room = store.timeline().world().servers().len() <= Plan::MOST_COLUMNS;
+        let plan = store.staging.plan.filter(|_| is_shown && has_room)?;
+        let (play, language) = (&store.play, store.language);
+        let scene = Scene { is_free: store.takes_faults(), ..Scene::of(play, plan, language) };
+        let [above, large, rest, client] = Default::default();
+        let mut told = Self { scene, number: None, above, large, rest, word: None, client };
+        if let Some(embed) = &frame.embed {
+            told.large = caption(play, &told.scene.stage, language);
+            if embed.has_controls && !store.is_moving() {
+                told.scene.offer(say!(language, "play").to_owned(), Kind::Mends);
+            }
+            return Some(told);
+        }
+        let (lesson, view) = (play.lesson()?, frame.lesson.as_ref()?);
+        let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
+        told.number = place.map(|place| place + 1);
+        told.word = store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
+        told.tell(lesson, view, play);
+        let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
+        let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
+        if let Some(last) = frame.client.requests.first().filter(|_| speaks && !is_asking) {
+            told.client = format!("{} · {}", last.text, last.outcome);
+        }
+        Some(told)
+    }
+
+    /// True if the large sentence is so long that it is set smaller.
+    #[must_use]
+    pub fn is_long(&self) -> bool {
+        let most = if self.scene.language == Language::KOREAN { 34 } else { 56 };
+        most < self.large.chars().count()
+    }
+
+    fn tell(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
+        let language = self.scene.language;
+        if let Some(question) = &view.question {
+            self.ring(question);
+        }
+        if let Some(question) = view.question.as_ref().filter(|it| !it.text.is_empty()) {
+            (self.large, self.rest) = (question.text.clone(), view.note.clone());
+            // Nothing may give the answer away.
+            let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
+            entries.for_each(|entry| entry.conflicts = false);
+        } else if let Some(goal) = &view.goal {
+            self.set_goal(goal, &view.note, play);
+        } else {
+            let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
+            self.above = asked.map_or("", |it| it.text.read(language)).to_owned();
+            let (large, rest) = first_sentence(&view.note);
+            (self.large, self.rest) = (large.to_owned(), rest.to_owned());
+            if play.is_at_note() {
+                light(&mut self.scene.stage, large, language);
+            }
+        }
+    }
+
+    fn set_goal(&mut self, goal: &GoalView, note: &str, play: &Playback) {
+        let language = self.scene.language;
+        if let Some(reason) = &goal.reached {
+            (self.above, self.rest) = (goal.text.clone(), reason.clone());
+            self.large = say!(language, "stage-done").to_owned();
+            return;
+        }
+        self.above = say!(language, "your-turn").trim_end_matches(':').to_owned();
+        (self.large, self.rest) = (goal.text.clone(), note.to_owned());
+        if let Some((key, value)) = wanted_write(play) {
+            self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Mends);
+        }
+    }
+
+    /// Marks the servers that are answers.
+    fn ring(&mut self, question: &QuestionView) {
+        let Scene { stage, hint, language, .. } = &mut self.scene;
+        for actor in &mut stage.servers {
+            let Some(answer) = question.answers.iter().find(|it| it.server == Some(actor.id))
+            else {
+                continue;
+            };
+            if question.is_open {
+                actor.ring = Some(Ring::Asked);
+                *hint = say!(language, "stage-press").to_owned();
+            } else if answer.is_right {
+                actor.ring = Some(Ring::Right);
+            }
+            if answer.is_yours {
+                actor.note = say!(language, "stage-yours").to_owned();
+            }
+        }
+    }
+}
+
+/// The key and the value that the open goal wants committed, if there is a leader that lacks them.
+pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
+    let world = play.timeline().world();
+    let leader = world.server(world.leader()?)?.node();
+    play.lesson()?.goal()?.aims.iter().find_map(|aim| {
+        let Aim::Committed { key, value } = aim else { return None };
+        (!has(leader, key, value)).then(|| (key.clone(), value.clone()))
+    })
+}
+
+/// One sentence about this moment: that of the last note while nothing has changed since, or else who
+/// leads. The note after a question begins with its answer, which says nothing by itself.
+#[must_use]
+pub fn caption(play: &Playback, stage: &Stage, language: Language) -> String {
+    let now = play.now();
+    let noted = play.lesson().filter(|_| !play.lesson_is_left()).and_then(|lesson| {
+        let notes = &lesson.scenario.notes;
+        let place = notes.iter().rposition(|note| note.moment.at <= now)?;
+        let is_since = |at| notes[place].moment.at < at && at <= now;
+        let is_old = lesson.scenario.script.acts.iter().any(|cue| is_since(cue.at))
+            || play.history().changes().iter().any(|change| is_since(change.time));
+        let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
+        let (first, _) = first_sentence(notes[place].text.read(language));
+        (!is_old && !is_answer && !first.is_empty()).then(|| first.to_owned())
+    });
+    noted.unwrap_or_else(|| {
+        let leads =
+            stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
+        let leads: Vec<String> = leads.collect();
+        match stage.servers.iter().find(|it| it.lane == Lane::Candidate) {
+            _ if !leads.is_empty() => leads.join(" "),
+            Some(candidate) => say!(language, "stage-asks", server = candidate.id),
+            None => say!(language, "stage-nobody").to_owned(),
+        }
+    })
+}
+
+/// The first sentence, and the rest. A very long one ends at its colon.
+fn first_sentence(note: &str) -> (&str, &str) {
+    const LONGEST: usize = 90;
+    let ends = [". ", "? ", "! "].into_iter().filter_map(|end| note.find(end));
+    let end = ends.min().map_or(note.len(), |at| at + 1);
+    let colon = note[..end].find(": ").filter(|_| LONGEST < note[..end].chars().count());
+    let (first, rest) = note.split_at(colon.map_or(end, |at| at + 1));
+    (first, rest.trim_start())
+}
+
+/// Frames the entries that the sentence names, and gives a refusal its word.
+fn light(stage: &mut Stage, sentence: &str, language: Language) {
+    let names = |text: &str| {
+        let is_part = |sign: char| sign.is_ascii_alphanumeric();
+        let mut places = sentence.match_indices(text).map(|(at, _)| at);
+        places.any(|at| {
+            !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)
+        })
+    };
+    for entry in stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
+        let put = format!("put {}", entry.text.replace(" = ", " "));
+        entry.is_lit = entry.text.contains('=') && (names(&entry.text) || names(&put));
+    }
+    let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
+    if let Some(flight) = stage.flights.iter_mut().find(|it| refusals.contains(&it.kind)) {
+        flight.label = say!(language, "stage-refuses").to_owned();
+    }
+}

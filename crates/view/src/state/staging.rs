@@ -1,0 +1,28 @@
+//! The choice between the stage and the laboratory.
+
+use crate::state::plan::Plan;
+use scenario::Word;
+
+/// The place in which a lesson is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Screen {
+    /// All panels.
+    #[default]
+    Lab,
+    /// One picture, with the text beside it.
+    Stage,
+    /// The same for a projector.
+    Present,
+}
+
+/// The state of the stage.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Staging {
+    pub(crate) screen: Screen,
+    /// The size for the run; none if the stage cannot show it.
+    pub(crate) plan: Option<Plan>,
+    /// The word that is explained, and the number of the note at which it was pressed.
+    pub(crate) word: Option<(Word, usize)>,
+    /// The number of the note whose open question a presenter has tried to pass once.
+    pub(crate) waited_at: Option<usize>,
+}

@@ -1,0 +1,140 @@
+//! Lessons and embedded runs on the stage.
+
+use crate::stage::wanted_write;
+use crate::state::choice::{Place, Tab};
+use crate::state::intent::Press;
+use crate::state::msg::{LessonAsk, Msg};
+use crate::state::notice::Notice;
+use crate::state::plan::{Plan, shows};
+use crate::state::staging::Screen;
+use crate::state::store::{Request, Store};
+use raft::NodeId;
+use scenario::{Choice, Word};
+use sim::{Act, ClientAct, Command, ServerAct, Standing, Target};
+
+impl Store {
+    /// The place in which the run is shown.
+    #[must_use]
+    pub const fn screen(&self) -> Screen {
+        self.staging.screen
+    }
+
+    /// Counts ahead how large the stage must be for the run that was opened.
+    pub(crate) fn plan_stage(&mut self) {
+        self.staging.plan = match &self.embedded {
+            Some(embedded) if embedded.embed.has_stage => Plan::of(&self.scenario()),
+            Some(_) => None,
+            None => self.play.lesson().and_then(|lesson| Plan::of_lesson(&lesson.scenario)),
+        };
+    }
+
+    /// True if the stage can show the open lesson as it is now.
+    pub(crate) fn fits_stage(&self) -> bool {
+        self.staging.plan.is_some()
+            && self.embedded.is_none()
+            && self.play.lesson().is_some_and(|lesson| !lesson.is_closed)
+            && self.play.pair().is_none()
+            && shows(self.timeline().world())
+    }
+
+    /// The screen for the next lesson: the stage, unless the reader left it for the laboratory.
+    pub(crate) fn next_screen(&self) -> Screen {
+        if self.fits_stage() { self.staging.screen } else { Screen::Stage }
+    }
+
+    /// Goes to this screen, if the lesson fits there.
+    pub(crate) fn enter(&mut self, screen: Screen) {
+        self.staging.screen = if self.fits_stage() { screen } else { Screen::Lab };
+        if self.staging.screen != Screen::Lab {
+            (self.drawer.tool, self.composing, self.layout.tab) = (None, None, Tab::Lesson);
+            self.selected.clear();
+        }
+    }
+
+    /// Goes to the laboratory when something is open that only that has.
+    pub(crate) fn follow_stage(&mut self) {
+        let needs_lab = self.drawer.tool.is_some()
+            || self.composing.is_some()
+            || self.selected.what.is_some()
+            || self.layout.tab != Tab::Lesson;
+        if self.staging.screen != Screen::Lab && (needs_lab || !self.fits_stage()) {
+            self.staging.screen = Screen::Lab;
+        }
+    }
+
+    pub(crate) fn show_screen(&mut self, screen: Screen) -> Vec<Request> {
+        self.enter(screen);
+        vec![Request::Follow, Request::Focus(Place::Lesson)]
+    }
+
+    /// Explains a word: on the stage in the place of the note, until the next press.
+    pub(crate) fn explain(&mut self, word: Word) {
+        let lesson = self.play.lesson().filter(|_| self.staging.screen != Screen::Lab);
+        match lesson.map(|lesson| (word, lesson.place)) {
+            Some(asked) => {
+                self.staging.word = Some(asked).filter(|it| Some(*it) != self.staging.word)
+            }
+            None => self.notices.show(Notice::Word(word)),
+        }
+    }
+
+    pub(crate) fn press(&mut self, press: Press) -> Vec<Request> {
+        match press {
+            Press::Button if self.embedded.is_some() => self.update(Msg::PlayOrPause),
+            Press::Button => wanted_write(&self.play).map_or(Vec::new(), |(key, value)| {
+                self.act_and_play(
+                    ClientAct::ask(Target::Leader, Command::Put { key, value }).into(),
+                )
+            }),
+            Press::Server(id) => self.press_server(id),
+            Press::Between(_) => Vec::new(),
+        }
+    }
+
+    fn press_server(&mut self, id: NodeId) -> Vec<Request> {
+        if let Some(question) = self.play.open_question().filter(|_| self.embedded.is_none()) {
+            let place =
+                self.play.answers_now(question).iter().position(|it| *it == Choice::Server(id));
+            return place
+                .map_or(Vec::new(), |place| self.update(Msg::Lesson(LessonAsk::Answer(place))));
+        }
+        let server = self.timeline().world().server(id).filter(|_| self.takes_faults());
+        match server.map(|server| server.standing() == Standing::Down) {
+            Some(true) => self.act_and_play(ServerAct::Restart(id).into()),
+            Some(false) => self.act_and_play(ServerAct::Crash(id).into()),
+            None => Vec::new(),
+        }
+    }
+
+    /// True if a press on a server crashes it or brings it back.
+    pub(crate) fn takes_faults(&self) -> bool {
+        match &self.embedded {
+            Some(embedded) => !embedded.embed.is_readonly,
+            None => {
+                self.play.lesson().is_some_and(|it| it.goal().is_some() && it.reached.is_none())
+            }
+        }
+    }
+
+    /// Acts, and plays what follows: the stage has no timeline on which to do that.
+    fn act_and_play(&mut self, act: Act) -> Vec<Request> {
+        self.player.play();
+        self.update(Msg::Act(act))
+    }
+
+    pub(crate) fn replay(&mut self) {
+        if let Some(before) = self.play.lesson().and_then(|lesson| lesson.place.checked_sub(1)) {
+            let remark = self.play.go_to_note(before).or_else(|| self.play.arrive());
+            self.notices.remark(remark);
+            self.next_note();
+        }
+    }
+
+    pub(crate) fn advance(&mut self) -> Vec<Request> {
+        let asks = self.play.open_question().and(self.play.lesson()).map(|lesson| lesson.place);
+        if asks.is_some() && core::mem::replace(&mut self.staging.waited_at, asks) != asks {
+            return Vec::new();
+        }
+        self.update(Msg::NextNote)
+    }
+}

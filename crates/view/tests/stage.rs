@@ -1,0 +1,148 @@
+//! Lessons and embedded runs on the stage.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use raft::NodeId;
+use scenario::{Language, lessons};
+use sim::Time;
+use view::choice::{Theme, Tool};
+use view::embed::Embed;
+use view::frame::Frame;
+use view::intent::Intent;
+use view::msg::{Ask, Msg};
+use view::stage::{Lane, Press, Ring, Screen, Telling};
+use view::store::Store;
+
+fn open(run: &str) -> Store {
+    Store::open("https://a.example/", run, Language::ENGLISH, Theme::Light)
+}
+
+fn told(store: &Store) -> Telling {
+    Telling::of(store, &Frame::of(store)).unwrap()
+}
+
+fn play(store: &mut Store) {
+    for _ in 0..300 {
+        store.update(Msg::Tick(100.0));
+    }
+}
+
+/// A lesson after so many steps.
+fn after(name: &str, steps: usize) -> Store {
+    let mut store = open(name);
+    for _ in 0..steps {
+        store.update(Msg::NextNote);
+        play(&mut store);
+    }
+    store
+}
+
+fn press(store: &mut Store, number: u8) {
+    store.intend(Intent::Press(Press::Server(NodeId::new(number).unwrap())));
+}
+
+#[test]
+fn lessons_19_to_24_open_in_the_lab_and_all_others_keep_one_stage_to_their_end() {
+    for (lesson, number) in lessons::ALL.iter().zip(1..) {
+        let mut store = open(lesson.name);
+        assert_eq!(store.screen() == Screen::Lab, (19..=24).contains(&number), "{}", lesson.name);
+        if store.screen() == Screen::Lab {
+            continue;
+        }
+        let plan = told(&store).scene.stage.plan;
+        for note in &lesson.scenario().notes {
+            let Telling { scene, large, rest, .. } = told(&store);
+            assert!(
+                format!("{large} {rest}").contains(note.text.read(Language::ENGLISH)),
+                "{large}"
+            );
+            assert_eq!(scene.stage.plan, plan);
+            store.update(Msg::NextNote);
+            play(&mut store);
+        }
+    }
+}
+
+#[test]
+fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
+    let mut store = after("up-to-date-log", 1);
+    let rings = |store: &Store| {
+        told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
+    };
+    assert_eq!(told(&store).large, "Who may win the next election?");
+    assert_eq!(rings(&store)[..2], [None, Some(Ring::Asked)]);
+    press(&mut store, 4);
+    play(&mut store);
+    assert_eq!(rings(&store), [None, Some(Ring::Right), Some(Ring::Right), None, None]);
+    assert_eq!(told(&store).scene.stage.servers[3].note, "your answer");
+}
+
+#[test]
+fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open() {
+    let marked = |name, steps| {
+        let servers = told(&after(name, steps)).scene.stage.servers;
+        let entries = servers.into_iter().flat_map(|it| it.log);
+        entries.filter(|it| it.is_lit || it.conflicts).map(|it| it.text).collect::<Vec<_>>()
+    };
+    assert_eq!(marked("cut-off-leader", 4), ["x = 9"; 3]);
+    assert_eq!(marked("conflicting-logs", 2), ["x = 8", "x = 9"]);
+    assert_eq!(marked("conflicting-logs", 3), [""; 0]);
+}
+
+#[test]
+fn a_goal_is_reached_with_three_presses_in_the_picture() {
+    let mut store = after("majorities", 4);
+    press(&mut store, 1);
+    press(&mut store, 2);
+    play(&mut store);
+    assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
+    store.intend(Intent::Press(Press::Button));
+    play(&mut store);
+    assert_eq!(told(&store).large, "✓ Done.");
+}
+
+#[test]
+fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() {
+    let mut store = after("cut-off-leader", 2);
+    let (link, on_stage) = (store.link(), store.visit());
+    store.intend(Intent::Screen(Screen::Lab));
+    assert_eq!(store.link(), link);
+    assert_eq!(open(&store.shared_link().unwrap()).screen(), Screen::Lab);
+    for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
+        store.return_to(&visit);
+        store.update(Msg::OpenLesson("snapshots"));
+        assert_eq!(store.screen(), screen);
+    }
+}
+
+#[test]
+fn a_tool_opens_the_lab() {
+    assert_eq!(open("lesson/snapshots;rules").screen(), Screen::Lab);
+    let mut store = open("lesson/snapshots");
+    store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
+    assert_eq!(store.screen(), Screen::Lab);
+}
+
+#[test]
+fn a_remote_passes_an_open_question_at_its_second_press() {
+    let mut store = after("up-to-date-log", 1);
+    for moves in [false, true] {
+        store.intend(Intent::Advance);
+        assert_eq!(store.is_moving(), moves);
+    }
+}
+
+#[test]
+fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() {
+    let embed = |run| {
+        let options = Embed::of("embed&panels=stage&readonly&start=700ms").unwrap();
+        Store::embedded("https://a.example/", run, options, Language::ENGLISH)
+    };
+    let mut store = embed("lesson/leader-crashes");
+    assert_eq!(told(&store).large, "S1 crashed right after it had sent put x 2.");
+    store.update(Msg::Seek(Time::ms(1_200)));
+    press(&mut store, 4);
+    assert_eq!(told(&store).large, "S4 leads term 2.");
+    assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
+    let crowd = embed("servers=12");
+    assert!(Telling::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");
+}

@@ -1,0 +1,161 @@
+//! A lesson on the stage, and the same for a projector.
+
+use super::app::App;
+use super::events::Heard;
+use super::header::preferences;
+use super::notice::notice;
+use crate::markup::html;
+use crate::panel::button::{button, tells};
+use crate::panel::lesson::{NOTE, onward, read_next, steps};
+use crate::panel::question::aims;
+use crate::panel::word::{told, word};
+use crate::scene::scene;
+use scenario::{Word, say};
+use view::choice::Opening;
+use view::frame::{AnswerView, LessonView, QuestionView};
+use view::intent::Intent;
+use view::msg::{LessonAsk, Msg};
+use view::stage::{Screen, Telling};
+use yew::prelude::*;
+
+impl App {
+    /// The page with a lesson on the stage.
+    fn staged(&self, telling: &Telling, lesson: &LessonView) -> Html {
+        let (language, dispatch) = (self.frame.language, &self.dispatch);
+        let presents = self.store.screen() == Screen::Present;
+        let go = |screen| tells(&self.intend, Intent::Screen(screen));
+        html! {
+            <div key={format!("{} stage", language.code())} class={classes!("front", "is-lesson", presents.then_some("is-presented"))}>
+                <header class="front-bar">
+                    <a class="front-brand" href="#start">{ "Raft Playground" }</a>
+                    <span class="front-spring" />
+                    { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    <button class="plain is-wide" onclick={go(Screen::Present)}>{ say!(language, "stage-present") }</button>
+                    { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
+                    <button class="lab" onclick={go(Screen::Lab)}>{ say!(language, "stage-open-lab") }</button>
+                    { preferences(language, self.frame.theme, dispatch) }
+                </header>
+                <main>
+                    <div class="front-play">
+                        { scene(&telling.scene, &self.intend.reform(Intent::Press)) }
+                        { self.below(lesson) }
+                    </div>
+                    <div class="telling">
+                        <h1>if let Some(number) = telling.number { <b>{ number.to_string() }</b>{ " " } }{ &lesson.title }</h1>
+                        { self.text(telling, lesson) }
+                        if !telling.client.is_empty() {
+                            <p class="telling-client">{ say!(language, "panel.client") }{ ": " }{ &telling.client }</p>
+                        }
+                        { steps(lesson) }
+                        <div class="telling-turn">
+                            <button disabled={lesson.place <= 1 && !lesson.is_left} onclick={tells(dispatch, Msg::PreviousNote)}>{ say!(language, "back") }</button>
+                            <span>{ say!(language, "note-of", place = lesson.place, of = lesson.of) }</span>
+                            { onward(lesson, language, dispatch) }
+                            if presents { <button aria-label={say!(language, "stage-leave")} onclick={go(Screen::Stage)}>{ "×" }</button> }
+                        </div>
+                    </div>
+                </main>
+            </div>
+        }
+    }
+
+    /// The same with what may lie over it.
+    pub(super) fn stage_page(&self, telling: &Telling, lesson: &LessonView) -> Html {
+        let frame = &self.frame;
+        let notice =
+            notice("notice".to_owned(), frame.notice.as_ref(), frame.language, &self.dispatch);
+        html! { <>{ self.staged(telling, lesson) }{ notice }{ self.dialog() }</> }
+    }
+
+    /// The line below the picture.
+    fn below(&self, lesson: &LessonView) -> Html {
+        let (language, dispatch) = (self.frame.language, &self.dispatch);
+        let plays =
+            if self.store.is_moving() { say!(language, "pause") } else { say!(language, "play") };
+        html! {
+            <footer>
+                if lesson.goal.is_some() {
+                    { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
+                } else if 1 < lesson.place {
+                    <button class="plain" onclick={tells(&self.intend, Intent::Replay)}>{ say!(language, "stage-replay") }</button>
+                }
+                if self.store.is_moving() || !self.store.playback().is_at_note() { { button("plain", plays, Msg::PlayOrPause, dispatch) } }
+            </footer>
+        }
+    }
+
+    /// The text, which is the only live region.
+    fn text(&self, telling: &Telling, lesson: &LessonView) -> Html {
+        let language = self.frame.language;
+        let is_large = |word: &&Word| word.find(&telling.large, language).is_some();
+        let (large, rest): (Vec<Word>, Vec<Word>) = self.annex.words.iter().partition(is_large);
+        html! {
+            <div data-name={NOTE} class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
+                aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
+                if !telling.above.is_empty() { <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p> }
+                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>{ told(&unbroken(&telling.large), &large, language) }</h2>
+                if let Some(goal) = &lesson.goal {
+                    <div class="goal">
+                        { aims(goal) }
+                        if goal.reached.is_none() { <small>{ say!(language, "stage-crash") }</small> }
+                    </div>
+                } else if let Some(question) = &lesson.question {
+                    { self.answers(question) }
+                }
+                if let Some(asked) = telling.word {
+                    <p key={asked.id()} class="telling-word">
+                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ ": " }{ asked.says(language) }
+                    </p>
+                } else {
+                    <p key={telling.rest.clone()} class="telling-rest">{ told(&unbroken(&telling.rest), &rest, language) }</p>
+                }
+                if lesson.is_left { <p class="telling-above">{ say!(language, "lesson-left") }</p> }
+                if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) { <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p> }
+            </div>
+        }
+    }
+
+    /// The answers that are no servers as buttons; afterwards the right ones and the reader's.
+    fn answers(&self, question: &QuestionView) -> Html {
+        let language = self.frame.language;
+        let answer = |(place, it): (usize, &AnswerView)| {
+            if question.is_open {
+                let onclick = tells(&self.dispatch, Msg::Lesson(LessonAsk::Answer(place)));
+                return html! { if it.server.is_none() { <button {onclick}>{ &it.label }</button> } };
+            }
+            html! {
+                if it.is_right || it.is_yours {
+                    <span class={it.is_right.then_some("is-right")}>
+                        if it.is_right { <span role="img" aria-label={say!(language, "is-right")}>{ "✓ " }</span> }
+                        { &it.label }
+                        if it.is_yours { <small>{ " · " }{ say!(language, "stage-yours") }</small> }
+                    </span>
+                }
+            }
+        };
+        html! { <div class="telling-answers">{ for question.answers.iter().enumerate().map(answer) }</div> }
+    }
+
+    /// The meaning of a key that differs on the stage.
+    pub(super) fn stage_key(&self, key: &str) -> Option<Heard> {
+        if self.frame.dialog.is_some() || !self.annex.fits_stage {
+            return None;
+        }
+        Some(match (key, self.store.screen()) {
+            ("w" | "Escape", Screen::Present) => Heard::Intended(Intent::Screen(Screen::Stage)),
+            ("w", _) => Heard::Intended(Intent::Screen(Screen::Present)),
+            (_, Screen::Lab) => return None,
+            ("PageDown", _) => Heard::Intended(Intent::Advance),
+            ("PageUp", _) => Heard::Told(Msg::PreviousNote),
+            ("Escape", _) if self.frame.notice.is_none() => {
+                Heard::Told(Msg::Open(Opening::Lessons))
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// The text with `x = 1` kept on one line.
+fn unbroken(text: &str) -> String {
+    text.replace(" = ", "\u{a0}=\u{a0}")
+}

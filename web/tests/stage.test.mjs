@@ -1,0 +1,104 @@
+// Lessons on the stage, on a projector, and the stage within another page.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { becomes, openPage, settles, together } from './support/browser.mjs';
+import { faults } from './support/faults.mjs';
+
+const here = together();
+
+async function open(t, address, options = {}) {
+  const watched = await openPage(here.browser, here.dist.url + address, { ready: '.front:not(.is-painted)', ...options });
+  t.after(() => watched.close());
+  const { page } = watched;
+  return { watched, page, button: (name) => page.getByRole('button', { name, exact: true }) };
+}
+
+/** Goes on by so many steps. A second press skips the way; both come within one frame. */
+const skip = (page, steps) => page.evaluate(async (count) => {
+  const press = () => {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'n', bubbles: true, cancelable: true }));
+    return Promise.resolve().then().then();
+  };
+  const place = () => document.querySelectorAll('.steps .is-done').length;
+  for (const last = place() + count; place() < last;) {
+    await press();
+    if (document.querySelector('.is-passing')) await press();
+    await new Promise(requestAnimationFrame);
+  }
+}, steps);
+
+/** The things that one must read or press, and that are covered or beyond an edge. */
+const hidden = (page) => page.evaluate(() => [...document.querySelectorAll('.telling :is(h2, .telling-answers > *, .goal li, .telling-turn button), .front-bar .lab')]
+  .filter((one) => {
+    const { left, right, bottom } = one.getBoundingClientRect();
+    return window.innerWidth < right || !one.contains(document.elementFromPoint((left + right) / 2, bottom - 3));
+  }).map((one) => one.textContent));
+
+test('a server answers by keyboard, and the lab has the same step, also after a reload', async (t) => {
+  const { watched, page, button } = await open(t, '#lesson/up-to-date-log');
+  await skip(page, 1);
+  assert.deepEqual(await faults(page), []);
+  await page.getByRole('button', { name: /^S4, follower/ }).press('Enter');
+  await page.locator('.front-server.is-right').first().waitFor();
+  assert.deepEqual(await faults(page), []);
+  await button('Open the lab here').click();
+  assert.equal(await page.locator('.lesson .place').textContent(), '3 of 5');
+  await button('Show it in one picture').click();
+  await settles(page);
+  await watched.assertClean();
+  await page.reload();
+  await page.locator('.telling-turn').getByText('3 of 5').waitFor();
+});
+
+test('on a phone a goal is reached by three taps, with goal and success in sight', async (t) => {
+  const { watched, page, button } = await open(t, '#lesson/majorities', { width: 390, height: 844, hasTouch: true, colorScheme: 'dark' });
+  await skip(page, 4);
+  assert.deepEqual([await hidden(page), await faults(page)], [[], []]);
+  for (const name of [/^S4,/, /^S5,/]) await page.getByRole('button', { name }).tap();
+  await button('Send x = 2').tap();
+  await page.getByRole('heading', { name: '✓ Done.' }).waitFor();
+  assert.deepEqual(await hidden(page), []);
+  await watched.assertClean();
+});
+
+test('a question and its answers are in sight at every size, in both languages', async (t) => {
+  for (const locale of ['en-US', 'ko-KR']) {
+    const { page } = await open(t, '#lesson/conflicting-logs', { locale });
+    await skip(page, 1);
+    for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1280, 585], [3840, 2160]]) {
+      await page.setViewportSize({ width, height });
+      assert.deepEqual(await hidden(page), [], `${locale} ${width}`);
+    }
+  }
+});
+
+test('a word explains itself, and Present has large text that a remote turns', async (t) => {
+  const { watched, page, button } = await open(t, '#lesson/cut-off-leader', { width: 1280, height: 720 });
+  await button('term').click();
+  await page.locator('.telling-word').getByText(/Each election begins a new term/).waitFor();
+  await button('Present').click();
+  await page.locator('.is-presented').waitFor();
+  await page.keyboard.press('PageDown');
+  const large = page.getByRole('heading', { name: 'The network falls apart.' });
+  assert.ok(36 < await large.evaluate((it) => parseFloat(window.getComputedStyle(it).fontSize)));
+  await page.keyboard.press('Escape');
+  await button('Present').waitFor();
+  await watched.assertClean();
+});
+
+test('an embedded stage fits 600×400, and plays at a press', async (t) => {
+  const { watched, page, button } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 400 });
+  const says = () => page.locator('h1').textContent();
+  assert.match(await says(), /^S1 crashed right after/);
+  assert.ok((await page.locator('.embed').boundingBox()).height <= 400);
+  await button('Play').click();
+  await becomes(says, (text) => !text.startsWith('S1 crashed'), 30_000);
+  await watched.assertClean();
+});
+
+test('the first screen leads to the tool for logs', async (t) => {
+  const { page } = await open(t, '#start');
+  await page.getByRole('link', { name: 'Open your own log' }).click();
+  await page.locator('.drawer .trace').waitFor();
+});
