@@ -17,7 +17,7 @@ const FIRST = {
   'Starting five servers…': '서버 다섯 대를 시작하는 중…',
 };
 /** Those of the first screen, in their order; front.test.mjs writes them with UPDATE=1. */
-const FRONT = ["Raft Playground","실험실 열기","English","한국어","서버 다섯 대가 기억하는 값은"," ","x = 1","."," ","지울 수 있을까요?","한 대가 이끌고 나머지는 따라 적습니다."," 리더가 다운되면 투표로 새 리더를 뽑습니다. 이것이 Raft이고, 지금 이 탭에서 실제로 돌고 있습니다.","리더","무엇을 적을지 정합니다","후보자","표를 모읍니다","팔로워","리더를 따라 적습니다","로그","서버마다 적어 둔 기록","5표 중 3표 얻음","리더가 조용함","다른 리더 있음","S1","임기 1","x = 1","S2","x = 1","S3","x = 1","S4","x = 1","S5","x = 1","리더 다운시키기","일시정지","실제보다 느리게 보는 중","직접 알아보기","리더가 다운되면 내가 쓴 값은 어떻게 되나요?","가장 나쁜 순간에 다운시켜 보기","리더가 둘일 수도 있나요?","네트워크를 둘로 끊어 보기","왜 네 대가 아니라 다섯 대인가요?","절반을 다운시켜 보기","망가뜨릴 수 있을까요?","무엇이든 해 보기","Raft, 처음부터 배우기","질문이 있는 짧은 레슨 25개","→"];
+const FRONT = ["Raft Playground","내 로그 열기","실험실 열기","English","한국어","서버 다섯 대가 기억하는 값은"," ","x = 1","."," ","지울 수 있을까요?","한 대가 이끌고 나머지는 따라 적습니다."," 리더가 다운되면 투표로 새 리더를 뽑습니다. 이것이 Raft이고, 지금 이 탭에서 실제로 돌고 있습니다.","리더","무엇을 적을지 정합니다","후보자","표를 모읍니다","팔로워","리더를 따라 적습니다","로그","서버마다 적어 둔 기록","5표 중 3표 얻음","리더가 조용함","다른 리더 있음","리더 다운시키기","S1","임기 1","x = 1","S2","x = 1","S3","x = 1","S4","x = 1","S5","x = 1","일시정지","실제보다 느리게 보는 중","직접 알아보기","리더가 다운되면 내가 쓴 값은 어떻게 되나요?","가장 나쁜 순간에 다운시켜 보기","리더가 둘일 수도 있나요?","네트워크를 둘로 끊어 보기","왜 네 대가 아니라 다섯 대인가요?","절반을 다운시켜 보기","망가뜨릴 수 있을까요?","무엇이든 해 보기","Raft, 처음부터 배우기","질문이 있는 짧은 레슨 25개","→"];
 /** The language that the program will choose, of those that it speaks. */
 function language() {
   const codes = ['embed' in root.dataset && new URLSearchParams(location.search).get('lang')];
@@ -88,6 +88,11 @@ globalThis.loadTexts = (code) => {
   }
   texts[code] = 'there';
   return true;
+};
+// The exercises have files of their own, which a page in one file lacks.
+globalThis.loadOwn = async () => {
+  if (js.startsWith('data:')) throw new Error('one file');
+  return (await import(address('own.js'))).start(address(js));
 };
 function bytesOf(url) {
   const request = new XMLHttpRequest();

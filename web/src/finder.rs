@@ -91,6 +91,7 @@ impl Drop for Threads {
 /// Searches until the page ends this thread, if this is a thread of a search. True if it is one.
 pub(crate) fn run() -> bool {
     let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return false };
+    crate::own::work(&scope);
     let task = Reflect::get(&scope, &"task".into()).ok();
     let task: Option<Task> = task.and_then(|task| serde_wasm_bindgen::from_value(task).ok());
     let Some(mut finder) = task.as_ref().and_then(Finder::new) else { return true };

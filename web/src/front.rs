@@ -168,6 +168,9 @@ impl Component for Front {
                                 <button class="plain" onclick={tell(Msg::Pause)}>{ pause }</button>
                                 <span>{ view.say("slow") }</span>
                             }
+                            if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
+                                <a href={view.say("without-a-rule")}>{ view.say("or-without") }</a>
+                            }
                             <span class="front-spring" />
                             if view.is_touched {
                                 <button class="plain" onclick={tell(Msg::Again)}>{ view.say("again") }</button>

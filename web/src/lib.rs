@@ -14,6 +14,7 @@ mod finder;
 mod follow;
 mod front;
 mod markup;
+mod own;
 pub mod page;
 mod panel;
 mod ports;

@@ -134,6 +134,13 @@ pub(crate) fn push_visit(visit: &Visit) -> bool {
     pushed.is_ok() && is_kept(visit)
 }
 
+/// Puts a fragment into the address, without a step in the history.
+pub(crate) fn replace_fragment(fragment: &str) {
+    if let (Ok(history), true) = (window().history(), address().1 != fragment) {
+        drop(history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{fragment}"))));
+    }
+}
+
 fn is_kept(visit: &Visit) -> bool {
     kept_visit().as_ref() == Some(visit)
 }
@@ -473,10 +480,12 @@ fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-fn storage() -> Option<Storage> {
+/// The browser's storage, unless it is forbidden.
+pub(crate) fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
 
-fn recall(key: &str) -> Option<String> {
+/// The value that the storage has under this key.
+pub(crate) fn recall(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }

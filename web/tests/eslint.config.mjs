@@ -9,7 +9,7 @@ const OLDER = [
   'crates/playground/package/*.js',
   'web/{embed,loader,worker}.js',
   'web/gallery/**',
-  'web/styles/**',
+  'web/styles/!(scene|telling).css',
   'web/tests/{address,axe,broken,drawer,embed,fit,keys,mechanisms,offline}.test.mjs',
   'web/tests/{page,start,support,survive,timeline}.test.mjs',
   'web/tests/release/{book,package,parity}.test.mjs',
@@ -52,7 +52,16 @@ export default [
     languageOptions: { globals: { WebAssembly: 'readonly', addEventListener: 'readonly', self: 'readonly' } },
   },
   {
-    files: ['crates/own/**/*.js'],
+    files: ['web/own/*.js'],
+    languageOptions: {
+      globals: Object.fromEntries([
+        'HTMLElement', 'HTMLTextAreaElement', 'TextEncoder', 'WebAssembly', 'Worker',
+        'addEventListener', 'clearInterval', 'postMessage', 'setInterval',
+      ].map((name) => [name, 'readonly'])),
+    },
+  },
+  {
+    files: ['crates/{own,workshop}/**/*.js'],
     languageOptions: {
       sourceType: 'script',
       globals: { each: 'readonly', restartElectionTimer: 'readonly', send: 'readonly', server: 'readonly' },
@@ -61,4 +70,12 @@ export default [
     rules: { 'no-unused-vars': ['error', { args: 'none' }] },
   },
   { files: ['**/*.css'], language: 'css/css', ...css.configs.recommended },
+  // The variables stand in tokens.css, and the oldest browsers of the page are of 2024.
+  {
+    files: ['**/*.css'],
+    rules: {
+      'css/no-invalid-properties': ['error', { allowUnknownVariables: true }],
+      'css/use-baseline': ['error', { available: 2024 }],
+    },
+  },
 ];

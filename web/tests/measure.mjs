@@ -8,6 +8,7 @@ import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
+import { wrong } from './support/wrong.mjs';
 import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
 
 const root = new URL('../../', import.meta.url);
@@ -203,6 +204,7 @@ try {
   const { opened, step, longest } = await million(browser, dist.lab);
   console.log(`a log of a million lines: ${opened} ms until it is shown; a step in it ${step} ms, at most ${longest} ms`);
   console.log('ms behind a log that grows by 1,000 lines a second:', await following(browser, dist.lab));
+  console.table(await wrong(browser, dist.url));
   await engine(browser);
 } finally {
   await browser.close();

@@ -20,7 +20,7 @@ async function folder(t) {
 }
 
 const engine = (page) => page.locator('.bar .badge').getAttribute('data-engine');
-const READY = '[data-name=server-S1]';
+const READY = '[data-name=server-S1], .telling';
 
 /** Saves the page as one file, by Share. */
 async function save(page, file) {

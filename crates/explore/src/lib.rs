@@ -26,7 +26,7 @@ mod theme;
 mod worlds;
 
 pub use effect::{Effect, effects};
-pub use judge::{Failure, Found, MOST_RECORDS, Wanted};
+pub use judge::{Failure, Found, MOST_RECORDS, Wanted, never_agrees};
 pub use mix::{Fault, Mix, Share};
 pub use reached::Reached;
 pub use search::{Phase, Progress, Search};

@@ -88,6 +88,11 @@ impl Search {
         self.shortest.as_ref()
     }
 
+    /// Takes the last random cluster that ran another program, with its newest term at its last fault.
+    pub const fn take_last(&mut self) -> Option<(Script, raft::Term)> {
+        self.worlds.last.take()
+    }
+
     /// The rules that decided something so far.
     #[must_use]
     pub const fn reached(&self) -> Reached {

@@ -8,6 +8,7 @@ use crate::recipe::Recipe;
 use crate::shrink::Past;
 use crate::theme::{self, Theme};
 use alloc::vec::Vec;
+use raft::Term;
 use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Standing, Time};
 
 /// The most moments that are kept.
@@ -25,12 +26,14 @@ pub(crate) struct Worlds {
     /// The place of the moment that the next one replaces.
     oldest: usize,
     pub(crate) reached: Reached,
+    /// The last cluster of another program, and the newest term that it had under its faults.
+    pub(crate) last: Option<(Script, Term)>,
 }
 
 impl Worlds {
     pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
         let (dice, reached) = (Dice::new(seed), Reached::NONE);
-        Self { wanted, begin: None, dice, moments: Vec::new(), oldest: 0, reached }
+        Self { wanted, begin: None, dice, moments: Vec::new(), oldest: 0, reached, last: None }
     }
 
     /// The part that every run has in common; none if each begins anew.
@@ -55,6 +58,10 @@ impl Worlds {
         }
         self.disturb(&mut attempt, theme);
         self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
+        if attempt.script.settings.own.is_some() {
+            let terms = attempt.run.world().servers().iter().map(|it| it.node().current_term());
+            self.last = Some((attempt.script.clone(), terms.max().unwrap_or_default()));
+        }
         if waits {
             mend(&mut attempt);
             // The length of a run is known before it is played, closely enough for a slice of work.

@@ -1,7 +1,8 @@
 //! Wrong lines that people write, planted into the right server: how soon a search finds each, what breaks,
 //! and the rule that the first different answer names. `docs/figures.md` has the table.
 //!
-//! `cargo run --release -p own --example wrong -- 30`, with the seconds for each line.
+//! `cargo run --release -p own --example wrong -- 30`, with the seconds for each line. With `print` in
+//! their place it prints the wrong servers, each after a form feed, for the measurement in the page.
 
 use explore::{Failure, Mix, Search, Wanted};
 use own::{OwnServer, SERVER};
@@ -168,6 +169,9 @@ fn named(code: &str, found: &explore::Found) -> Option<&'static str> {
 }
 
 fn main() {
+    if std::env::args().nth(1).as_deref() == Some("print") {
+        return ALL.iter().for_each(|wrong| print!("\x0c// {}\n{}", wrong.0, plant(wrong)));
+    }
     let seconds = std::env::args().nth(1).and_then(|it| it.parse().ok()).unwrap_or(30);
     println!(
         "| wrong line | breaks | found after | rule that it names |\n| --- | --- | --- | --- |"

@@ -200,7 +200,7 @@ impl Both<'_> {
         {
             for (theirs, ours) in one.peers.iter().zip(&other.peers) {
                 if theirs.match_index != ours.match_index {
-                    const RULES: &[Rule] = &[Rule::StaleResponse, Rule::CountsAcknowledgement];
+                    const RULES: &[Rule] = &[Rule::CountsAcknowledgement, Rule::StaleResponse];
                     return Some(("matchIndex", RULES));
                 }
                 let before = was.peers.iter().find(|peer| peer.id == theirs.id)?.next_index;

@@ -1,22 +1,24 @@
-//! QuickJS: the text of a server in, a function from event to new state out.
+//! A server in an interpreter: its text in, a function from event to new state out.
 
+#[cfg(target_arch = "wasm32")]
+use crate::browser::QuickJs;
+use crate::interpreter::{Interpreter, Thrown};
+#[cfg(not(target_arch = "wasm32"))]
+use crate::native::QuickJs;
 use crate::refused::Refused;
-use rquickjs::context::{EvalOptions, intrinsic};
-use rquickjs::{CatchResultExt, CaughtError, Context, Ctx, Function, Persistent, Runtime};
-use std::cell::Cell;
-use std::rc::Rc;
+
+/// A right server, to start from.
+pub const SERVER: &str = include_str!("server.js");
 
 /// The name of somebody's file in stack traces.
 const OWN: &str = "server.js";
 
 /// An engine with one server in it.
 pub(crate) struct Engine {
-    event: Persistent<Function<'static>>,
+    interpreter: QuickJs,
     /// The fields that are on disk.
     pub(crate) disk: Vec<String>,
-    context: Context,
-    left: Rc<Cell<u32>>,
-    code: Rc<str>,
+    code: String,
 }
 
 /// One call of a server's function.
@@ -25,7 +27,7 @@ pub(crate) struct Call<'a> {
     pub(crate) server: (u8, u8),
     /// The number of its state, 0 for none, and true if nobody else keeps that.
     pub(crate) state: (u64, bool),
-    /// The contents of its disk, if it has no state.
+    /// The contents of its disk as JSON; `null` if it has a state.
     pub(crate) saved: &'a str,
     /// The function, and its arguments as JSON.
     pub(crate) handler: &'static str,
@@ -33,109 +35,80 @@ pub(crate) struct Call<'a> {
 }
 
 impl Engine {
-    /// The number of interrupts after which a function has run too long: ten million steps, a fifth of a
-    /// second.
-    const PATIENCE: u32 = 1_000;
-    const MEMORY: usize = 16 << 20;
-    const STACK: usize = 256 << 10;
-
     pub(crate) fn load(code: &str) -> Result<Self, Refused> {
-        let told = |error: rquickjs::Error| Refused::new("engine", error.to_string());
-        let runtime = Runtime::new().map_err(told)?;
-        runtime.set_max_stack_size(Self::STACK);
-        runtime.set_memory_limit(Self::MEMORY);
-        let left = Rc::new(Cell::new(Self::PATIENCE));
-        let asks = Rc::clone(&left);
-        runtime.set_interrupt_handler(Some(Box::new(move || {
-            asks.set(asks.get().saturating_sub(1));
-            asks.get() == 0
-        })));
-        // Neither dates nor regular expressions: a run is repeated to the digest.
-        type Parts = (intrinsic::Eval, intrinsic::Json, intrinsic::MapSet, intrinsic::Promise);
-        let context = Context::custom::<Parts>(&runtime).map_err(told)?;
-        let (event, disk) = context.with(|ctx| {
-            run(&ctx, "prelude.js", include_str!("prelude.js"), code)?;
-            run(&ctx, "given.js", include_str!("server.js"), code)?;
-            run(&ctx, OWN, code, code)?;
-            let disk: String =
-                ctx.eval("__disk()").catch(&ctx).map_err(|it| caught(&it, code, ""))?;
-            let read: Function<'_> = ctx.globals().get("__read").map_err(told)?;
-            let names = format!("{:?}", only_read(code));
-            let is_there = read.call::<_, ()>((names,)).catch(&ctx);
-            is_there.map_err(|error| caught(&error, code, ""))?;
-            let event: Function<'_> = ctx.globals().get("__event").map_err(told)?;
-            Ok::<_, Refused>((Persistent::save(&ctx, event), disk))
-        })?;
-        let disk =
-            serde_json::from_str(&disk).map_err(|why| Refused::new("engine", why.to_string()))?;
-        Ok(Self { event, disk, context, left, code: code.into() })
+        let load = || {
+            let interpreter = QuickJs::new()?;
+            interpreter.run("prelude.js", include_str!("prelude.js"))?;
+            interpreter.run("given.js", SERVER)?;
+            interpreter.run(OWN, code)?;
+            let disk = interpreter.call("__disk", "")?.lines().map(str::to_owned).collect();
+            interpreter.call("__read", &only_read(code).join("\n"))?;
+            Ok(Self { interpreter, disk, code: code.to_owned() })
+        };
+        load().map_err(|thrown| caught(thrown, code, ""))
     }
 
-    /// The new state, after the part of it that the host must know.
+    /// The report of an event, one value in each line.
     pub(crate) fn call(&self, call: &Call<'_>) -> Result<String, Refused> {
-        self.left.set(Self::PATIENCE);
-        self.context.with(|ctx| {
-            let Call { server: (id, servers), state: (state, is_alone), .. } = *call;
-            let arguments =
-                (id, servers, state as f64, is_alone, call.saved, call.handler, call.arguments);
-            let event = self.event.clone().restore(&ctx);
-            let said = event.and_then(|event| event.call(arguments)).catch(&ctx);
-            said.map_err(|error| match self.left.get() {
-                0 => Refused::new("loop", format!("`{}` never comes to its end. A server that waits hears nothing meanwhile: answer at once.", call.handler)),
-                _ => caught(&error, &self.code, call.handler),
-            })
-        })
+        let Call { server: (id, servers), state: (state, is_alone), saved, handler, arguments } =
+            *call;
+        let event =
+            format!("[{id},{servers},{state},{is_alone},{saved},\"{handler}\",{arguments}]");
+        self.interpreter.call("__event", &event).map_err(|it| caught(it, &self.code, handler))
+    }
+
+    /// Calls another function of the prelude.
+    pub(crate) fn ask(&self, function: &str, text: &str) -> Result<String, Refused> {
+        self.interpreter.call(function, text).map_err(|it| caught(it, &self.code, ""))
     }
 
     /// Forgets states that nobody keeps any more.
     pub(crate) fn free(&self, states: &[u64]) {
-        self.context.with(|ctx| {
-            let free = ctx.globals().get::<_, Function<'_>>("__free");
-            // Without memory for it they stay, until a later call.
-            let _ = free.and_then(|free| free.call::<_, ()>((format!("{states:?}"),)));
-        });
+        // Without memory for it they stay.
+        drop(self.ask("__free", &format!("{states:?}")));
     }
 }
 
-fn run(ctx: &Ctx<'_>, name: &str, text: &str, code: &str) -> Result<(), Refused> {
-    let mut options = EvalOptions::default();
-    options.filename = Some(name.to_owned());
-    let done = ctx.eval_with_options::<(), _>(text, options);
-    done.catch(ctx).map_err(|error| caught(&error, code, ""))
-}
-
 /// The mistake with its line in somebody's file. A field is looked for in this function first.
-fn caught(error: &CaughtError<'_>, code: &str, handler: &str) -> Refused {
-    let CaughtError::Exception(exception) = error else {
-        return Refused::new("error", error.to_string());
-    };
-    let (object, says) = (exception.as_object(), exception.message().unwrap_or_default());
-    let of_stack = exception.stack().and_then(|stack| line_of(&stack));
-    let near = object.get::<_, Option<String>>("near").ok().flatten();
+fn caught(thrown: Thrown, code: &str, handler: &str) -> Refused {
+    let Thrown { message, stack, near, kind } = thrown;
+    let of_stack = line_of(&stack);
     let begin = line_with(code, &format!("{handler}(")).filter(|_| !handler.is_empty());
-    let within = |word: &str| {
-        let before = begin.map_or(0, |line| line - 1);
+    let from = |line: Option<u32>, word: &str| {
+        let before = line.map_or(0, |line| line.saturating_sub(1));
         let rest: Vec<&str> = code.lines().skip(before as usize).collect();
         line_with(&rest.join("\n"), word).map(|line| line + before)
     };
-    let of_word = |word: String| within(&word).or_else(|| line_with(code, &word));
-    let of_near = near.and_then(of_word);
+    if kind == "loop" {
+        let name = if handler.is_empty() { OWN } else { handler };
+        let says = format!(
+            "`{name}` never comes to its end. A server that waits hears nothing meanwhile: answer at once."
+        );
+        // The stack of an interrupt does not name the loop: of several, none is blamed, only the function.
+        let is_loop =
+            |line: &str| ["while", "for"].iter().any(|word| line_with(line, word).is_some());
+        let mut loops = code.lines().zip(1..).filter(|(line, _)| is_loop(line)).map(|it| it.1);
+        let line = loops.next().filter(|_| loops.next().is_none()).or(begin);
+        return Refused { line: line.unwrap_or(0), ..Refused::new("loop", says) };
+    }
+    let near = Some(near).filter(|word| !word.is_empty());
+    let of_near = near.and_then(|word| from(begin, &word).or_else(|| line_with(code, &word)));
     // While a file is read, the stack leads only to the call of `server`.
     let line = if handler.is_empty() { of_near.or(of_stack) } else { of_stack.or(of_near) };
-    let kind = object.get::<_, Option<String>>("fault").ok().flatten();
-    let is_limit = LIMITS.iter().any(|limit| says.contains(limit));
-    let kind = if is_limit { "limit" } else { kind_of(kind.as_deref()) };
-    Refused { line: line.unwrap_or(0), ..Refused::new(kind, says) }
+    let is_limit = LIMITS.iter().any(|limit| message.contains(limit));
+    let kind = if is_limit { "limit" } else { kind_of(&kind) };
+    Refused { line: line.unwrap_or(0), ..Refused::new(kind, message) }
 }
 
 /// The engine's words where memory or stack end. Another machine may come further.
 const LIMITS: [&str; 2] = ["out of memory", "call stack size exceeded"];
 
 /// The kinds of mistakes that the prelude names.
-fn kind_of(kind: Option<&str>) -> &'static str {
-    const KINDS: [&str; 9] =
-        ["field", "type", "server", "handler", "async", "send", "random", "reply", "loop"];
-    KINDS.into_iter().find(|known| Some(*known) == kind).unwrap_or("error")
+fn kind_of(kind: &str) -> &'static str {
+    const KINDS: [&str; 10] = [
+        "field", "type", "server", "handler", "async", "send", "random", "reply", "limit", "engine",
+    ];
+    KINDS.into_iter().find(|known| *known == kind).unwrap_or("error")
 }
 
 /// The line of the innermost call in somebody's file.

@@ -2,10 +2,9 @@
 
 use crate::wire::name;
 use raft::{Body, Message, NodeId, Round, Term};
-use serde::Deserialize;
 
 /// The report of a server after an event, besides its state.
-#[derive(Debug, Deserialize)]
+#[derive(Debug)]
 pub(crate) struct Head(
     /// The role: follower, candidate or leader.
     pub(crate) u8,
@@ -34,7 +33,7 @@ pub(crate) struct Head(
 );
 
 /// A message of a server: receiver, kind, term, the position before or at the end, entries, commit, text.
-#[derive(Debug, Deserialize)]
+#[derive(Debug)]
 pub(crate) struct Sent(
     pub(crate) u8,
     pub(crate) u8,
@@ -45,6 +44,52 @@ pub(crate) struct Sent(
     pub(crate) u64,
     pub(crate) String,
 );
+
+/// The lines of a report, as the prelude writes them: a list is its length and then its parts.
+struct Lines<'a>(std::str::Split<'a, char>);
+
+impl Lines<'_> {
+    fn next<T: std::str::FromStr>(&mut self) -> Option<T> {
+        self.0.next()?.parse().ok()
+    }
+
+    fn list<T>(&mut self, part: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
+        (0..self.next::<usize>()?).map(|_| part(self)).collect()
+    }
+}
+
+impl Head {
+    pub(crate) fn read(report: &str) -> Option<Self> {
+        let mut it = Lines(report.split('\n'));
+        Some(Self(
+            it.next()?,
+            it.next()?,
+            it.next()?,
+            it.next()?,
+            it.next()?,
+            it.list(|it| {
+                Some((it.next()?, it.next().filter(|command: &String| !command.is_empty())))
+            })?,
+            it.list(Lines::next)?,
+            it.list(|it| Some((it.next()?, it.next()?, it.next()?)))?,
+            it.list(|it| {
+                Some(Sent(
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                    it.next()?,
+                ))
+            })?,
+            it.next()?,
+            it.list(|it| Some((it.next()?, it.next()?)))?.pop(),
+            it.next()?,
+        ))
+    }
+}
 
 /// An event for a server.
 pub(crate) struct Event {

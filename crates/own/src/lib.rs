@@ -6,19 +6,25 @@
 //!
 //! Invariant: no file makes it panic, and nothing fails in silence: a mistake is part of the record.
 
+#[cfg(target_arch = "wasm32")]
+mod browser;
 mod compare;
 mod engine;
 mod event;
+mod interpreter;
 mod memory;
+#[cfg(not(target_arch = "wasm32"))]
+mod native;
 mod program;
 mod refused;
+pub mod tokens;
+mod trail;
 mod wire;
 
+pub use engine::SERVER;
 pub use program::OwnServer;
 pub use refused::Refused;
-
-/// A right server, to start from.
-pub const SERVER: &str = include_str!("server.js");
+pub use trail::Trail;
 
 /// The beginning of a server, and the scenarios that test it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

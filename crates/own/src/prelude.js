@@ -159,8 +159,7 @@
     if (Array.isArray(value)) return value.map(copied)
     return Object.fromEntries(Object.entries(value).map(([key, it]) => [key, copied(it)]))
   }
-  const begin = (id, servers, saved) => {
-    const there = JSON.parse(saved)
+  const begin = (id, servers, there) => {
     there.log.forEach(entry => given.add(entry.command))
     const state = Object.assign(Object.create(known(id, servers)), copied(disk), copied(memory))
     for (const key of Object.keys(disk)) if (there[key] !== undefined) state[key] = there[key]
@@ -176,27 +175,50 @@
   globalThis.__state = id => JSON.stringify(states.get(id))
   globalThis.__disk = () => {
     for (const name of HANDLERS) if (typeof methods[name] !== "function") fail("server", `The server has no \`${name}\`.`)
-    return JSON.stringify(Object.keys(disk))
+    return Object.keys(disk).join("\n")
   }
   // A field that is read and never written is undefined, in silence. Another object's fields are its own.
   globalThis.__read = names => {
     const known = [...declared, ...Object.keys(methods), "id", "others", "servers"]
-    for (const name of JSON.parse(names)) {
+    for (const name of names.split("\n")) {
       const best = known.includes(name) ? undefined : nearest(name, known)
-      if (best) fail("field", `A server has no \`${name}\`. Did you mean \`${best}\`?`, name)
+      if (best) fail("field", `A server has no \`${name}\`. Did you mean \`${best}\`?`, `this.${name}`)
     }
   }
-  globalThis.__event = (id, servers, state, isAlone, saved, kind, given_) => {
+
+  // The trail of one event, in a file whose statements begin with `__at(line)`.
+  const MOST_STEPS = 1000
+  let trail
+  globalThis.__watch = field => { trail = { field, lines: [], changed: 0, knew: [] } }
+  globalThis.__at = line => {
+    if (!trail || MOST_STEPS < trail.lines.length) return
+    const value = show(self[trail.field])
+    if (value !== trail.value) trail.changed = trail.lines.at(-1) ?? 0
+    trail.value = value
+    trail.lines.push(line)
+  }
+  globalThis.__trail = () => {
+    globalThis.__at(0)
+    return [trail.changed, trail.lines.slice(0, -1).join(" "), ...trail.knew].join("\n")
+  }
+  const knew = args => {
+    const fields = (prefix, of) => (typeof of === "object" ? Object.entries(of) : []).map(([name, value]) => `${prefix}${name} ${show(value)}`)
+    return [`from ${show(args.at(-1))}`, ...fields("", args[0]), ...fields("asked.", args[1]), ...fields("this.", self)]
+  }
+
+  const list = parts => [parts.length, ...parts]
+  globalThis.__event = event => {
+    const [id, servers, state, isAlone, saved, kind, args] = JSON.parse(event)
     const old = states.get(state)
     self = !state ? begin(id, servers, saved) : isAlone ? old : again(id, servers, old)
     if (state && isAlone) states.delete(state)
     const before = self.log.slice()
     sends = []
     timer = false
-    const args = JSON.parse(given_)
     if (kind === "command") given.add(args[0])
     if (args[0]?.entries) args[0].entries.forEach(entry => given.add(entry.command))
     if (args[0]?.term !== undefined) self.everyMessage(args[0], args.at(-1))
+    if (trail) trail.knew = knew(args)
     const reply = self[kind](...args)
     if (reply instanceof Promise) fail("async", `\`${kind}\` returned a Promise, and nobody waits for it. Answer at once.`, kind)
     const answers = REPLIES[kind]
@@ -212,12 +234,12 @@
     if (first === 0) fail("type", "log[0] stands before the first entry, and stays { term: 0 }.", "log")
     if (isChanged) checkEntries(log, first)
     states.set(++last, self)
-    return JSON.stringify([
+    return [
       ROLES.indexOf(role), self.currentTerm, number(self.votedFor), self.commitIndex, isChanged ? first : 0,
-      isChanged ? log.slice(first).map(entry => [entry.term, entry.command ?? null]) : [],
-      role === "candidate" && self.votes ? self.votes.map(number) : [],
-      role === "leader" ? self.others.map(peer => [number(peer), self.nextIndex[peer], self.matchIndex[peer]]) : [],
-      sends, timer, answers ? [reply[answers], JSON.stringify({ term: self.currentTerm, ...reply })] : null, last,
-    ])
+      list(isChanged ? log.slice(first).map(entry => [entry.term, entry.command ?? ""]) : []),
+      list(role === "candidate" && self.votes ? self.votes.map(number) : []),
+      list(role === "leader" ? self.others.map(peer => [number(peer), self.nextIndex[peer], self.matchIndex[peer]]) : []),
+      list(sends), timer, list(answers ? [[reply[answers], JSON.stringify({ term: self.currentTerm, ...reply })]] : []), last,
+    ].flat(2).join("\n")
   }
 })()

@@ -11,7 +11,6 @@ use raft::{
     Mirror, Node, NodeId, NodeSet, Payload, Request, Role, Round, Term, Timer, Verdict, Write,
     WriteId,
 };
-use serde_json::json;
 use sim::{Fault, Note, Own, Program, ProgramOut};
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -67,7 +66,15 @@ impl OwnServer {
         Own { program: self, servers }
     }
 
-    fn with<T>(&self, f: impl FnOnce(&Engine) -> Result<T, Refused>) -> Result<T, Refused> {
+    /// Gives back the memory of its engine in this thread. Runs that have begun cannot go on.
+    pub fn unload(&self) {
+        ENGINES.with_borrow_mut(|all| all.remove(&self.number));
+    }
+
+    pub(crate) fn with<T>(
+        &self,
+        f: impl FnOnce(&Engine) -> Result<T, Refused>,
+    ) -> Result<T, Refused> {
         ENGINES.with_borrow_mut(|all| match all.entry(self.number) {
             Slot::Occupied(engine) => f(engine.get()),
             Slot::Vacant(slot) => f(slot.insert(Engine::load(&self.code)?)),
@@ -152,7 +159,7 @@ impl OwnServer {
             let leader = own.leader.filter(|_| matches!(node.role(), Role::Follower(_)));
             return out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
         }
-        let arguments = json!([self.commands.text(&request.command)]).to_string();
+        let arguments = format!("[{}]", self.commands.quoted(&request.command));
         let (id, before) = (request.id, node.log().last_index());
         own.waiting.push_back((before.next(), node.current_term(), id));
         self.handle(own, node, &Input::Client(request), Event::of("command", arguments), out);
@@ -201,7 +208,7 @@ impl OwnServer {
         node: &Node,
         event: &Event,
     ) -> Result<(Head, [bool; 3]), Refused> {
-        let saved = if own.state.is_none() { self.saved(node) } else { String::new() };
+        let saved = if own.state.is_none() { self.saved(node) } else { "null".to_owned() };
         let old = own.state.take().map(Arc::try_unwrap);
         let state = match &old {
             None => (0, true),
@@ -216,8 +223,9 @@ impl OwnServer {
             let server = (node.id().number(), node.config().voters.len() as u8);
             let (handler, arguments) = (event.handler, event.arguments.as_str());
             let said = engine.call(&Call { server, state, saved: &saved, handler, arguments })?;
-            let head = serde_json::from_str(&said);
-            let head: Head = head.map_err(|why| Refused::new("type", why.to_string()))?;
+            let unread =
+                || Refused::new("type", "expected whole numbers in the state of the server".into());
+            let head = Head::read(&said).ok_or_else(unread)?;
             let is_there = |name: &str| engine.disk.iter().any(|it| it == name);
             Ok((head, ["currentTerm", "votedFor", "log"].map(is_there)))
         });
@@ -233,10 +241,10 @@ impl OwnServer {
     /// The contents of the disk with which a server starts.
     fn saved(&self, node: &Node) -> String {
         let entries = node.log().iter_from(Index(1)).map(|(_, entry)| self.commands.entry(entry));
-        let log: Vec<_> = std::iter::once(json!({ "term": 0 })).chain(entries).collect();
-        let voted_for = node.voted_for().map(name);
+        let log: String = entries.map(|entry| format!(",{entry}")).collect();
+        let vote = node.voted_for().map_or("null".to_owned(), |id| format!("\"{}\"", name(id)));
         let term = node.current_term().0;
-        json!({ "currentTerm": term, "votedFor": voted_for, "log": log }).to_string()
+        format!(r#"{{"currentTerm":{term},"votedFor":{vote},"log":[{{"term":0}}{log}]}}"#)
     }
 
     /// Shows the new state in the node, and writes what belongs on the disk.

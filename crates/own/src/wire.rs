@@ -1,14 +1,13 @@
 //! Messages and entries as a server in JavaScript reads them.
 
 use raft::{Body, Entry, Message, NodeId, Payload, Verdict};
-use serde_json::{Value, json};
 use sim::{Asked, Command};
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// A command as text: `x = 1`. The bytes of a text are those that a client sent.
 #[derive(Debug, Default)]
-pub(crate) struct Commands(Mutex<HashMap<String, Arc<[u8]>>>);
+pub(crate) struct Commands(Mutex<BTreeMap<String, Arc<[u8]>>>);
 
 impl Commands {
     /// The text of a command, which leads back to its bytes.
@@ -19,6 +18,8 @@ impl Commands {
             Some(Asked::Session(most)) => format!("session of {most}"),
             None => format!("{bytes:?}"),
         };
+        // A report has one value in each line.
+        let text = text.replace(char::is_control, " ");
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.entry(text.clone()).or_insert_with(|| Arc::clone(bytes));
         text
@@ -29,10 +30,18 @@ impl Commands {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).get(text).cloned()
     }
 
-    pub(crate) fn entry(&self, entry: &Entry) -> Value {
+    /// The same as JSON.
+    pub(crate) fn quoted(&self, bytes: &Arc<[u8]>) -> String {
+        format!("\"{}\"", self.text(bytes).replace('\\', "\\\\").replace('"', "\\\""))
+    }
+
+    pub(crate) fn entry(&self, entry: &Entry) -> String {
+        let term = entry.term.0;
         match &entry.payload {
-            Payload::Command(bytes) => json!({ "term": entry.term.0, "command": self.text(bytes) }),
-            Payload::Noop | Payload::Configuration(_) => json!({ "term": entry.term.0 }),
+            Payload::Command(bytes) => {
+                format!(r#"{{"command":{},"term":{term}}}"#, self.quoted(bytes))
+            }
+            Payload::Noop | Payload::Configuration(_) => format!(r#"{{"term":{term}}}"#),
         }
     }
 
@@ -44,28 +53,28 @@ impl Commands {
         let term = message.term.0;
         let said = match &message.body {
             Body::RequestVoteRequest { last, .. } => {
-                json!({ "term": term, "lastLogIndex": last.index.0, "lastLogTerm": last.term.0 })
+                let (index, of) = (last.index.0, last.term.0);
+                format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{of}}}"#)
             }
             Body::AppendEntriesRequest { previous, entries, leader_commit, .. } => {
-                let entries: Vec<Value> =
+                let entries: Vec<String> =
                     entries.as_slice().iter().map(|entry| self.entry(entry)).collect();
-                json!({ "term": term, "prevLogIndex": previous.index.0, "prevLogTerm": previous.term.0,
-                    "entries": entries, "leaderCommit": leader_commit.0 })
+                let (index, of, entries, commit) =
+                    (previous.index.0, previous.term.0, entries.join(","), leader_commit.0);
+                format!(
+                    r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{of},"entries":[{entries}],"leaderCommit":{commit}}}"#
+                )
             }
             Body::RequestVoteResponse { granted } => {
-                return Some(format!(
-                    "{},{}",
-                    json!({ "term": term, "voteGranted": granted }),
-                    json!({ "term": term })
-                ));
+                format!(r#"{{"term":{term},"voteGranted":{granted}}},{{"term":{term}}}"#)
             }
             Body::AppendEntriesResponse { verdict, .. } => {
                 let (success, index) = match verdict {
                     Verdict::Success { match_index } => (true, match_index.0),
                     Verdict::Refused { previous, .. } => (false, previous.0),
                 };
-                let asked = json!({ "term": term, "prevLogIndex": index, "entries": [] });
-                return Some(format!("{},{asked}", json!({ "term": term, "success": success })));
+                let asked = format!(r#"{{"term":{term},"prevLogIndex":{index},"entries":[]}}"#);
+                format!(r#"{{"term":{term},"success":{success}}},{asked}"#)
             }
             Body::PreVoteRequest { .. }
             | Body::PreVoteResponse { .. }
@@ -77,7 +86,7 @@ impl Commands {
             | Body::PaxosVoteRequest { .. }
             | Body::PaxosVoteResponse { .. } => return None,
         };
-        Some(said.to_string())
+        Some(said)
     }
 }
 

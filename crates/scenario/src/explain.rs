@@ -226,6 +226,27 @@ pub fn headline(record: &Record, language: Language) -> String {
     })
 }
 
+/// The same for a server with another program, which fires none of our rules.
+#[must_use]
+pub fn headline_of_program(record: &Record, language: Language) -> String {
+    let id = match &record.action {
+        Action::Event(Event::Timeout(..)) => Some("timer"),
+        Action::Act(act) if done(act, None, language).is_empty() && act.asks().is_none() => {
+            Some("timer")
+        }
+        Action::Act(act) if act.asks().is_some() => Some("asked"),
+        Action::Event(_) | Action::Act(_) => None,
+    };
+    let said = id.zip(record.followed.server).map_or_else(
+        || headline(record, language),
+        |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
+    );
+    match &record.followed.fault {
+        Some(fault) => [said.as_str(), &fault.says].join(" "),
+        None => said,
+    }
+}
+
 /// The answer to a read that a server served at once and promised to be current.
 fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) -> Option<String> {
     let values = Values::default().with("server", server).with("key", key);

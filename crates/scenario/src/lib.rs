@@ -63,7 +63,7 @@ pub use error::{Correction, ParseError};
 pub use expect::{Claim, Expect, Fact, RequestFate, SourceLine};
 pub use explain::{
     Explained, bounds, by_weight, did, explain, explain_in, explain_link_error, explain_violation,
-    headline, mark, shown, verb, why_not,
+    headline, headline_of_program, mark, shown, verb, why_not,
 };
 pub use glossary::Word;
 pub use idle::{Idle, idle, stays_silent};

@@ -199,7 +199,7 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // These two never change in a run, and their rows leave the older runs as they are.
+                // Two settings never change in a run, and their rows leave the older runs as they are.
                 let later = ["raft paxos", "raft repair-losses"];
                 let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;

@@ -31,7 +31,7 @@ pub use host::{events, queries};
 pub mod visit {
     pub use playback::Visit;
 }
-pub use state::{choice, console, embed, film, intent, learned, msg, store};
+pub use state::{choice, console, embed, film, foreign, intent, learned, msg, store};
 pub use text::{decimal::decimal, words};
 
 /// The names of earlier versions.

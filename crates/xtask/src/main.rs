@@ -63,6 +63,8 @@ fn obey(command: Command) -> Outcome<ExitCode> {
             tight::write()?;
             parts::split()?;
             offline::write()?;
+            // After the list of the service worker, which would load it for everybody.
+            setup::quickjs::copy_to(&offline::stage()?)?;
         }
         Command::Later => parts::list()?,
         Command::Circles => circles::check()?,

@@ -77,12 +77,17 @@ fn languages(folder: &Path) -> Outcome<Vec<(String, String)>> {
     Ok(found)
 }
 
-/// The files that the program has in it and that only its second part reads: scenarios, and how other
-/// programs write their logs.
+/// The files that the program has in it and that only its second part reads: scenarios, how other
+/// programs write their logs, and the exercises.
 fn read_later() -> Outcome<Vec<PathBuf>> {
     let crates = project::root().join("crates");
     let mut found = files(&crates.join("scenario"), "raft")?;
     found.extend(files(&crates.join("trace/formats"), "txt")?);
+    for (folder, ending) in
+        [("own/src", "js"), ("workshop", "js"), ("workshop", "raft"), ("workshop", "txt")]
+    {
+        found.extend(files(&crates.join(folder), ending)?);
+    }
     Ok(found)
 }
 

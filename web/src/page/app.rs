@@ -5,6 +5,7 @@ use super::header::Header;
 use super::host::{FromHost, Host};
 use super::motion::{Mover, Scene};
 use super::notice::notice;
+use super::opening;
 use super::panes::{Pane, Sizes, Watch};
 use super::share::Drawn;
 use super::tabs;
@@ -24,6 +25,7 @@ use crate::ports::{self, Listener};
 use crate::ticker::Ticker;
 use crate::{rest, whole};
 use gloo_timers::callback::Timeout;
+use std::cell::RefCell;
 use std::rc::Rc;
 use view::choice::{MenuOf, Panel, Place, Tab};
 use view::embed::Embed;
@@ -56,10 +58,18 @@ const FOCUS_MS: u32 = 30;
 const FOCUS_TRIES: u8 = 10;
 
 /// The place of a playground in the document.
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 pub(crate) struct Props {
     /// The element that it is drawn into.
     pub(crate) playground: Element,
+    /// The state to begin with, in the place of what the address names.
+    pub(crate) store: RefCell<Option<Box<Store>>>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.playground == other.playground
+    }
 }
 
 /// The page.
@@ -106,31 +116,8 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link().clone();
-        let (address, fragment) = ports::address();
-        let address = whole::home().unwrap_or(address);
-        let embed = Embed::of(&ports::query());
-        let is_embedded = embed.is_some() || ports::is_embedded();
-        // A link wins over what was kept beside another; what was kept says all that its link does,
-        // and that is played once.
-        let kept = ports::kept_visit().filter(|visit| !is_embedded && visit.fragment == fragment);
-        let fragment = if kept.is_some() { "" } else { &fragment };
-        let mut store = match embed {
-            Some(embed) => Store::embedded(&address, fragment, embed, ports::language()),
-            None => Store::open(&address, fragment, ports::language(), ports::theme())
-                .with_learned(ports::learned()),
-        };
-        if !rest::speaks(store.language()) {
-            store.update(Msg::Speak(Language::ENGLISH));
-        }
-        if let Some(visit) = kept {
-            store.update(Msg::Reload(Box::new(visit)));
-        }
-        if let Some((name, log)) = whole::log() {
-            store.update(Msg::Drawer(Ask::OpenLog(name, log.into_bytes())));
-        }
-        if store.is_moving() && ports::prefers_stillness() {
-            store.update(Msg::PlayOrPause);
-        }
+        let is_embedded = Embed::of(&ports::query()).is_some() || ports::is_embedded();
+        let store = ctx.props().store.take().map_or_else(|| opening::store(is_embedded), |it| *it);
         ports::define(&[shapes::SHAPES, shapes::MARKS, shapes::ARROW]);
         let frame = Rc::new(Frame::of(&store));
         let host = frame.embed.as_ref().map(|_| Host::new(link.callback(Heard::Host)));
@@ -270,6 +257,7 @@ impl Component for App {
             theme: frame.theme,
             tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: frame.is_log,
+            is_foreign: self.annex.is_foreign,
             dispatch: dispatch(),
         };
         html! {

@@ -7,8 +7,9 @@ use crate::panel::button::{sign_button, tells};
 use crate::panel::part::Part;
 use crate::ports;
 use scenario::say;
+use std::rc::Rc;
 use view::choice::{Opening, Theme, Tool};
-use view::frame::{BranchView, Dialog};
+use view::frame::{Annex, BranchView, Dialog};
 use view::intent::Intent;
 use view::msg::{Ask, Msg};
 use view::words::Language;
@@ -28,8 +29,7 @@ pub(crate) struct Props {
     pub(crate) theme: Theme,
     pub(crate) language: Language,
     pub(crate) dispatch: Callback<Msg>,
-    /// True if the shared link leads to the beginning of the open lesson; none without one.
-    pub(crate) begins: Option<bool>,
+    pub(crate) annex: Rc<Annex>,
     pub(crate) intend: Callback<Intent>,
 }
 
@@ -104,7 +104,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
                 engine,
                 language,
                 dispatch,
-                (props.begins, &props.intend),
+                (&props.annex, &props.intend),
             )
         }
         Dialog::Text(text) => refused(text, language),
@@ -128,7 +128,13 @@ fn menu(props: &Props) -> Html {
     };
     let others = Language::ALL.iter().filter(|other| *other != language);
     let is_log = props.is_log;
-    let tools = if is_log { &[] } else { Tool::ALL };
+    let tools = if is_log {
+        &[]
+    } else if props.annex.is_foreign {
+        view::foreign::TOOLS
+    } else {
+        Tool::ALL
+    };
     html! {
         <>
             <p class="hint">{ VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>

@@ -73,8 +73,8 @@ pub(super) fn listeners(told: &Callback<Heard>) -> [Listener; 8] {
     let on_leave = move |_: Event| leave.emit(Heard::Follow);
     // Back and Forward bring what was kept; an address that a person typed has nothing with it.
     let on_pop = move |_: Event| {
-        // The root shows the first screen then.
-        if front::is_asked() {
+        // The root shows the first screen or an exercise then.
+        if front::is_asked() || crate::own::is_asked() {
             return;
         }
         let (_, fragment) = ports::address();

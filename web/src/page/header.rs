@@ -23,12 +23,15 @@ pub(crate) struct Header {
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.
     pub(crate) is_log: bool,
+    /// True if the servers run somebody's own code.
+    pub(crate) is_foreign: bool,
     pub(crate) dispatch: Callback<Msg>,
 }
 
 impl Drawing for Header {
     fn draw(&self) -> Html {
-        let Self { header, language, theme, tool, is_log, dispatch } = self;
+        let Self { header, language, theme, tool, is_log, is_foreign, dispatch } = self;
+        let offered = if *is_foreign { view::foreign::TOOLS } else { Tool::ALL };
         let tell = |msg: Msg| tells(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
@@ -60,7 +63,7 @@ impl Drawing for Header {
                     { &header.raft }
                 </span>
                 <span class="spring" />
-                { tools(*tool, needs_engine, *language, dispatch) }
+                { tools(offered, *tool, needs_engine, *language, dispatch) }
                 { preferences(*language, *theme, dispatch) }
                 <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={tell(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>

@@ -16,6 +16,7 @@ mod header;
 mod host;
 mod motion;
 mod notice;
+mod opening;
 mod other;
 mod panels;
 mod panes;

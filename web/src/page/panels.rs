@@ -30,26 +30,7 @@ impl App {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
         match panel {
-            Panel::Cluster => {
-                let cluster = Part::of(frame, |frame| &frame.cluster);
-                let inspector = Part::of(frame, |frame| &frame.inspector);
-                let (ring, size) = (Rc::new(self.ring_of(frame)), self.sizes.stage);
-                let pair = Part::of(frame, |frame| &frame.pair);
-                drawn(
-                    "cluster",
-                    Cluster {
-                        cluster,
-                        pair,
-                        inspector,
-                        ring,
-                        size,
-                        is_log: frame.is_log,
-                        has_both: self.other.is_some(),
-                        language,
-                        dispatch,
-                    },
-                )
-            }
+            Panel::Cluster => self.cluster(frame),
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => {
                 let (roles, room) = (Part::of(frame, |frame| &frame.roles), self.sizes.roles);
@@ -73,6 +54,7 @@ impl App {
                         language,
                         dispatch,
                         words: self.annex.words.clone(),
+                        exercise: self.annex.exercise.clone(),
                         stage: self.annex.fits_stage.then(|| self.intend.clone()),
                     },
                 )
@@ -99,6 +81,29 @@ impl App {
         }
     }
 
+    fn cluster(&self, frame: &Rc<Frame>) -> Html {
+        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let cluster = Part::of(frame, |frame| &frame.cluster);
+        let inspector = Part::of(frame, |frame| &frame.inspector);
+        let (ring, size) = (Rc::new(self.ring_of(frame)), self.sizes.stage);
+        let pair = Part::of(frame, |frame| &frame.pair);
+        drawn(
+            "cluster",
+            Cluster {
+                cluster,
+                pair,
+                inspector,
+                ring,
+                size,
+                is_log: frame.is_log,
+                is_foreign: self.annex.is_foreign,
+                has_both: self.other.is_some(),
+                language,
+                dispatch,
+            },
+        )
+    }
+
     pub(super) fn drawer(&self) -> Html {
         let frame = &self.frame;
         let (language, dispatch) = (frame.language, self.dispatch.clone());
@@ -121,7 +126,7 @@ impl App {
         html! {
             <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
-                begins={self.annex.begins} intend={self.intend.clone()}
+                annex={Rc::clone(&self.annex)} intend={self.intend.clone()}
                 film={self.film.picture()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
         }
     }

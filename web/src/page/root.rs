@@ -1,13 +1,17 @@
-//! The choice between the first screen and the laboratory, by the address.
+//! The choice between the first screen, the laboratory and the exercises, by the address.
 //!
 //! No component: one more would make the first seconds' part of the program six kilobytes larger.
 
 use super::app::{self, App};
 use crate::front::{self, Front};
+use crate::own::{self, Own};
 use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
+use playback::Playback;
 use std::cell::RefCell;
 use std::rc::Rc;
+use view::foreign::Foreign;
+use view::store::Store;
 use web_sys::{Element, Event};
 use yew::{AppHandle, Callback, Renderer};
 
@@ -15,54 +19,101 @@ use yew::{AppHandle, Callback, Renderer};
 enum Shown {
     Front(AppHandle<Front>),
     Lab(AppHandle<App>),
+    Own(AppHandle<Own>),
+}
+
+/// A playground of the document.
+#[derive(Clone)]
+struct Root {
+    element: Element,
+    shown: Rc<RefCell<Option<Shown>>>,
 }
 
 /// Shows what the address asks for, as long as the page lives.
 pub(super) fn keep(playground: &Element) {
-    let shown: Rc<RefCell<Option<Shown>>> = Rc::default();
-    look(&shown, playground);
-    let playground = playground.clone();
-    let listener = Listener::new(ports::window().into(), "popstate", move |_: Event| {
-        look(&shown, &playground);
-    });
-    core::mem::forget(listener);
+    let root = Root { element: playground.clone(), shown: Rc::default() };
+    root.look();
+    core::mem::forget(Listener::new(ports::window().into(), "popstate", move |_: Event| {
+        root.look()
+    }));
 }
 
-fn look(shown: &Rc<RefCell<Option<Shown>>>, playground: &Element) {
-    let old = shown.take();
-    let is_there = match &old {
-        None => false,
-        Some(Shown::Front(_)) => front::is_asked(),
-        Some(Shown::Lab(_)) => !front::is_asked(),
-    };
-    let next = match old {
-        Some(old) if is_there => old,
-        old => {
-            match old {
-                Some(Shown::Front(old)) => old.destroy(),
-                Some(Shown::Lab(old)) => old.destroy(),
-                None => {}
-            }
-            if front::is_asked() { open_front(shown, playground) } else { open_lab(playground) }
+impl Root {
+    fn look(&self) {
+        let (is_front, is_own) = (front::is_asked(), own::is_asked());
+        let is_there = match &*self.shown.borrow() {
+            // Each address of an exercise opens anew.
+            None | Some(Shown::Own(_)) => false,
+            Some(Shown::Front(_)) => is_front,
+            Some(Shown::Lab(_)) => !is_front && !is_own,
+        };
+        if !is_there {
+            self.close();
+            let next = if is_front {
+                self.front()
+            } else if is_own {
+                self.own()
+            } else {
+                self.lab(None)
+            };
+            self.shown.replace(Some(next));
         }
-    };
-    shown.replace(Some(next));
-}
+    }
 
-fn open_lab(playground: &Element) -> Shown {
-    let props = app::Props { playground: playground.clone() };
-    Shown::Lab(Renderer::<App>::with_root_and_props(playground.clone(), props).render())
-}
+    fn close(&self) {
+        match self.shown.take() {
+            Some(Shown::Front(old)) => old.destroy(),
+            Some(Shown::Lab(old)) => old.destroy(),
+            Some(Shown::Own(old)) => old.destroy(),
+            None => {}
+        }
+    }
 
-#[inline(never)]
-fn open_front(shown: &Rc<RefCell<Option<Shown>>>, playground: &Element) -> Shown {
-    ports::keep_place(false);
-    let (shown, place) = (Rc::clone(shown), playground.clone());
-    let leave = Callback::from(move |()| {
-        let (shown, place) = (Rc::clone(&shown), place.clone());
-        // The screen is still speaking.
-        Timeout::new(0, move || look(&shown, &place)).forget();
-    });
-    let props = front::Props { leave };
-    Shown::Front(Renderer::<Front>::with_root_and_props(playground.clone(), props).render())
+    #[inline(never)]
+    fn lab(&self, store: Option<Box<Store>>) -> Shown {
+        let props = app::Props { playground: self.element.clone(), store: RefCell::new(store) };
+        Shown::Lab(Renderer::<App>::with_root_and_props(self.element.clone(), props).render())
+    }
+
+    #[inline(never)]
+    fn front(&self) -> Shown {
+        ports::keep_place(false);
+        let root = self.clone();
+        let leave = Callback::from(move |()| {
+            let root = root.clone();
+            // The screen is still speaking.
+            Timeout::new(0, move || root.look()).forget();
+        });
+        Shown::Front(
+            Renderer::<Front>::with_root_and_props(self.element.clone(), front::Props { leave })
+                .render(),
+        )
+    }
+
+    #[inline(never)]
+    fn own(&self) -> Shown {
+        let root = self.clone();
+        let lab = Callback::from(move |run: Box<(Playback, Foreign)>| {
+            let ((address, fragment), root) = (ports::address(), root.clone());
+            let mut store = Box::new(
+                Store::foreign(&address, run.0, run.1, ports::language(), ports::theme())
+                    .with_learned(ports::learned()),
+            );
+            // Back returns to the code, unless the address has asked for the laboratory itself.
+            let words: Vec<String> =
+                scenario::unescaped(&fragment).split(';').skip(1).map(str::to_owned).collect();
+            store.show_words(&words);
+            if words.is_empty() {
+                ports::push_visit(&store.visit());
+            }
+            let show = move || {
+                root.close();
+                root.shown.replace(Some(root.lab(Some(store))));
+            };
+            Timeout::new(0, show).forget();
+        });
+        Shown::Own(
+            Renderer::<Own>::with_root_and_props(self.element.clone(), own::Props { lab }).render(),
+        )
+    }
 }

@@ -10,7 +10,7 @@ use sim::Time;
 use std::rc::Rc;
 use view::choice::{Panel, Shared, Tab, Theme};
 use view::film::Film;
-use view::frame::{Dialog, FilmView, PageFile};
+use view::frame::{Annex, Dialog, FilmView, PageFile};
 use view::intent::Intent;
 use view::msg::Msg;
 use view::store::Store;
@@ -57,12 +57,14 @@ pub(super) fn share(
     engine: &str,
     language: Language,
     dispatch: &Callback<Msg>,
-    (begins, intend): (Option<bool>, &Callback<Intent>),
+    (annex, intend): (&Annex, &Callback<Intent>),
 ) -> Html {
     let Dialog::Share { said, shared, copied, text, film, page } = dialog else {
         return Html::default();
     };
     let (shared, copied) = (*shared, *copied);
+    // Embeds and files have no engine for somebody's code.
+    let is_offered = |it: &Shared| !annex.is_foreign || !matches!(it, Shared::Html | Shared::Page);
     let form =
         |one: Shared| choice("", named(one, language), one == shared, Msg::ShareAs(one), dispatch);
     let hint =
@@ -82,8 +84,8 @@ pub(super) fn share(
     html! {
         <div class="share">
             <div class="seek">
-                <div role="group" aria-label={say!(language, "share-as")}>{ for Shared::ALL.map(form) }</div>
-                if let Some(begins) = begins {
+                <div role="group" aria-label={say!(language, "share-as")}>{ for Shared::ALL.into_iter().filter(is_offered).map(form) }</div>
+                if let Some(begins) = annex.begins {
                     <div role="group" aria-label={say!(language, "share-from")}>
                         { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), intend) }
                         { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), intend) }

@@ -6,7 +6,7 @@ use super::header::preferences;
 use super::notice::notice;
 use crate::markup::html;
 use crate::panel::button::{button, tells};
-use crate::panel::lesson::{NOTE, onward, read_next, steps};
+use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::question::aims;
 use crate::panel::word::{told, word};
 use crate::scene::scene;
@@ -46,6 +46,7 @@ impl App {
                         if !telling.client.is_empty() {
                             <p class="telling-client">{ say!(language, "panel.client") }{ ": " }{ &telling.client }</p>
                         }
+                        { write_it(lesson, self.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div class="telling-turn">
                             <button disabled={lesson.place <= 1 && !lesson.is_left} onclick={tells(dispatch, Msg::PreviousNote)}>{ say!(language, "back") }</button>

@@ -48,6 +48,8 @@ pub(crate) struct Cluster {
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
+    /// True if the servers run somebody's own code, which has no changes of members.
+    pub(crate) is_foreign: bool,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) language: Language,
@@ -56,8 +58,9 @@ pub(crate) struct Cluster {
 
 impl Drawing for Cluster {
     fn draw(&self) -> Html {
-        let Self { cluster, pair, inspector, ring, size, is_log, has_both, language, dispatch } =
-            self;
+        let Self {
+            cluster, pair, inspector, ring, size, is_log, has_both, language, dispatch, ..
+        } = self;
 
         let (width, height) = (size.width, size.height);
         let composing = cluster.composing.as_ref();
@@ -94,7 +97,7 @@ impl Drawing for Cluster {
                 <div class={classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"))}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
                     if *has_both { { whose(pair.as_ref()) } } else if let Some(names) = &**pair { { switch(names, dispatch) } }
-                    if *is_log { <p key="log" class="hint">{ say!(language, "log-readonly") }</p> } else { { head(cluster, *language, dispatch) } }
+                    if *is_log { <p key="log" class="hint">{ say!(language, "log-readonly") }</p> } else { { head(!self.is_foreign, cluster, *language, dispatch) } }
                 </div>
                 <div data-name={STAGE} translate="no" class={classes!("stage", composing.map(|_| "is-composing"),
                     (!ring.has_labels()).then_some("is-crowded"))}>
@@ -119,7 +122,12 @@ impl Drawing for Cluster {
 
 /// The head of the panel: the buttons for composing a partition, or the groups and the button that
 /// heals them. No control covers a server.
-fn head(cluster: &frame::Cluster, language: Language, dispatch: &Callback<Msg>) -> Html {
+fn head(
+    has_members: bool,
+    cluster: &frame::Cluster,
+    language: Language,
+    dispatch: &Callback<Msg>,
+) -> Html {
     let tell = |msg: Msg| tells(dispatch, msg);
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
@@ -131,12 +139,12 @@ fn head(cluster: &frame::Cluster, language: Language, dispatch: &Callback<Msg>) 
     let groups = groups.join(" | ");
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
-            if groups.is_empty() {
+            if groups.is_empty() && has_members {
                 { for cluster.next.map(|id| add(id, language, dispatch)) }
                 if 1 < cluster.servers.len() {
                     { button("small is-extra", say!(language, "members"), Msg::Compose(Composed::Members), dispatch) }
                 }
-            } else {
+            } else if !groups.is_empty() {
                 <span key={groups.clone()} class="groups" title={groups.clone()} translate="no">{ &groups }</span>
             }
             if 1 < cluster.servers.len() {

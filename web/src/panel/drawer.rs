@@ -43,6 +43,7 @@ pub(crate) const fn button_of(tool: Tool) -> &'static str {
 ///
 /// `why_not` is the reason why none can be used.
 pub(crate) fn tools(
+    offered: &[Tool],
     open: Option<Tool>,
     why_not: Option<&'static str>,
     language: Language,
@@ -59,7 +60,7 @@ pub(crate) fn tools(
             </button>
         }
     };
-    html! { <nav class="tools">{ for Tool::ALL.iter().map(tool) }</nav> }
+    html! { <nav class="tools">{ for offered.iter().map(tool) }</nav> }
 }
 
 /// A card in the column of Why and Client; a sheet from below where there is no such column.

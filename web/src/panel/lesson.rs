@@ -25,13 +25,15 @@ pub(crate) struct Lesson {
     pub(crate) dispatch: Callback<Msg>,
     /// The words that explain themselves.
     pub(crate) words: Vec<Word>,
+    /// The address of the exercise that comes after it.
+    pub(crate) exercise: Option<String>,
     /// The way to the stage, if that can show the lesson.
     pub(crate) stage: Option<Callback<Intent>>,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self { lesson, language, dispatch, words, stage } = self;
+        let Self { lesson, language, dispatch, words, stage, exercise } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
@@ -60,9 +62,19 @@ impl Drawing for Lesson {
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
                         <p key={lesson.section.clone()} class="section">{ read_next(&lesson.section, *language) }</p>
                     }
+                    { write_it(lesson, exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
                 </div>
             </section>
+        }
+    }
+}
+
+/// The way from the last note to the lesson's exercise, if it has one.
+pub(crate) fn write_it(lesson: &LessonView, exercise: Option<&String>, language: Language) -> Html {
+    html! {
+        if let Some(address) = exercise.filter(|_| lesson.is_last) {
+            <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
         }
     }
 }

@@ -42,6 +42,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Callback<Ms
                 }
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
+                <p><a class="write-it" href="#own">{ say!(language, "own-rules") }</a></p>
                 if view.chapters.is_empty() && explained.is_empty() { <p class="hint">{ say!(language, "rules-none") }</p> }
             </div>
             if let Some((told, setting, none)) = &view.off {
@@ -85,7 +86,7 @@ fn chapter(view: &ChapterView, language: Language, dispatch: &Callback<Msg>) -> 
         <section class="chapter" key={section}>
             <h3>
                 <button class="plain" aria-expanded={view.is_open.to_string()} onclick={fold}>
-                    <span class="section" translate="no">{ section }</span>{ " " }<span>{ view.name }</span>
+                    <span class="section" translate="no">{ cited(section, language) }</span>{ " " }<span>{ view.name }</span>
                     <span key={view.told.clone()} class="hint">{ &view.told }</span>
                 </button>
             </h3>
@@ -103,8 +104,8 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Callback<Msg>) -> Html {
     };
     let run = tells(dispatch, Msg::Drawer(Ask::RunWithout(rule)));
     let is_quoted = rule.sentence().starts_with('“');
-    let source = match rule.section() {
-        section if is_quoted => section.to_owned(),
+    let source = match cited(rule.section(), language) {
+        section if is_quoted => section,
         section => say!(language, "see", section = section),
     };
     let is_foreign = language != Language::ENGLISH;
@@ -137,4 +138,9 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Callback<Msg>) -> Html {
             }
         </div>
     }
+}
+
+/// A section with the name of its source in this language.
+fn cited(section: &str, language: Language) -> String {
+    section.replace("thesis", say!(language, "thesis"))
 }

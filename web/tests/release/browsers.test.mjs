@@ -21,6 +21,9 @@ const press = (page, selector, name) => page.run((selector, name) => {
   found.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, detail: 1 }));
 }, selector, name ?? '');
 
+/** The first exercise with a comment in its gap, at its two leaders. A run that differs would say so. */
+const OWN_LINK = '#own/1/Aw-LMdwA_t2_MSARtXCwVOQ00_4SIvCS0CSQEChfyiEPRdnroYD4NCPpdxHvj8zbnwiRHlvOC5i97CU';
+
 /** How long a browser may take that nothing was built for on this machine. */
 const LONG = 60_000;
 
@@ -51,6 +54,14 @@ for (const [name, { skip, launch }] of Object.entries(OTHERS)) {
     await becomes(() => seen(page), ({ place }) => place === '1 of 7', LONG);
     await press(page, '.turn .primary');
     await becomes(() => seen(page), ({ place }) => place === '2 of 7', LONG);
+  });
+
+  test(`${name} runs somebody's code from a link that Chromium made`, { skip }, async (t) => {
+    const [dist, page] = [await serveDist(), await launch()];
+    t.after(() => page.close().then(dist.close));
+    await page.goto(dist.url + OWN_LINK);
+    const said = () => page.run(() => document.querySelector('.own main')?.textContent ?? '');
+    assert.match(await becomes(said, (text) => text.includes('Two leaders!'), LONG), /runs somebody’s own code/);
   });
 
   test(`in ${name} a page of another origin shows a run and acts on it`, { skip }, async (t) => {

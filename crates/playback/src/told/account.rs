@@ -50,6 +50,9 @@ fn view(
     let told = step.told.as_ref().zip(step.server);
     let headline = match told {
         Some((fired, server)) => scenario::did(server, fired, language),
+        None if playback.timeline().world().settings().own.is_some() => {
+            scenario::headline_of_program(&step.record, language)
+        }
         None => scenario::headline(&step.record, language),
     };
     let off = step.off.map(|rule| {

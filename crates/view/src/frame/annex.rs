@@ -1,6 +1,7 @@
 //! The contents of the page that a frame cannot take: programs write its structs in full.
 
 use crate::state::choice::Opening;
+use crate::state::foreign::exercise_after;
 use crate::state::store::Store;
 use playback::told::count_broken;
 use playback::{Lesson, OpenLog};
@@ -17,6 +18,10 @@ pub struct Annex {
     pub words: Vec<Word>,
     /// True if the stage can show the open lesson.
     pub fits_stage: bool,
+    /// True if the servers run somebody's own code.
+    pub is_foreign: bool,
+    /// The address of the exercise that comes after the open lesson.
+    pub exercise: Option<String>,
     /// True if all servers that stand where learners do were removed.
     pub has_left: bool,
     /// True if the shared link leads to the beginning of the open lesson; none without one.
@@ -48,6 +53,8 @@ impl Annex {
         let shares = store.dialogs.open == Some(Opening::Share) && play.first_fragment().is_some();
         Self {
             words: play.lesson().map_or(Vec::new(), |lesson| words(lesson, language)),
+            is_foreign: store.code().is_some(),
+            exercise: play.lesson().and_then(|lesson| exercise_after(lesson.name?)),
             fits_stage: store.fits_stage(),
             has_left: play.log().is_none() && has_left(play.timeline().world()),
             begins: shares.then_some(!store.dialogs.is_here),

@@ -86,7 +86,8 @@ impl Client {
             input: store.console.input.clone(),
             error: store.console.error.as_ref().map(|error| wrong(error, store.language)),
             target: store.console.target,
-            reads: is_get(&store.console.input).then_some(store.console.reads),
+            reads: (is_get(&store.console.input) && store.code().is_none())
+                .then_some(store.console.reads),
             requests: lives.into_iter().map(|life| view(store, life)).collect(),
         }
     }

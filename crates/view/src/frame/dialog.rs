@@ -130,7 +130,8 @@ impl PageFile {
 
 /// The link that is shared: a lesson's begins with it, unless the reader chose this moment.
 fn shared(store: &Store) -> String {
-    let begins = store.play.first_fragment().filter(|_| !store.dialogs.is_here);
+    let begins =
+        store.play.first_fragment().filter(|_| !store.dialogs.is_here && store.code().is_none());
     begins.or_else(|| store.shared_link().ok()).unwrap_or_default()
 }
 

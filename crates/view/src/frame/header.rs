@@ -47,7 +47,9 @@ impl Header {
             let those = departures.iter().filter(|departure| departure.is_of_raft == is_of_raft);
             those.map(|departure| departure.what.as_str()).collect::<Vec<_>>()
         };
-        let mut raft = if is_standard && world.settings().raft.paxos {
+        let mut raft = if store.code().is_some() {
+            say!(language, "own-badge")
+        } else if is_standard && world.settings().raft.paxos {
             say!(language, "paxos-badge")
         } else if is_standard {
             say!(language, "standard-raft")
@@ -62,7 +64,7 @@ impl Header {
         let raft = others.fold(raft, |said, what| format!("{said} · {what}"));
         Self {
             title,
-            is_standard,
+            is_standard: is_standard && store.code().is_none(),
             is_paxos: world.settings().raft.paxos,
             raft,
             undo: undo(store),

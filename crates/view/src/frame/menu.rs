@@ -3,6 +3,7 @@
 
 use super::clock::clock;
 use crate::state::choice::Composed;
+use crate::state::foreign::lacks;
 use crate::state::msg::{Ask, Msg};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
@@ -171,7 +172,7 @@ impl Offer<'_> {
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
         let state = self.part("standing", standing.id(), 0);
-        MenuView {
+        let mut menu = MenuView {
             title: id.to_string(),
             state: format!("{state} · {}", say!(language, "term", term = node.current_term().0)),
             term: Some(node.current_term()),
@@ -191,7 +192,12 @@ impl Offer<'_> {
                 self.section("members", self.members(id)),
                 self.section("messages", self.several(id)),
             ],
+        };
+        if self.store.code().is_some() {
+            let is_ours = |item: &Item| matches!(&item.message, Msg::Act(act) if lacks(act));
+            menu.sections.retain(|it| !it.rows.iter().flat_map(|row| &row.items).any(is_ours));
         }
+        menu
     }
 
     /// The server's membership, and the servers that can join.

@@ -56,7 +56,7 @@ impl Overview {
         let end = all.iter().map(Branch::end).max().unwrap_or_default();
         let to = edge(end.max(store.play.known_end()).max(store.window.to()));
         let names = BranchView::all(store);
-        let until = store.play.seen_until();
+        let until = store.seen_until();
         let lane = |(place, branch): (usize, &Branch)| Lane {
             id: BranchId(place),
             name: names.get(place).map(|view| view.label.clone()).unwrap_or_default(),

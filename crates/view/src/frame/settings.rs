@@ -1,6 +1,7 @@
 //! The settings tool, generated from the rows of settings.
 
 use super::compare::{ChoosingView, other_value};
+use crate::state::foreign::is_ours;
 use crate::state::store::Store;
 use scenario::{Change, Profile, say, say_amount};
 use sim::{Amount, Bounds, Mutability, Section, Setting, Settings, Span};
@@ -75,6 +76,7 @@ impl SettingsView {
         let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
+            let rows = rows.filter(|row| store.code().is_none() || !is_ours(row));
             let mut rows: Vec<RowView> = rows.map(|row| view(store, row, &settings)).collect();
             if *section == Section::Cluster {
                 rows.push(seed(store));
@@ -84,7 +86,7 @@ impl SettingsView {
         let changed = Setting::ALL.iter().filter(|row| !row.is_usual(&settings)).count();
         Self {
             profile,
-            groups: SECTIONS.iter().map(group).collect(),
+            groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
             waits: waits(store),
             changed: (0 < changed).then(|| say!(store.language, "changed", count = changed)),
         }

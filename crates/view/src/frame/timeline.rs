@@ -147,7 +147,7 @@ const MOST_FLIGHTS: usize = 2_500;
 impl TimelineView {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
         let (window, history) = (store.window, shown.history);
-        let until = store.play.seen_until();
+        let until = store.seen_until();
         let end = match store.play.log() {
             Some(log) => log.trace.end(),
             None => store.timeline().branch().end().min(until),
@@ -332,7 +332,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
     markers.extend(coming.map(|it| to_come(store, it)));
     markers.extend(store.play.pair().and_then(|_| seldom(|| first_difference(store, window))));
-    let until = store.play.seen_until();
+    let until = store.seen_until();
     markers.retain(|marker| marker.time <= until);
     markers
 }

@@ -76,7 +76,11 @@ fn why(store: &Store, record: &Record) -> Why {
         record: record.number,
         time: clock::brief(record.time),
         term,
-        headline: scenario::headline(record, language),
+        headline: if store.code().is_some() {
+            scenario::headline_of_program(record, language)
+        } else {
+            scenario::headline(record, language)
+        },
         reasons: scenario::by_weight(&record.followed.rules).into_iter().map(told).collect(),
         detail: record.followed.message.as_ref().map(message_fields).unwrap_or_default(),
     }

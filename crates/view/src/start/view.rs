@@ -91,7 +91,7 @@ impl View {
         let place = leader.map_or(Place::Throne, Place::Beside);
         let place = stage.cuts.first().map_or(place, |cut| Place::Cut(*cut));
         let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
-        let address = is_broken.then(|| say(language, "without-a-rule", &[]));
+        let address = is_broken.then(|| format!("#{}", crate::state::foreign::ADDRESS));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
         Self {
             language,

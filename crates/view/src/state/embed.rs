@@ -305,12 +305,12 @@ mod tests {
             (
                 "panels",
                 "logs,logs",
-                "cluster, timeline, why, logs, client, lesson, roles; settings, network, rules, compare, text, status, find (1)",
+                "cluster, timeline, why, logs, client, lesson, roles, stage; settings, network, rules, compare, text, status, find (1)",
             ),
             (
                 "panels",
                 "rules,text",
-                "cluster, timeline, why, logs, client, lesson, roles; settings, network, rules, compare, text, status, find (1)",
+                "cluster, timeline, why, logs, client, lesson, roles, stage; settings, network, rules, compare, text, status, find (1)",
             ),
             ("loop", "often", "true, false"),
             ("start", "soon", "1.6s, 400ms"),

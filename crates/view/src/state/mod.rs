@@ -7,6 +7,7 @@ pub(crate) mod dialogs;
 pub(crate) mod drawer;
 pub mod embed;
 pub mod film;
+pub mod foreign;
 pub(crate) mod groups;
 pub(crate) mod hunt;
 pub mod intent;

@@ -8,6 +8,7 @@ use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::embed::Embedded;
+use crate::state::foreign::Foreign;
 use crate::state::groups::Composing;
 use crate::state::kind::Kind;
 use crate::state::layout::Layout;
@@ -54,6 +55,8 @@ pub struct Store {
     /// True if the log is read on while it grows; none if its files cannot be read again.
     pub(crate) follows: Option<bool>,
     pub(crate) staging: Staging,
+    /// Somebody's code with which the laboratory was opened.
+    pub(crate) foreign: Option<Foreign>,
 }
 
 /// A request to the browser.
@@ -134,6 +137,7 @@ impl Store {
             address,
             embedded: None,
             follows: None,
+            foreign: None,
             staging: Staging::default(),
         }
     }
@@ -375,14 +379,18 @@ impl Store {
     /// # Errors
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
-        self.play.link()
+        let timeline = self.timeline();
+        match self.code() {
+            Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
+            None => self.play.link(),
+        }
     }
 
     /// The run as a scenario. The title and notes of a built-in lesson belong to its own run only;
     /// a reader's own texts always stay.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        self.play.scenario()
+        self.with_code(self.play.scenario())
     }
 
     /// The position of the run, unless it is playing. A log has no address.
@@ -431,8 +439,7 @@ impl Store {
     pub(crate) fn act_all(&mut self, acts: impl IntoIterator<Item = Act>) -> bool {
         let acts: Vec<Act> = acts.into_iter().collect();
         // Refused here and not by the engine, so that old links with such an act keep their run.
-        let silent = |act| scenario::stays_silent(act, self.timeline().world(), self.language);
-        if let Some(why) = acts.iter().find_map(silent) {
+        if let Some(why) = acts.iter().find_map(|act| self.objection(act)) {
             self.notices.show(Notice::Refused(why));
             return false;
         }

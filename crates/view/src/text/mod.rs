@@ -2,6 +2,7 @@
 
 pub(crate) mod decimal;
 pub(crate) mod fields;
+mod sheets;
 pub mod words;
 
 use scenario::Scenario;

@@ -1,5 +1,6 @@
 //! The texts of the page: lines of the language files, which scenarios share.
 
+pub use super::sheets::{Sheets, parts};
 pub use playback::told::refusal;
 pub use scenario::Language;
 

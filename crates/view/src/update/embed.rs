@@ -1,6 +1,6 @@
 //! An embedded playground: the start and the end of its run, and the link to the full playground.
 
-use crate::state::choice::Panel;
+use crate::state::choice::{Panel, Tab};
 use crate::state::embed::{Embed, Embedded, OptionError};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
@@ -74,6 +74,12 @@ impl Store {
 
     fn embed(&self) -> Option<&Embed> {
         self.embedded.as_ref().map(|embedded| &embedded.embed)
+    }
+
+    /// The time after which the timeline shows nothing. An embed without the lesson asks no question.
+    pub(crate) fn seen_until(&self) -> Time {
+        let asks = self.embed().is_none_or(|embed| embed.panels.contains(&Panel::Tab(Tab::Lesson)));
+        if asks { self.play.seen_until() } else { Time::NEVER }
     }
 
     /// The start of the run for readers of this page.

@@ -3,6 +3,7 @@
 mod compose;
 mod course;
 mod embed;
+mod foreign;
 mod hunt;
 mod intent;
 mod lesson;

@@ -93,7 +93,7 @@ impl Store {
         self.player.pause();
         self.player.set_speed(old.player.speed());
         self.layout = old.layout.for_another_run();
-        (self.embedded, self.learned) = (old.embedded, old.learned);
+        (self.embedded, self.learned, self.foreign) = (old.embedded, old.learned, old.foreign);
         (self.drawer.tool, self.drawer.is_wide) = (old.drawer.tool, old.drawer.is_wide);
         (self.drawer.hunt, self.drawer.quest) = (old.drawer.hunt, old.drawer.quest);
         let timeline = old.play.timeline();
@@ -143,6 +143,9 @@ impl Store {
     pub fn visit(&self) -> Visit {
         let mut visit = self.play.visit();
         visit.selected = self.selected.server().map(NodeId::number);
+        if self.code().is_some() {
+            visit.fragment = self.shared_link().unwrap_or_default();
+        }
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }

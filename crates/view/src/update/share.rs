@@ -44,12 +44,16 @@ impl Store {
         let words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
         let chose_lab =
             self.fits_stage() && self.screen() == Screen::Lab && self.drawer.tool.is_none();
-        if words.is_empty() && chose_lab { vec![LAB.to_owned()] } else { words }
+        if words.is_empty() && (chose_lab || self.code().is_some()) {
+            vec![LAB.to_owned()]
+        } else {
+            words
+        }
     }
 
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
-    pub(crate) fn show_words(&mut self, words: &[String]) {
+    pub fn show_words(&mut self, words: &[String]) {
         if words.is_empty() {
             self.enter(Screen::Stage);
         }

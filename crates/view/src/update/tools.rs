@@ -320,7 +320,7 @@ impl Store {
         let Some(text) = self.drawer.draft.as_ref().map(|draft| draft.text.clone()) else { return };
         if let Ok(scenario) = scenario::parse(&text) {
             self.learned.keep(&scenario);
-            self.open_run(Opening::scenario(scenario));
+            self.open_run(Opening::scenario(self.with_engine(scenario)));
             self.drawer.written = Some(text);
         }
     }
@@ -328,25 +328,29 @@ impl Store {
     /// The scenario as a file with its title as the name.
     fn saved(&self) -> Request {
         let text = self.drawer.draft.as_ref().map(|draft| draft.text.clone());
-        let text = text.unwrap_or_else(|| self.text_of(&self.play.judged_scenario()));
+        let text =
+            text.unwrap_or_else(|| self.text_of(&self.with_code(self.play.judged_scenario())));
         let scenario = scenario::parse(&text).unwrap_or_default();
         Request::Save(format!("{}.raft", file_name(&scenario, self.language)), text)
     }
 
     fn copied(&self, what: Copied) -> String {
         match what {
-            Copied::Link => format!("{}#{}", self.address, self.play.fragment()),
+            Copied::Link => format!("{}#{}", self.address, self.visit().fragment),
             Copied::Found => format!("{}#{}", self.address, self.link_to_found()),
-            Copied::Text => self.text_of(&self.play.judged_scenario()),
+            Copied::Text => self.text_of(&self.with_code(self.play.judged_scenario())),
             Copied::Status => StatusView::of(self).map(|status| status.text()).unwrap_or_default(),
-            Copied::Trace => scenario::trace(&self.play.judged_scenario()),
+            Copied::Trace => scenario::trace(&self.with_code(self.play.judged_scenario())),
         }
     }
 
     /// The trace of the run up to this moment.
     #[must_use]
     pub fn trace(&self) -> String {
-        scenario::trace(&Scenario { end: self.timeline().now(), ..self.play.judged_scenario() })
+        scenario::trace(&Scenario {
+            end: self.timeline().now(),
+            ..self.with_code(self.play.judged_scenario())
+        })
     }
 
     /// The run as text: as its reader wrote it, as long as it is the same run.
@@ -365,7 +369,7 @@ impl Store {
         if self.drawer.tool != Some(Tool::Text) {
             self.drawer.judged = None;
         } else if self.drawer.judged.as_ref().is_none_or(|judged| judged.of != of) {
-            let scenario = self.play.judged_scenario();
+            let scenario = self.with_code(self.play.judged_scenario());
             let verdicts = scenario::verdicts(&scenario);
             let text = self.text_of(&scenario);
             self.drawer.judged = Some(Judged { of, text, verdicts });

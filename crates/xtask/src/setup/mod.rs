@@ -10,6 +10,7 @@ mod clusters;
 mod node;
 mod others;
 mod path;
+pub(crate) mod quickjs;
 mod rust;
 pub(crate) mod stand_in;
 mod tables;
@@ -45,6 +46,7 @@ pub(crate) fn for_tests() -> Outcome {
         ("trunk", trunk().map(shown)),
         ("node", node().map(|version| format!("version {version}"))),
         ("wasm-opt", wasm_opt().map(shown)),
+        ("quickjs", quickjs::folder().map(shown)),
         ("packages", test_packages().map(shown)),
         ("browser", headless().map(shown)),
     ]

@@ -1,0 +1,75 @@
+//! A run whose servers run somebody's own code, in the laboratory.
+
+use crate::state::choice::Tool;
+use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
+use sim::{
+    Act, ClientAct, ENGINE_VERSION, ReadBy, Script, ServerAct, Setting, SettingAct, Time, World,
+};
+
+/// The first word in the fragment of an exercise.
+pub const ADDRESS: &str = "own";
+
+/// The tools that work without our algorithm.
+pub const TOOLS: &[Tool] = &[Tool::Settings, Tool::Network, Tool::Text, Tool::Status];
+
+/// The lessons after which the exercises come, in the order of those.
+pub const LESSONS: [&str; 3] = ["up-to-date-log", "conflicting-logs", "old-entry"];
+
+/// The address of the exercise that comes after this lesson.
+#[must_use]
+pub fn exercise_after(lesson: &str) -> Option<String> {
+    LESSONS.iter().position(|it| *it == lesson).map(|place| format!("#{ADDRESS}/{}", place + 1))
+}
+
+/// The code of a run, as its links and its scenario hold it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Foreign {
+    /// The fragment of its exercise.
+    pub address: String,
+    /// The differences from the exercise's template.
+    pub changes: String,
+    /// The code.
+    pub code: String,
+    /// The time up to which the run is judged.
+    pub end: Time,
+}
+
+impl Foreign {
+    /// The fragment with the code, this script, and the moment of this world or none.
+    ///
+    /// # Errors
+    /// What of it no link can hold.
+    pub fn link(&self, script: &Script, world: Option<&World>) -> Result<String, LinkError> {
+        let mut script = script.clone();
+        script.settings.own = None;
+        let mut link = match world {
+            Some(world) => ShareLink::to(script, world),
+            None => ShareLink {
+                script,
+                moment: Reached::default(),
+                engine: ENGINE_VERSION,
+                digest: 0,
+                lesson: None,
+            },
+        };
+        let note = u32::try_from(self.end.0.div_ceil(1_000)).unwrap_or(u32::MAX);
+        link.lesson = Some(Reading { name: String::new(), text: self.changes.clone(), note });
+        Ok(format!("{}/{}", self.address, link::encode(&link)?))
+    }
+}
+
+/// True if only our algorithm reads this setting.
+pub(crate) fn is_ours(setting: &Setting) -> bool {
+    setting.name.starts_with("raft ") || setting.name.starts_with("rules ")
+}
+
+/// True if the act needs something that only our algorithm has.
+pub(crate) fn lacks(act: &Act) -> bool {
+    matches!(act, Act::Setting(SettingAct::Set((setting, _))) if is_ours(setting))
+        || matches!(
+            act,
+            Act::Member(_)
+                | Act::Server(ServerAct::Transfer(_) | ServerAct::Compact(_))
+                | Act::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
+        )
+}

@@ -1,0 +1,58 @@
+//! The laboratory with somebody's own code.
+
+use crate::state::choice::Theme;
+use crate::state::foreign::{Foreign, lacks};
+use crate::state::msg::Msg;
+use crate::state::store::Store;
+use crate::text::words::Language;
+use playback::Playback;
+use scenario::Scenario;
+use sim::Act;
+
+impl Store {
+    /// Shows a run of somebody's code, standing at its moment.
+    #[must_use]
+    pub fn foreign(
+        address: &str,
+        play: Playback,
+        foreign: Foreign,
+        language: Language,
+        theme: Theme,
+    ) -> Self {
+        let mut store = Self::playing(play, address.to_owned(), language, theme);
+        store.foreign = Some(foreign);
+        store.player.pause();
+        store.update(Msg::Fit);
+        store
+    }
+
+    /// The code that the servers of this run have in the place of ours.
+    pub(crate) fn code(&self) -> Option<&Foreign> {
+        self.foreign.as_ref().filter(|_| self.timeline().world().settings().own.is_some())
+    }
+
+    /// The scenario with the code that its servers run, as `raft-lab` takes it.
+    pub(crate) fn with_code(&self, mut scenario: Scenario) -> Scenario {
+        if let Some(foreign) = self.code() {
+            scenario.program.clone_from(&foreign.code);
+        }
+        scenario
+    }
+
+    /// A typed scenario with the engine of this run, if its program is the one that runs here.
+    pub(crate) fn with_engine(&self, mut scenario: Scenario) -> Scenario {
+        if self.code().is_some_and(|it| it.code.trim() == scenario.program.trim()) {
+            scenario.script.settings.own = self.timeline().world().settings().own;
+            scenario.program.clear();
+        }
+        scenario
+    }
+
+    /// The reason why an act would come to nothing, though the engine would take it.
+    pub(crate) fn objection(&self, act: &Act) -> Option<String> {
+        if self.code().is_some() && lacks(act) {
+            return Some(scenario::say!(self.language, "own-lacks").to_owned());
+        }
+        scenario::stays_silent(act, self.timeline().world(), self.language)
+    }
+}

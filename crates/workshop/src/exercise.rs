@@ -1,0 +1,137 @@
+//! The exercises: a text to start from, the runs that try it first, and the steps to a right server.
+
+use scenario::Scenario;
+use sim::Time;
+
+/// An exercise.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Exercise {
+    /// The name in addresses and in the keys of its texts.
+    pub name: &'static str,
+    /// The text to start from. Links hold the differences from it, so it never changes.
+    pub template: &'static str,
+    /// The moment at which the first run waits for the code.
+    pub(crate) stands: Time,
+    /// The runs that a search plays before its random ones. The first is that of the button.
+    runs: &'static [&'static str],
+    steps: &'static str,
+}
+
+const BOTH_ASK: &str = include_str!("../exercises/both-ask.raft");
+const VOTER_CRASHES: &str = include_str!("../exercises/voter-crashes.raft");
+const SHORT_LOG: &str = include_str!("../exercises/short-log.raft");
+const LATE_MESSAGE: &str = include_str!("../exercises/late-message.raft");
+const FIGURE_8: &str = include_str!("../exercises/figure-8.raft");
+const LEADER_CRASHES: &str = include_str!("../exercises/leader-crashes.raft");
+
+/// All exercises, in their order.
+pub static EXERCISES: [Exercise; 4] = [
+    Exercise {
+        name: "1",
+        template: include_str!("../exercises/vote.js"),
+        stands: Time::ms(109),
+        runs: &[BOTH_ASK, VOTER_CRASHES, SHORT_LOG],
+        steps: include_str!("../exercises/vote.txt"),
+    },
+    Exercise {
+        name: "2",
+        template: include_str!("../exercises/log.js"),
+        stands: Time::ms(158),
+        runs: &[LATE_MESSAGE],
+        steps: include_str!("../exercises/log.txt"),
+    },
+    Exercise {
+        name: "3",
+        template: include_str!("../exercises/commit.js"),
+        stands: Time::ms(688),
+        runs: &[FIGURE_8],
+        steps: include_str!("../exercises/commit.txt"),
+    },
+    Exercise {
+        name: "all",
+        template: own::SERVER,
+        stands: Time::ms(95),
+        runs: &[LEADER_CRASHES, BOTH_ASK, VOTER_CRASHES, SHORT_LOG, LATE_MESSAGE, FIGURE_8],
+        steps: "",
+    },
+];
+
+/// The correction of one mistake.
+#[derive(Clone, Debug)]
+pub(crate) struct Step {
+    /// The key of the mistake.
+    pub(crate) key: &'static str,
+    /// The lines that it replaces.
+    pub(crate) old: &'static str,
+    /// The lines to choose from, the right ones first.
+    pub(crate) choices: Vec<&'static str>,
+    /// The code after all earlier steps.
+    pub(crate) before: String,
+}
+
+impl Exercise {
+    /// The exercise of this name.
+    pub(crate) fn named(name: &str) -> Option<&'static Self> {
+        EXERCISES.iter().find(|it| it.name.eq_ignore_ascii_case(name))
+    }
+
+    /// The fragment of its address.
+    #[must_use]
+    pub fn address(&self) -> String {
+        format!("{}/{}", view::foreign::ADDRESS, self.name)
+    }
+
+    pub(crate) fn next(&self) -> Option<&'static Self> {
+        EXERCISES.iter().skip_while(|it| it.name != self.name).nth(1)
+    }
+
+    /// True if it is the whole server.
+    #[must_use]
+    pub const fn is_whole(&self) -> bool {
+        self.steps.is_empty()
+    }
+
+    pub(crate) fn runs(&self) -> impl Iterator<Item = Scenario> {
+        self.runs.iter().filter_map(|text| scenario::parse(text).ok())
+    }
+
+    pub(crate) fn steps(&self) -> impl Iterator<Item = Step> {
+        let mut code = self.template.to_owned();
+        self.steps.trim_end().split("\n= ").skip(1).filter_map(move |text| {
+            let (key, rest) = text.split_once("\n<\n")?;
+            let mut parts = rest.split("\n>\n");
+            let step =
+                Step { key, old: parts.next()?, choices: parts.collect(), before: code.clone() };
+            code = step.with(0);
+            Some(step)
+        })
+    }
+}
+
+impl Step {
+    /// The code with this choice.
+    pub(crate) fn with(&self, choice: usize) -> String {
+        self.before.replacen(self.old, self.choices.get(choice).unwrap_or(&self.old), 1)
+    }
+
+    /// Somebody's code with the right lines; where they have no place in it, the code of the exercise.
+    pub(crate) fn written_into(&self, code: &str) -> String {
+        match self.choices.first() {
+            Some(right)
+                if code.contains(self.old)
+                    && !self.added(0).lines().any(|line| code.contains(line)) =>
+            {
+                code.replacen(self.old, right, 1)
+            }
+            _ => self.with(0),
+        }
+    }
+
+    /// The lines that this choice adds, without their common indentation.
+    pub(crate) fn added(&self, choice: usize) -> String {
+        let indent = &self.old[..self.old.len() - self.old.trim_start().len()];
+        let lines = self.choices.get(choice).unwrap_or(&"").lines();
+        let new = lines.filter(|line| !self.old.lines().any(|old| old == *line));
+        new.map(|line| line.strip_prefix(indent).unwrap_or(line)).collect::<Vec<_>>().join("\n")
+    }
+}

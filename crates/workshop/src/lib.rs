@@ -1,0 +1,33 @@
+//! The exercises of the page, without a browser: people write a part of a server, and the cluster runs it.
+//!
+//! A [`Msg`] changes the [`Workshop`], and a [`Sheet`] says what there is to show. Code is tried by a
+//! [`Job`] in a thread that can be ended, which answers with [`News`].
+//!
+//! Invariant: the workshop plays somebody's code only as far as a job has played it before.
+
+#![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
+
+mod blame;
+mod dots;
+mod exercise;
+mod job;
+mod listing;
+mod proof;
+mod reel;
+mod report;
+mod sentence;
+mod share;
+mod sheet;
+mod state;
+mod texts;
+mod trial;
+mod update;
+
+pub use dots::Dots;
+pub use exercise::{EXERCISES, Exercise};
+pub use job::{Job, News, Work};
+pub use listing::{Line, Mark, listing};
+pub use proof::Proof;
+pub use sheet::{Choice, Sheet};
+pub use state::{Kept, Msg, Request, Workshop};
+pub use texts::text;

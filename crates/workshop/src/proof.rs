@@ -1,0 +1,89 @@
+//! The evidence below the code: what a server knew, the faults of the run, and the rule.
+
+use crate::report::{Blame, Outcome, Report};
+use crate::state::Workshop;
+use crate::texts::{say, text};
+use raft::Rule;
+use scenario::Language;
+
+/// The evidence for a failure. Parts that it does not have are empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Proof {
+    /// The heading of the values.
+    pub title: String,
+    /// The names that the code could have used, each with its value.
+    pub values: Vec<(String, String)>,
+    /// The engine's words about a mistake.
+    pub error: String,
+    /// The misspelt line, and the corrected one.
+    pub correction: Option<[String; 2]>,
+    /// The heading of the faults of a run that the search found, and those faults.
+    pub faults: Option<(String, Vec<String>)>,
+    /// The rule with its section, and its sentence in English.
+    pub rule: Option<(String, &'static str)>,
+    /// The functions of the whole server, each with its line if it answered otherwise than Raft.
+    pub handlers: Vec<(&'static str, Option<u32>)>,
+}
+
+const HANDLERS: &str = "electionTimeout requestVote requestVoteReply command heartbeat appendEntries appendEntriesReply";
+
+impl Proof {
+    pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
+        let blame = &report.blame;
+        if let Outcome::Error(kind, says) = &report.outcome {
+            let correction = workshop.corrected().and_then(|code| {
+                let (old, new) =
+                    workshop.code.lines().zip(code.lines()).find(|(old, new)| old != new)?;
+                Some([old, new].map(|line| line.trim().to_owned()))
+            });
+            let is_said = correction.is_some() || kind == "loop";
+            return Self {
+                error: if is_said { String::new() } else { says.clone() },
+                correction,
+                ..Self::default()
+            };
+        }
+        let found = workshop.hunt.faults.zip(workshop.reel.as_ref());
+        let faults = found.map(|(before, reel)| {
+            let acts = &reel.play.timeline().branch().script().acts;
+            let title = say(language, "faults", &[("before", &before), ("n", &acts.len())]);
+            (title, acts.iter().map(|cue| scenario::mark(&cue.act, language)).collect())
+        });
+        let differs = |name| (name, report.differs.iter().find(|it| it.0 == name).map(|it| it.1));
+        let named =
+            |rule: Rule| format!("{} {} ({})", text(language, "rule"), rule.id(), rule.section());
+        Self {
+            title: say(language, "knew", &[("server", &format!("S{}", blame.server))]),
+            values: values(blame),
+            faults,
+            rule: Rule::from_id(&blame.rule).map(|rule| (named(rule), rule.sentence())),
+            handlers: HANDLERS
+                .split(' ')
+                .filter(|_| workshop.exercise.is_whole())
+                .map(differs)
+                .collect(),
+            ..Self::default()
+        }
+    }
+}
+
+/// The values that matter for a known mistake; all of them for another.
+fn values(blame: &Blame) -> Vec<(String, String)> {
+    let names = match blame.key.as_str() {
+        "twice" | "forgot" => "candidate this.votedFor",
+        "lacks" => "lastLogIndex lastLogTerm this.log",
+        "cuts" => "prevLogIndex entries this.log",
+        "unchecked" => "prevLogIndex prevLogTerm this.log",
+        "old-term" => "this.currentTerm this.log",
+        _ => "",
+    };
+    let is_vote = blame.knew.iter().any(|(name, _)| name == "lastLogTerm");
+    let value = |(name, value): &(String, String)| {
+        let name = if name == "from" && is_vote { "candidate" } else { name };
+        let is_shown =
+            names.is_empty() && value != "undefined" || names.split(' ').any(|it| it == name);
+        let value = value.replace("\"term\":", "term: ").replace("\"command\":", "command: ");
+        is_shown.then(|| (name.to_owned(), value.replace(',', ", ")))
+    };
+    blame.knew.iter().filter_map(value).collect()
+}

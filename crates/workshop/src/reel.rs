@@ -1,0 +1,98 @@
+//! A run with somebody's code on the stage, up to the moment that a job has reached.
+
+use crate::trial::with_server;
+use own::OwnServer;
+use playback::{Destination, Playback};
+use raft::NodeId;
+use scenario::Scenario;
+use sim::{Span, Time, Violation};
+
+/// A run that plays to its stop.
+#[derive(Debug)]
+pub(crate) struct Reel {
+    pub(crate) play: Playback,
+    /// The code that it runs, which may have been edited since.
+    pub(crate) code: String,
+    /// The time up to which it was judged.
+    pub(crate) end: Time,
+    /// The engine, until the laboratory takes it over.
+    pub(crate) server: Option<&'static OwnServer>,
+    /// The moment up to which it hurries.
+    from: Time,
+    stops: (Time, u64),
+    pub(crate) is_playing: bool,
+    /// True if it is the first run of its exercise.
+    pub(crate) is_first: bool,
+    /// The leader at the stop, and the violation there.
+    pub(crate) result: (Option<NodeId>, Option<Violation>),
+}
+
+impl Reel {
+    /// The milliseconds for which it plays at least, and the most microseconds of the run in one.
+    const SHORTEST: f64 = 2_500.0;
+    const FASTEST: f64 = 100.0;
+    /// The most records in one frame.
+    const MOST_PER_TICK: u64 = 200;
+
+    /// The run at its beginning; none if the code cannot be read.
+    pub(crate) fn new(code: &str, run: &Scenario, from: Time, stops: (Time, u64)) -> Option<Self> {
+        let server = OwnServer::load(code).ok()?;
+        let play = Playback::new(with_server(&run.script, server));
+        let mut reel = Self {
+            play,
+            code: code.to_owned(),
+            end: run.end,
+            server: Some(server),
+            from,
+            stops,
+            is_playing: true,
+            is_first: false,
+            result: (None, None),
+        };
+        reel.tick(0.0);
+        Some(reel)
+    }
+
+    pub(crate) fn tick(&mut self, ms: f64) {
+        if !self.is_playing {
+            return;
+        }
+        let (time, record) = self.stops;
+        let pace = (time.since(self.from).0 as f64 / Self::SHORTEST).clamp(1.0, Self::FASTEST);
+        let until = (self.play.now() + Span((ms * pace) as u64)).max(self.from).min(time);
+        let (first, mut left) = (self.play.record(), Self::MOST_PER_TICK);
+        while 0 < left && self.play.record() < record {
+            let before = self.play.record();
+            self.play.play_to(until, 1);
+            left = if before == self.play.record() { 0 } else { left - 1 };
+        }
+        if record <= self.play.record() || time <= self.play.now() && self.play.record() == first {
+            // The next record is not earlier than the stop, and must not be played.
+            let last = Time(time.0.saturating_sub(1));
+            if self.play.now() < until.min(last) {
+                self.play.play_to(until.min(last), 1);
+            }
+            self.is_playing = until < time;
+            let world = self.play.timeline().world();
+            self.result = (world.leader(), world.record().followed.violations.first().copied());
+        }
+    }
+
+    /// Goes one record forward or back, but not beyond the stop.
+    pub(crate) fn step(&mut self, is_forward: bool) {
+        self.is_playing = false;
+        if !(is_forward && self.is_at_stop()) {
+            self.play.go(if is_forward { Destination::Next } else { Destination::Previous });
+        }
+    }
+
+    pub(crate) fn is_at_stop(&self) -> bool {
+        !self.is_playing && self.stops.1 <= self.play.record()
+    }
+}
+
+impl Drop for Reel {
+    fn drop(&mut self) {
+        self.server.inspect(|server| server.unload());
+    }
+}

@@ -1,0 +1,60 @@
+//! The result of one run with somebody's code, as plain values that go from a thread to the page.
+
+use serde::{Deserialize, Serialize};
+
+/// The result of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The run as a scenario; empty if the code could not be read.
+    pub(crate) run: String,
+    /// The time in microseconds and the record up to which the page may play it.
+    pub(crate) stops: (u64, u64),
+    pub(crate) outcome: Outcome,
+    pub(crate) blame: Blame,
+    /// The answers that decided an election: voter, candidate, term, and true for yes.
+    pub(crate) answers: Vec<(u8, u8, u64, bool)>,
+    /// The functions that answered otherwise than Raft, each with its line.
+    pub(crate) differs: Vec<(String, u32)>,
+}
+
+/// The end of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Outcome {
+    /// Nothing failed.
+    #[default]
+    Holds,
+    /// A property broke in the last record.
+    Broken,
+    /// Nobody leads, or the leader commits nothing.
+    Stuck,
+    /// A mistake ended a server: its kind, and the engine's words.
+    Error(String, String),
+}
+
+/// The event in which the code went wrong. Numbers that are unknown are 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Blame {
+    /// The key of a mistake that has a story of its own; may be empty.
+    pub(crate) key: String,
+    pub(crate) server: u8,
+    pub(crate) line: u32,
+    /// The rule that Raft follows there; may be empty.
+    pub(crate) rule: String,
+    /// The names that the code could have used, with their values.
+    pub(crate) knew: Vec<(String, String)>,
+}
+
+impl Report {
+    /// The report of a mistake that keeps the code from running.
+    pub(crate) fn error(kind: &str, says: String, line: u32) -> Self {
+        let blame = Blame { line, ..Blame::default() };
+        Self { outcome: Outcome::Error(kind.to_owned(), says), blame, ..Self::default() }
+    }
+
+    /// The misspelt word and the one that is meant.
+    pub(crate) fn correction(&self) -> Option<(&str, &str)> {
+        let Outcome::Error(_, says) = &self.outcome else { return None };
+        let (before, after) = says.split_once("Did you mean `")?;
+        before.split(['`', '"']).nth(1).zip(after.split('`').next())
+    }
+}

@@ -1,0 +1,214 @@
+//! The contents of an exercise at one moment, as plain values.
+
+use crate::dots::Dots;
+use crate::listing::Mark;
+use crate::proof::Proof;
+use crate::report::{Outcome, Report};
+use crate::sentence::sentence;
+use crate::state::{Msg, Notice, Phase, Workshop};
+use crate::texts::{say, text};
+use raft::{NodeId, Term};
+use scenario::Language;
+use sim::{MessageId, MessageKind};
+use view::frame::Moving;
+use view::stage::{Flight, Kind, Plan, Ring, Scene};
+use view::words::parts;
+
+/// An exercise at one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sheet<'a> {
+    /// The headline, what happened, and why it matters.
+    pub sentence: [String; 3],
+    /// The stage. Its button runs the code.
+    pub scene: Option<Scene>,
+    /// The dots of a search, in the place of the stage.
+    pub dots: Option<&'a Dots>,
+    /// The line that matters.
+    pub mark: Option<Mark>,
+    /// The evidence for a failure.
+    pub proof: Option<Proof>,
+    /// The help in words, and as lines of code, which may be empty.
+    pub hint: Option<[String; 2]>,
+    /// The lines to choose from where there is no keyboard.
+    pub choices: Vec<Choice>,
+    /// The buttons below the code, the main one first.
+    pub buttons: Vec<(String, Msg)>,
+    /// The small buttons at the foot.
+    pub tools: Vec<(String, Msg)>,
+    /// The words about a link or a file; may be empty.
+    pub notice: String,
+}
+
+/// Lines to choose.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    /// The lines.
+    pub code: String,
+    /// The meaning.
+    pub means: String,
+    /// True if they were tried, and failed.
+    pub has_failed: bool,
+    /// The message that writes and tries them.
+    pub msg: Msg,
+}
+
+impl<'a> Sheet<'a> {
+    /// Everything that the exercise shows now.
+    #[must_use]
+    pub fn of(workshop: &'a Workshop, language: Language) -> Self {
+        let [head, happened, matters, label] = parts(&sentence(workshop, language));
+        let (failure, help) = (workshop.failure(), &workshop.help);
+        let step = help.step.as_ref().filter(|_| failure.is_some());
+        let has_dots = matches!(workshop.phase, Phase::Searches | Phase::Holds);
+        let mut choices: Vec<Choice> = step
+            .iter()
+            .flat_map(|step| {
+                let means: [String; 3] = parts(&text(language, &format!("choose-{}", step.key)));
+                means.into_iter().zip(0..).map(|(means, at)| Choice {
+                    code: step.added(at),
+                    means,
+                    has_failed: 0 < at && help.tried.contains(&at),
+                    msg: Msg::Choose(at),
+                })
+            })
+            .collect();
+        // The right one is not always in the same place.
+        choices.rotate_right(step.map_or(0, |step| (step.key.len() + step.old.len()) % 3));
+        Self {
+            sentence: [head, happened, matters],
+            scene: scene(workshop, language).filter(|_| !has_dots),
+            dots: has_dots.then_some(&workshop.hunt.dots),
+            mark: mark(workshop, language),
+            proof: failure.map(|report| Proof::of(workshop, report, language)),
+            hint: step.filter(|_| 0 < help.hints).map(|step| {
+                [
+                    text(language, &format!("hint-{}", step.key)),
+                    if 1 < help.hints { step.added(0) } else { String::new() },
+                ]
+            }),
+            choices,
+            buttons: buttons(workshop, label, language),
+            tools: tools(workshop, language),
+            notice: match &workshop.notice {
+                Some(Notice::Text(key)) => text(language, key),
+                Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
+                None if workshop.is_borrowed => text(language, "borrowed"),
+                None => String::new(),
+            },
+        }
+    }
+}
+
+fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
+    let reel = workshop.reel.as_ref()?;
+    let has_indexes = workshop.exercise.name != "1" || workshop.hunt.faults.is_some();
+    let rows = if has_indexes { 4 } else { 3 };
+    let mut scene = Scene::of(&reel.play, Plan { has_indexes, rows, columns: 0 }, language);
+    if workshop.phase == Phase::Write {
+        scene.offer(text(language, "run"), Kind::Mends);
+    }
+    let Some(report) = workshop.report().filter(|_| reel.is_at_stop()) else { return Some(scene) };
+    let stage = &mut scene.stage;
+    if let Some(actor) = stage.servers.iter_mut().find(|it| it.id.number() == report.blame.server) {
+        actor.ring = Some(Ring::Wrong);
+        if report.blame.key == "forgot" {
+            actor.note = text(language, "crashed-between");
+        }
+    }
+    // The answers that led here are drawn once more.
+    let has_failed = report.outcome != Outcome::Holds;
+    let answer = |(place, &(voter, candidate, term, is_yes)): (usize, &(u8, u8, u64, bool))| {
+        let id = MessageId { from: NodeId::new(voter)?, to: NodeId::new(candidate)?, number: 0 };
+        let (kind, word) =
+            if is_yes { (MessageKind::Vote, "yes") } else { (MessageKind::VoteDenial, "no") };
+        let way = if is_yes { 0.45 + 0.2 * place as f32 } else { 0.7 };
+        let flight = stage.flight(&Moving { id, kind, term: Term(term), way, is_doomed: false })?;
+        let is_wrong = has_failed && place + 1 == report.answers.len();
+        Some(Flight {
+            label: text(language, if is_wrong && 0 < place { "yes-again" } else { word }),
+            is_wrong,
+            ..flight
+        })
+    };
+    if !report.answers.is_empty() && (has_failed || reel.is_first) {
+        stage.flights = report.answers.iter().enumerate().filter_map(answer).collect();
+    }
+    Some(scene)
+}
+
+fn mark(workshop: &Workshop, language: Language) -> Option<Mark> {
+    if let Some((line, says)) = &workshop.typo {
+        return Some(Mark { line: *line, says: says.clone(), is_wrong: true });
+    }
+    let exercise = workshop.exercise;
+    if workshop.phase == Phase::Write && workshop.code == exercise.template {
+        let (before, _) = exercise.template.split_once(exercise.steps().next()?.old)?;
+        let says = text(language, &format!("will-{}", exercise.name));
+        return Some(Mark { line: before.lines().count() as u32 + 1, says, is_wrong: false });
+    }
+    let Report { blame, answers, .. } =
+        workshop.failure().filter(|_| workshop.code == workshop.tried)?;
+    let votes = answers.iter().filter(|_| blame.key != "forgot");
+    let votes: Vec<String> =
+        votes.map(|it| say(language, "yes-to", &[("server", &format!("S{}", it.1))])).collect();
+    (0 < blame.line).then(|| Mark { line: blame.line, says: votes.join(", "), is_wrong: true })
+}
+
+fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
+    let button = |key: &str, msg| Some((text(language, key), msg));
+    let count = workshop.hunt.dots.count;
+    let next = workshop.exercise.next().filter(|_| Dots::ENOUGH <= count).map(|next| {
+        let name = text(language, &format!("name-{}", next.name));
+        (say(language, "next", &[("name", &name)]), Msg::Next)
+    });
+    let buttons = match &workshop.phase {
+        Phase::Write if workshop.code != workshop.exercise.template => {
+            [button("run", Msg::Run), None]
+        }
+        Phase::Searches if workshop.hunt.faults.is_none() => [next, button("stop", Msg::Stop)],
+        Phase::Holds if count < Dots::ENOUGH => [button("break", Msg::Search), None],
+        Phase::Holds => [next, button("share-code", Msg::Share)],
+        Phase::Shows(report) if report.outcome == Outcome::Holds && 0 < count => {
+            [next, button("dots", Msg::Stop)]
+        }
+        Phase::Write | Phase::Tries | Phase::Searches => [None, None],
+        Phase::Shows(_) if workshop.is_moving() => [None, None],
+        Phase::Shows(report) if report.outcome == Outcome::Holds => {
+            [button("break", Msg::Search), None]
+        }
+        Phase::Shows(report) => {
+            let main = if workshop.code != workshop.tried {
+                button("run", Msg::Run)
+            } else if workshop.corrected().is_some() {
+                Some((label, Msg::Correct))
+            } else {
+                // An empty line before an answer is the place for what is missing.
+                let line = report.blame.line.max(1);
+                let before =
+                    line.checked_sub(2).and_then(|at| workshop.code.lines().nth(at as usize));
+                let has_room =
+                    report.blame.key == "twice" && before.is_some_and(|it| it.trim().is_empty());
+                Some((label, Msg::Edit(line - u32::from(has_room))))
+            };
+            let hint = button(&format!("how-{}", workshop.help.hints), Msg::Hint);
+            [main, hint.filter(|_| workshop.help.step.is_some())]
+        }
+    };
+    buttons.into_iter().flatten().collect()
+}
+
+fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
+    let has_run = workshop.report().is_some_and(|report| !report.run.is_empty());
+    let is_at_stop = workshop.reel.as_ref().is_some_and(|reel| reel.is_at_stop());
+    let all = [
+        (workshop.report().is_some(), "again", Msg::Run),
+        (has_run, "back", Msg::Step(false)),
+        (has_run && !is_at_stop, "forward", Msg::Step(true)),
+        (has_run, "lab", Msg::Lab),
+        (true, "share", Msg::Share),
+        (workshop.code != workshop.exercise.template, "start-over", Msg::StartOver),
+        (workshop.is_borrowed, "adopt", Msg::Adopt),
+        (workshop.undo.is_some(), "undo", Msg::Undo),
+    ];
+    all.into_iter().filter(|it| it.0).map(|(_, key, msg)| (text(language, key), msg)).collect()
+}

@@ -1,0 +1,201 @@
+//! The state of an exercise, its messages, and its requests to the browser.
+
+use crate::dots::Dots;
+use crate::exercise::{Exercise, Step};
+use crate::job::{Job, News};
+use crate::reel::Reel;
+use crate::report::{Outcome, Report};
+use crate::share::changes;
+use playback::Playback;
+use scenario::link::{LinkError, ShareLink};
+use view::foreign::Foreign;
+
+/// An open exercise.
+#[derive(Debug)]
+pub struct Workshop {
+    pub(crate) exercise: &'static Exercise,
+    pub(crate) code: String,
+    /// The code that was tried last.
+    pub(crate) tried: String,
+    /// The code that a button wrote last.
+    pub(crate) written: String,
+    pub(crate) kept: Kept,
+    /// The code before a button replaced it.
+    pub(crate) undo: Option<String>,
+    /// True if the code came with a link, and is not the one that this browser keeps.
+    pub(crate) is_borrowed: bool,
+    /// The link whose run is being tried, and true if it asks for the laboratory.
+    pub(crate) link: Option<(Box<ShareLink>, bool)>,
+    pub(crate) phase: Phase,
+    pub(crate) reel: Option<Reel>,
+    pub(crate) hunt: Hunt,
+    pub(crate) help: Help,
+    /// The line that cannot be read, and why.
+    pub(crate) typo: Option<(u32, String)>,
+    pub(crate) notice: Option<Notice>,
+    /// The number of threads of a search.
+    pub(crate) threads: u32,
+}
+
+/// The part of an exercise that a browser keeps.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Kept {
+    /// The code; none until it was changed.
+    pub code: Option<String>,
+    /// True if a search once found nothing.
+    pub is_done: bool,
+}
+
+#[derive(Debug, PartialEq)]
+pub(crate) enum Phase {
+    /// The first run waits for the code.
+    Write,
+    /// A thread plays a run.
+    Tries,
+    /// The reel plays to this result, or stands at it.
+    Shows(Box<Report>),
+    /// Threads search.
+    Searches,
+    /// The search has ended without a failure.
+    Holds,
+}
+
+/// The last search.
+#[derive(Debug, Default)]
+pub(crate) struct Hunt {
+    /// True if there was one: from then on the code is tried by a search.
+    pub(crate) has_begun: bool,
+    pub(crate) dots: Dots,
+    /// The last cluster that held, as a scenario.
+    pub(crate) sample: String,
+    /// The number of faults in the cluster that failed, before it was shortened.
+    pub(crate) faults: Option<u32>,
+}
+
+/// The help with one step.
+#[derive(Debug, Default)]
+pub(crate) struct Help {
+    pub(crate) step: Option<Step>,
+    /// The number of presses on "Show me how".
+    pub(crate) hints: u8,
+    /// The choices that were tried.
+    pub(crate) tried: Vec<usize>,
+}
+
+#[derive(Debug, PartialEq)]
+pub(crate) enum Notice {
+    /// A text, by its key.
+    Text(&'static str),
+    Link(LinkError),
+}
+
+/// Something that a person did, or that a thread said.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Msg {
+    /// Milliseconds of real time.
+    Tick(f64),
+    /// The text of the editor.
+    Type(String),
+    /// Nothing was typed for a second.
+    Rest,
+    /// The contents of a file, in the place of the code.
+    Open(Vec<u8>),
+    /// Try the code.
+    Run,
+    /// Search for a cluster in which it fails.
+    Search,
+    /// End the search, or go back to its dots.
+    Stop,
+    /// Play one cluster of the search.
+    Watch,
+    /// One record forward, or back.
+    Step(bool),
+    /// Put the caret into this line.
+    Edit(u32),
+    /// Say how; then show the lines; then write them.
+    Hint,
+    /// Write these lines of the step, and try them.
+    Choose(usize),
+    /// Write the word that is meant, and try it.
+    Correct,
+    /// Bring the template back.
+    StartOver,
+    /// Bring back the code that a button replaced.
+    Undo,
+    /// Keep the code of a link in the place of one's own.
+    Adopt,
+    /// Share code, run and moment.
+    Share,
+    /// Show the run in the laboratory.
+    Lab,
+    /// Go to the next exercise.
+    Next,
+    /// A thread said something.
+    Hear(News),
+    /// A thread was ended because it did not answer.
+    Silence,
+    /// A thread could not start, or died.
+    NoThread,
+}
+
+/// A request to the browser.
+#[derive(Clone, Debug)]
+pub enum Request {
+    /// End all threads, and start one for each job.
+    Work(Vec<Job>),
+    /// Keep this for the next visit.
+    Keep(Kept),
+    /// Put the caret into this line.
+    Caret(u32),
+    /// Put this fragment into the address.
+    Address(String),
+    /// Go to this fragment.
+    Go(String),
+    /// Offer the link with this fragment.
+    Share(String),
+    /// Open the laboratory with this run.
+    Lab(Box<(Playback, Foreign)>),
+}
+
+impl Workshop {
+    /// The exercise.
+    #[must_use]
+    pub const fn exercise(&self) -> &'static Exercise {
+        self.exercise
+    }
+
+    /// The text of the editor.
+    #[must_use]
+    pub fn code(&self) -> &str {
+        &self.code
+    }
+
+    /// True if it changes with time.
+    #[must_use]
+    pub fn is_moving(&self) -> bool {
+        self.reel.as_ref().is_some_and(|reel| reel.is_playing)
+    }
+
+    /// The line to which the failure that is shown goes back.
+    #[must_use]
+    pub fn blamed_line(&self) -> Option<u32> {
+        self.failure().map(|report| report.blame.line)
+    }
+
+    /// The result, once the run has come to it.
+    pub(crate) fn report(&self) -> Option<&Report> {
+        let Phase::Shows(report) = &self.phase else { return None };
+        (!self.is_moving()).then_some(report)
+    }
+
+    /// The same, if it is a failure.
+    pub(crate) fn failure(&self) -> Option<&Report> {
+        self.report().filter(|report| report.outcome != Outcome::Holds)
+    }
+
+    /// The run with this code in its links.
+    pub(crate) fn foreign(&self, code: &str, reel: &Reel) -> Foreign {
+        let changes = changes(self.exercise.template, code);
+        Foreign { address: self.exercise.address(), changes, code: code.to_owned(), end: reel.end }
+    }
+}

@@ -1,0 +1,366 @@
+//! The effect of messages on an exercise.
+
+use crate::dots::Dots;
+use crate::exercise::{EXERCISES, Exercise};
+use crate::job::{Job, News, Work};
+use crate::reel::Reel;
+use crate::report::{Outcome, Report};
+use crate::share::{LONGEST_CODE, changed};
+use crate::state::{Help, Hunt, Kept, Msg, Notice, Phase, Request, Workshop};
+use crate::trial::printed;
+use own::tokens::tokens;
+use scenario::link::{LinkError, Replay};
+use scenario::{OpenError, OpenedRun, Run};
+use sim::Time;
+use view::stage::Plan;
+
+/// The part of a found run that plays before its failure.
+const BEFORE_FAILURE: Time = Time::ms(150);
+
+impl Workshop {
+    /// Opens `own`, `own/2` or `own/2/LINK`. `kept` gives what the browser has of an exercise.
+    pub fn open(
+        fragment: &str,
+        threads: u32,
+        kept: impl Fn(&Exercise) -> Kept,
+    ) -> (Self, Vec<Request>) {
+        let fragment = scenario::unescaped(fragment);
+        let mut parts =
+            fragment.split(['?', '&']).next().unwrap_or_default().splitn(3, '/').skip(1);
+        let name =
+            parts.next().unwrap_or_default().trim_end_matches(|it: char| !it.is_alphanumeric());
+        let exercise = Exercise::named(name).unwrap_or(&EXERCISES[0]);
+        let kept = kept(exercise);
+        let mut workshop = Self {
+            exercise,
+            code: kept.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
+            tried: String::new(),
+            written: exercise.template.to_owned(),
+            kept,
+            undo: None,
+            is_borrowed: false,
+            link: None,
+            phase: Phase::Write,
+            reel: None,
+            hunt: Hunt::default(),
+            help: Help::default(),
+            typo: None,
+            notice: None,
+            threads,
+        };
+        workshop.rewind();
+        let mut requests = Vec::new();
+        if !name.is_empty() && Exercise::named(name).is_none() {
+            workshop.notice = Some(Notice::Text("no-such-exercise"));
+        } else if let Some(link) = parts.next().filter(|link| !link.is_empty()) {
+            workshop.notice = workshop.open_link(link, &mut requests).err().map(Notice::Link);
+        }
+        (workshop, requests)
+    }
+
+    fn open_link(&mut self, text: &str, out: &mut Vec<Request>) -> Result<(), LinkError> {
+        let (link, shown) = match scenario::open(text.as_bytes()) {
+            Ok(OpenedRun { run: Run::Link(link), shown }) => (link, shown),
+            Err(OpenError::Link(error)) => return Err(error),
+            Ok(_) | Err(_) => return Err(LinkError::Typo),
+        };
+        let reading = link.lesson.as_ref().ok_or(LinkError::Typo)?;
+        let code = changed(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
+        self.is_borrowed = core::mem::replace(&mut self.code, code) != self.code;
+        let end = Time::ms(u64::from(reading.note)).max(link.moment.time);
+        let is_for_lab =
+            !shown.is_empty() || Plan::MOST_COLUMNS < usize::from(link.script.settings.servers);
+        let work = if is_for_lab { Work::PlayAll } else { Work::Play };
+        self.start(Phase::Tries, [work(printed(link.script.clone(), end))], out);
+        self.link = Some((link, is_for_lab));
+        Ok(())
+    }
+
+    /// Handles a message, and returns the requests to the browser.
+    pub fn update(&mut self, msg: Msg) -> Vec<Request> {
+        let mut requests = Vec::new();
+        let out = &mut requests;
+        match msg {
+            Msg::Tick(ms) => self.reel.iter_mut().for_each(|reel| reel.tick(ms)),
+            Msg::Type(code) => self.edit(&code, out),
+            Msg::Rest if self.code == self.tried => {}
+            Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
+            Msg::Open(bytes) => match scenario::decode(&bytes) {
+                Ok(code) if code.len() <= LONGEST_CODE => self.replace_and_run(&code, out),
+                Ok(_) | Err(_) => self.notice = Some(Notice::Text("no-code")),
+            },
+            Msg::Run => self.run(out),
+            Msg::Search => self.search(out),
+            // A failure that is being shortened must not get lost.
+            Msg::Stop | Msg::Watch if self.hunt.faults.is_some() => {}
+            Msg::Stop => self.start(Phase::Holds, [], out),
+            Msg::Watch if self.hunt.sample.is_empty() => {}
+            Msg::Watch => self.start(Phase::Tries, [Work::Play(self.hunt.sample.clone())], out),
+            Msg::Step(is_forward) => self.reel.iter_mut().for_each(|reel| reel.step(is_forward)),
+            Msg::Edit(line) => out.push(Request::Caret(line)),
+            Msg::Hint => self.hint(out),
+            Msg::Choose(choice) => {
+                if let Some(code) = self.help.step.as_ref().map(|step| step.with(choice)) {
+                    self.help.tried.push(choice);
+                    self.replace_and_run(&code, out);
+                }
+            }
+            Msg::Correct => {
+                self.corrected().iter().for_each(|code| self.replace_and_run(code, out))
+            }
+            Msg::StartOver => {
+                self.replace(self.exercise.template, out);
+                (self.phase, self.hunt, self.help) =
+                    (Phase::Write, Hunt::default(), Help::default());
+                self.rewind();
+            }
+            Msg::Undo => self.swap(out),
+            Msg::Adopt => {
+                (self.undo, self.is_borrowed) = (self.kept.code.clone(), false);
+                self.edit(&self.code.clone(), out);
+            }
+            Msg::NoThread => {
+                self.edit(&self.code.clone(), out);
+                self.notice = Some(Notice::Text("no-thread"));
+            }
+            Msg::Share => out.extend(self.fragment().map(Request::Share)),
+            Msg::Lab => {
+                out.extend(self.fragment().map(Request::Address));
+                self.open_lab(out);
+            }
+            Msg::Next => out.extend(self.exercise.next().map(|next| Request::Go(next.address()))),
+            Msg::Hear(news) => self.hear(news, out),
+            Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
+        }
+        self.arrive(out);
+        requests
+    }
+
+    /// Shows the first run at the moment at which it waits. Up to there the template plays it.
+    fn rewind(&mut self) {
+        let Exercise { template, stands, .. } = *self.exercise;
+        let first = self.exercise.runs().next();
+        self.reel = first.and_then(|run| Reel::new(template, &run, stands, (stands, u64::MAX)));
+        if let Some(reel) = &mut self.reel {
+            reel.play.leap_to(stands);
+            reel.is_playing = false;
+        }
+    }
+
+    fn job(&self, work: Work) -> Job {
+        Job { exercise: self.exercise.name.to_owned(), code: self.code.clone(), work }
+    }
+
+    fn start(
+        &mut self,
+        phase: Phase,
+        work: impl IntoIterator<Item = Work>,
+        out: &mut Vec<Request>,
+    ) {
+        if LONGEST_CODE < self.code.len() {
+            self.notice = Some(Notice::Text("no-code"));
+            return;
+        }
+        (self.phase, self.typo, self.notice, self.link) = (phase, None, None, None);
+        self.tried.clone_from(&self.code);
+        out.push(Request::Work(work.into_iter().map(|work| self.job(work)).collect()));
+    }
+
+    fn run(&mut self, out: &mut Vec<Request>) {
+        if self.hunt.has_begun {
+            return self.search(out);
+        }
+        let first = self.exercise.runs().next();
+        self.start(Phase::Tries, first.map(|run| Work::Play(printed(run.script, run.end))), out);
+    }
+
+    fn search(&mut self, out: &mut Vec<Request>) {
+        self.hunt = Hunt { has_begun: true, ..Hunt::default() };
+        self.rewind();
+        self.start(Phase::Searches, (1..=self.threads).map(Work::Search), out);
+    }
+
+    fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
+        let code = code.replace("\r\n", "\n").replace('\r', "\n");
+        self.code = code.replace(['“', '”'], "\"").replace(['‘', '’'], "'");
+        // The dots are about the code as it was.
+        (self.typo, self.link, self.hunt.dots) = (None, None, Dots::default());
+        if self.failure().is_none() && self.phase != Phase::Write {
+            self.phase = Phase::Write;
+            self.rewind();
+        }
+        out.push(Request::Work(Vec::new()));
+        // The code of a link never replaces one's own.
+        self.is_borrowed &= self.kept.code.is_some();
+        if self.is_borrowed {
+            out.extend(self.fragment().map(Request::Address));
+        } else {
+            self.kept.code = Some(self.code.clone());
+            out.extend([
+                Request::Keep(self.kept.clone()),
+                Request::Address(self.exercise.address()),
+            ]);
+        }
+    }
+
+    fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
+        // A text that a button wrote never takes the place of one that a person wrote.
+        if code != self.code && self.code != self.written {
+            self.undo = Some(self.code.clone());
+        }
+        self.edit(code, out);
+        self.written.clone_from(&self.code);
+    }
+
+    /// Brings the earlier code back, and keeps this one if a person wrote it.
+    fn swap(&mut self, out: &mut Vec<Request>) {
+        if let Some(code) = self.undo.take() {
+            self.replace(&code, out);
+            self.written.clear();
+        }
+    }
+
+    fn replace_and_run(&mut self, code: &str, out: &mut Vec<Request>) {
+        self.replace(code, out);
+        self.run(out);
+    }
+
+    fn hint(&mut self, out: &mut Vec<Request>) {
+        self.help.hints += 1;
+        if let Some(step) = self.help.step.as_ref().filter(|_| 2 < self.help.hints) {
+            let code = step.written_into(&self.code);
+            self.help.hints = 0;
+            self.replace_and_run(&code, out);
+        }
+    }
+
+    /// The code with the word that is meant in the place of the misspelt one.
+    pub(crate) fn corrected(&self) -> Option<String> {
+        let (wrong, right) = self.failure()?.correction()?;
+        // `this.server` is misspelt, and `server({` is not.
+        let (is_field, mut last) = (self.code.contains(&format!(".{wrong}")), "");
+        let correct = |(_, piece)| {
+            let is_in_place = core::mem::replace(&mut last, piece) == "." || !is_field;
+            if is_in_place && piece.trim_matches(['"', '\'']) == wrong {
+                piece.replace(wrong, right)
+            } else {
+                piece.to_owned()
+            }
+        };
+        Some(tokens(&self.code).map(correct).collect()).filter(|code| *code != self.code)
+    }
+
+    fn hear(&mut self, news: News, out: &mut Vec<Request>) {
+        match news {
+            News::Done(report) if matches!(self.phase, Phase::Tries | Phase::Searches) => {
+                self.show(*report, out)
+            }
+            News::Done(report) => {
+                if let Outcome::Error(_, says) = report.outcome {
+                    self.typo = Some((report.blame.line, says));
+                }
+            }
+            News::Shortens(faults) => self.hunt.faults = self.hunt.faults.max(Some(faults)),
+            News::Held(..) if self.hunt.faults.is_some() => {}
+            News::Held(elections, sample) => {
+                elections.into_iter().for_each(|count| self.hunt.dots.add(count));
+                self.hunt.sample = sample;
+                if Dots::ENOUGH <= self.hunt.dots.count && !self.kept.is_done && !self.is_borrowed {
+                    self.kept.is_done = true;
+                    out.push(Request::Keep(self.kept.clone()));
+                }
+                if self.hunt.dots.count == Dots::ALL {
+                    self.start(Phase::Holds, [], out);
+                }
+            }
+        }
+    }
+
+    /// Begins to play the run of a report.
+    fn show(&mut self, report: Report, out: &mut Vec<Request>) {
+        out.push(Request::Work(Vec::new()));
+        self.tried.clone_from(&self.code);
+        let stops = (Time(report.stops.0), report.stops.1);
+        let run = scenario::parse(&report.run).ok().filter(|_| !report.run.is_empty());
+        self.reel = run.and_then(|run| {
+            let is_first = self.exercise.runs().next().is_some_and(|it| it.script == run.script);
+            let from = match report.outcome {
+                _ if self.link.is_some() => stops.0,
+                Outcome::Error(..) => stops.0,
+                _ if is_first => self.exercise.stands.min(stops.0),
+                Outcome::Holds => Time::ZERO,
+                Outcome::Broken | Outcome::Stuck => Time::ZERO + stops.0.since(BEFORE_FAILURE),
+            };
+            let mut reel = Reel::new(&self.code, &run, from, stops)?;
+            reel.is_first = is_first;
+            Some(reel)
+        });
+        if self.reel.is_none() {
+            self.link = None;
+            self.rewind();
+        }
+        self.choose_step(&report);
+        self.phase = Phase::Shows(Box::new(report));
+    }
+
+    /// Finds the step that helps: the one of a wrong choice, else that of the mistake, else the one
+    /// that is being worked on, else the first whose lines the code lacks.
+    fn choose_step(&mut self, report: &Report) {
+        if report.outcome == Outcome::Holds {
+            self.help = Help::default();
+            return;
+        }
+        let steps = || self.exercise.steps();
+        let chosen =
+            steps().find(|it| (1..it.choices.len()).any(|wrong| it.with(wrong) == self.code));
+        let step = chosen
+            .or_else(|| steps().find(|it| it.key == report.blame.key))
+            .or_else(|| self.help.step.clone().filter(|it| it.with(0) != self.code))
+            .or_else(|| {
+                steps().find(|it| !it.added(0).lines().all(|line| self.code.contains(line)))
+            })
+            .or_else(|| steps().last())
+            .filter(|_| !matches!(report.outcome, Outcome::Error(..)));
+        if step.as_ref().map(|it| it.key) != self.help.step.as_ref().map(|it| it.key) {
+            self.help = Help { step, ..Help::default() };
+        }
+    }
+
+    /// Goes to the moment of a link, once its run has been played.
+    fn arrive(&mut self, out: &mut Vec<Request>) {
+        let has_arrived = self.report().is_some();
+        let Some(((link, is_for_lab), reel)) =
+            self.link.take_if(|_| has_arrived).zip(self.reel.as_mut())
+        else {
+            return;
+        };
+        // A link from before the first press has no moment of its own.
+        if (1..=reel.play.record()).contains(&link.moment.record) {
+            if link.moment.record < reel.play.record() {
+                reel.play.go(playback::Destination::Record(link.moment.record));
+            }
+            if link.judge(reel.play.timeline().world()) != Replay::Same {
+                self.notice = Some(Notice::Text("other-run"));
+            }
+        }
+        if is_for_lab {
+            self.open_lab(out);
+        }
+    }
+
+    /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
+    fn fragment(&mut self) -> Option<String> {
+        let reel = self.reel.as_ref()?;
+        let (foreign, timeline) = (self.foreign(&self.code, reel), reel.play.timeline());
+        let has_run = reel.code == self.code && self.report().is_some();
+        let link = foreign.link(timeline.branch().script(), has_run.then(|| timeline.world()));
+        link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()
+    }
+
+    fn open_lab(&mut self, out: &mut Vec<Request>) {
+        if let Some(reel) = &self.reel {
+            out.push(Request::Lab(Box::new((reel.play.clone(), self.foreign(&reel.code, reel)))));
+        }
+        self.reel.iter_mut().for_each(|reel| reel.server = None);
+    }
+}

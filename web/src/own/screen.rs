@@ -1,0 +1,204 @@
+//! The root of an exercise: it owns the workshop, and carries out its requests.
+
+use super::threads::Engine;
+use super::{draw, kept};
+use crate::markup::html;
+use crate::ports::{self, Listener};
+use crate::preferences::{colours, languages};
+use crate::ticker::Ticker;
+use gloo_timers::callback::Timeout;
+use playback::Playback;
+use scenario::say;
+use view::choice::Theme;
+use view::foreign::Foreign;
+use view::shapes;
+use view::words::Language;
+use wasm_bindgen::JsCast;
+use workshop::{Msg, Request, Sheet, Workshop, text};
+use yew::prelude::*;
+
+/// The time after the last key at which the code is read, in milliseconds.
+const REST_MS: u32 = 1_000;
+/// The time between two pictures of a search, whose threads need the processors.
+const REDRAW_MS: f64 = 400.0;
+const MOST_THREADS: u32 = 8;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    /// Called with a run for the laboratory.
+    pub(crate) lab: Callback<Box<(Playback, Foreign)>>,
+}
+
+/// A message to the screen.
+pub(crate) enum Heard {
+    /// The engine is there, or cannot be had.
+    Loaded(Option<Engine>),
+    Told(Msg),
+    /// The browser draws a frame at this time.
+    Frame(f64),
+    Wear(Language, Theme),
+    /// The link is in the clipboard.
+    Copied,
+}
+
+/// The screen of an exercise.
+pub(crate) struct Own {
+    /// The exercise, or the key of the reason why it is not there.
+    open: Result<(Workshop, Engine), &'static str>,
+    language: Language,
+    theme: Theme,
+    /// The link that was asked for, and true if it is in the clipboard.
+    shared: Option<(String, bool)>,
+    /// The marked line that was scrolled to.
+    shown_line: Option<u32>,
+    drawn_at: f64,
+    ticker: Ticker,
+    rest: Option<Timeout>,
+    _keys: Listener,
+}
+
+impl Component for Own {
+    type Message = Heard;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        ports::define(&[shapes::SHAPES, shapes::MARKS, shapes::ARROW]);
+        let (news, frames, keys) = (ctx.link().clone(), ctx.link().clone(), ctx.link().clone());
+        let hear = move |msg| news.send_message(Heard::Told(msg));
+        let loaded = ctx.link().clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            loaded.send_message(Heard::Loaded(Engine::load(hear).await))
+        });
+        let on_key = move |event: Event| {
+            let runs = |it: &KeyboardEvent| (it.ctrl_key() || it.meta_key()) && it.key() == "Enter";
+            if event.dyn_ref().is_some_and(runs) {
+                event.prevent_default();
+                keys.send_message(Heard::Told(Msg::Run));
+            }
+        };
+        let (language, theme) = (ports::language(), ports::theme());
+        ports::wear(language, theme);
+        ports::document().set_title(&format!("{} · Raft Playground", say!(language, "own-rules")));
+        Self {
+            open: Err("loading"),
+            language,
+            theme,
+            shared: None,
+            shown_line: None,
+            drawn_at: 0.0,
+            ticker: Ticker::new(move |now| frames.send_message(Heard::Frame(now))),
+            rest: None,
+            _keys: Listener::new(ports::window().into(), "keydown", on_key),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
+        match heard {
+            Heard::Loaded(None) => self.open = Err("not-loaded"),
+            Heard::Loaded(Some(engine)) => {
+                let threads = ports::processors().clamp(1, MOST_THREADS);
+                let (workshop, requests) =
+                    Workshop::open(&ports::address().1, threads, kept::recall);
+                self.open = Ok((workshop, engine));
+                self.carry_out(ctx, requests);
+            }
+            Heard::Told(msg) => return self.tell(ctx, msg),
+            Heard::Frame(now) => {
+                let elapsed = self.ticker.elapsed(now);
+                let ms = if ports::prefers_stillness() { 60_000.0 } else { elapsed };
+                return self.tell(ctx, Msg::Tick(ms));
+            }
+            Heard::Wear(language, theme) if crate::rest::speaks(language) => {
+                (self.language, self.theme) = (language, theme);
+                ports::remember(language, theme);
+                ports::wear(language, theme);
+            }
+            Heard::Wear(..) => {}
+            Heard::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        let Ok((workshop, engine)) = &self.open else { return };
+        self.drawn_at = js_sys::Date::now();
+        if workshop.is_moving() {
+            self.ticker.ask()
+        } else {
+            self.ticker.rest()
+        }
+        let line = workshop.blamed_line();
+        if let Some(line) = line.filter(|_| line != self.shown_line) {
+            engine.show_line(line, false);
+        }
+        self.shown_line = line;
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (link, Self { language, theme, .. }) = (ctx.link(), self);
+        let (language, theme, workshop) =
+            (*language, *theme, self.open.as_ref().map(|(workshop, _)| workshop));
+        let is_whole = workshop.is_ok_and(|it| it.exercise().is_whole());
+        html! {
+            <div class={classes!("front", "own", is_whole.then_some("is-all"))} key={language.code()}>
+                <header class="front-bar">
+                    <a class="front-brand" href="#start">{ "Raft Playground" }</a>
+                    if let Ok(workshop) = workshop { { draw::exercises(workshop.exercise(), language) } }
+                    <span class="front-spring" />
+                    <a class="lab" href="#lab">{ text(language, "open-lab") }</a>
+                    { languages(language, say!(language, "language"), &link.callback(move |it| Heard::Wear(it, theme))) }
+                    { colours(theme, say!(language, "colours"), &link.callback(move |it| Heard::Wear(language, it))) }
+                </header>
+                { match workshop {
+                    Ok(it) => draw::exercise(it, &Sheet::of(it, language), self.shared.as_ref(), language, &link.callback(Heard::Told)),
+                    Err(why) => html! { <main><p role="status">{ text(language, why) }</p></main> },
+                } }
+            </div>
+        }
+    }
+}
+
+impl Own {
+    /// Passes a message to the workshop. True if the screen must be redrawn.
+    fn tell(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Ok((workshop, _)) = &mut self.open else { return false };
+        if matches!(msg, Msg::Type(_)) {
+            let link = ctx.link().clone();
+            self.rest =
+                Some(Timeout::new(REST_MS, move || link.send_message(Heard::Told(Msg::Rest))));
+        }
+        if !matches!(msg, Msg::Tick(_) | Msg::Hear(_) | Msg::Rest) {
+            self.shared = None;
+        }
+        if matches!(msg, Msg::Run | Msg::Search | Msg::Choose(_) | Msg::Correct) {
+            // In one column the picture stands above the code.
+            ports::window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
+        let counts = matches!(msg, Msg::Hear(workshop::News::Held(..)));
+        let requests = workshop.update(msg);
+        let redraws =
+            !counts || !requests.is_empty() || REDRAW_MS < js_sys::Date::now() - self.drawn_at;
+        self.carry_out(ctx, requests);
+        redraws
+    }
+
+    fn carry_out(&mut self, ctx: &Context<Self>, requests: Vec<Request>) {
+        let Ok((workshop, engine)) = &self.open else { return };
+        for request in requests {
+            match request {
+                Request::Work(jobs) => engine.work(&jobs),
+                Request::Keep(kept) => kept::keep(workshop.exercise(), &kept),
+                Request::Caret(line) => engine.show_line(line, true),
+                Request::Address(fragment) => ports::replace_fragment(&fragment),
+                Request::Go(fragment) => ports::go_to(&fragment),
+                Request::Share(fragment) => {
+                    let (url, link) =
+                        (format!("{}#{fragment}", ports::address().0), ctx.link().clone());
+                    ports::copy(&url, move || link.send_message(Heard::Copied), || {});
+                    self.shared = Some((url, false));
+                }
+                Request::Lab(run) => ctx.props().lab.emit(run),
+            }
+        }
+    }
+}

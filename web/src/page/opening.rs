@@ -1,0 +1,36 @@
+//! The state with which the laboratory begins.
+
+use crate::{ports, rest, whole};
+use view::embed::Embed;
+use view::msg::{Ask, Msg};
+use view::store::Store;
+use view::words::Language;
+
+/// Opens what the address, the history or the file names.
+pub(super) fn store(is_embedded: bool) -> Store {
+    let (address, fragment) = ports::address();
+    let address = whole::home().unwrap_or(address);
+    let embed = Embed::of(&ports::query());
+    // A link wins over what was kept beside another; what was kept says all that its link does,
+    // and that is played once.
+    let kept = ports::kept_visit().filter(|visit| !is_embedded && visit.fragment == fragment);
+    let fragment = if kept.is_some() { "" } else { &fragment };
+    let mut store = match embed {
+        Some(embed) => Store::embedded(&address, fragment, embed, ports::language()),
+        None => Store::open(&address, fragment, ports::language(), ports::theme())
+            .with_learned(ports::learned()),
+    };
+    if !rest::speaks(store.language()) {
+        store.update(Msg::Speak(Language::ENGLISH));
+    }
+    if let Some(visit) = kept {
+        store.update(Msg::Reload(Box::new(visit)));
+    }
+    if let Some((name, log)) = whole::log() {
+        store.update(Msg::Drawer(Ask::OpenLog(name, log.into_bytes())));
+    }
+    if store.is_moving() && ports::prefers_stillness() {
+        store.update(Msg::PlayOrPause);
+    }
+    store
+}

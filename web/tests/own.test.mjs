@@ -1,0 +1,146 @@
+// The exercises: somebody's code in the page, in its threads, in a link and in raft-lab.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { DIST, openPage, together } from './support/browser.mjs';
+import { faults } from './support/faults.mjs';
+
+const here = together();
+const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
+
+async function open(t, fragment, options = {}) {
+  const watched = await openPage(here.browser, here.dist.url + fragment, { ready: '.own-code', reducedMotion: 'reduce', ...options });
+  t.after(() => watched.close());
+  const { page } = watched;
+  page.setDefaultTimeout(60_000);
+  const press = (name) => page.getByRole('button', { name }).first().click();
+  return {
+    page,
+    press,
+    editor: page.locator('.own-code textarea'),
+    says: (text) => page.locator('.own-say').filter({ hasText: text }).waitFor(),
+    helped: async () => {
+      for (const name of ['Show me how', 'Show me the lines', 'Write them for me']) await press(name);
+    },
+    /** Threads load their files late, but nothing comes from elsewhere. */
+    clean: () => {
+      const elsewhere = watched.requests.filter(({ url }) => !url.startsWith(here.dist.url));
+      assert.deepEqual([watched.consoleErrors, watched.pageErrors, watched.violations, elsewhere], [[], [], [], []]);
+    },
+  };
+}
+
+test('two typed lines elect a leader, and the vote fails twice more before it holds', async (t) => {
+  const { page, press, says, editor, helped, clean } = await open(t, '#own', { reducedMotion: 'no-preference' });
+  assert.deepEqual(await faults(page), []);
+  await press('Run my code');
+  await says('Two leaders! S3 cannot say no.');
+  assert.match(await page.locator('.is-blamed').textContent(), /voteGranted: true.*yes to S1, yes to S2/);
+  assert.deepEqual(await faults(page), []);
+  await press('Teach S3 to say no');
+  await page.keyboard.type('if (this.votedFor) return { voteGranted: false }\nthis.votedFor = candidate');
+  assert.match(await editor.inputValue(), /\n {4}if \(this.*\n {4}this/);
+  await page.keyboard.press('Control+Enter');
+  await says('S1 leads, and your code elected it!');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await press('Now break it');
+  await says('S3 crashed, and forgot its vote.');
+  await helped();
+  await says('S2 leads, but it lacks');
+  await helped();
+  await says(/0 clusters, and no failure yet/);
+  await page.locator('.own-dots path[d^=M]').first().waitFor({ state: 'attached' });
+  await press('Stop');
+  await says('No failure in');
+  const code = await editor.inputValue();
+  await page.reload();
+  assert.equal(await editor.inputValue(), code);
+  clean();
+});
+
+test('on a phone the log and the commit are solved by choosing lines', async (t) => {
+  const { page, press, says, clean } = await open(t, '#own/2', { width: 390, height: 844, hasTouch: true });
+  await press('Run my code');
+  await press('Never cut');
+  await page.locator('.has-failed').waitFor();
+  await press('Cut only where');
+  await press('Now break it');
+  await says('though its log differs');
+  await press('the term that the leader names');
+  await says(/\d0 clusters/);
+  await page.getByRole('link', { name: 'When is it safe?' }).click();
+  await press('Run my code');
+  await says('Copies were not enough.');
+  await press('of the own term');
+  await says('nothing that was saved is lost');
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
+  clean();
+});
+
+test('code that never ends is ended, and no code reaches the browser', async (t) => {
+  const { page, says, editor, press, clean } = await open(t, '#own');
+  const template = await editor.inputValue();
+  // On a busy machine the silence may come before the limit.
+  for (const [line, said] of [
+    ['while (true) {}', /A loop never ends|took too long/],
+    ['this.requestVote({ term })', 'its calls went too deep'],
+    ['new Array(1e9).fill(0)', 'no verdict'],
+    ['new Array(4e9).reverse()', 'no verdict'],
+    ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'has a mistake'],
+  ]) {
+    await editor.fill(template.replace('\n\n', `\n${line}\n`));
+    await press('Run my code');
+    await says(said);
+  }
+  assert.equal(await page.locator('.own-proof pre').textContent(), 'undefined,undefined,undefined,undefined');
+  await editor.fill(template.replace('\n\n', '\nthis.votedfor = candidate\n'));
+  await press('Run my code');
+  await press('Correct it');
+  await says('Two leaders!');
+  await editor.fill(template.replace('\n\n', '\nif x\n'));
+  await page.locator('.is-blamed', { hasText: 'if x' }).waitFor();
+  clean();
+});
+
+test('a link plays in a fresh profile, and the lab and raft-lab have its digest', async (t) => {
+  const mine = await open(t, '#own/3');
+  await mine.editor.fill(`// 내 코드\n${await mine.editor.inputValue()}`);
+  await mine.press('Run my code');
+  await mine.says('Copies were not enough.');
+  await mine.press('Share');
+  const { hash } = new URL(await mine.page.locator('.own-link input').inputValue());
+  const { page, press, says, editor, clean } = await open(t, hash);
+  await says('Your line 10 let S1 commit');
+  assert.match(await page.locator('.own-notice').textContent(), /somebody’s own code/);
+  const [file] = await Promise.all([page.waitForEvent('download'), press('Save the file')]);
+  assert.equal(readFileSync(await file.path(), 'utf8'), await editor.inputValue());
+  await press('See the whole run in the lab');
+  const engine = () => page.locator('.bar .badge').getAttribute('data-engine');
+  const atFailure = await engine();
+  assert.equal(await page.getByRole('button', { name: /^(Members…|Rules)$/ }).count(), 0);
+  await page.reload();
+  assert.equal(await engine(), atFailure);
+  await page.goBack();
+  await says('Copies were not enough.');
+  await mine.helped();
+  await mine.says('nothing that was saved is lost');
+  await mine.press('See the whole run in the lab');
+  await mine.press('Scenario');
+  const input = (await mine.page.locator('.drawer textarea').inputValue()).replace(/^end .*\n/m, '').replace(/^program/m, 'end 1s\nprogram');
+  const [, digest] = /^digest +(\w+)/m.exec(execFileSync(LAB, ['run', '-'], { input, encoding: 'utf8' }));
+  assert.match(await mine.page.locator('.bar .badge').getAttribute('data-engine'), new RegExp(`${digest}$`));
+  clean();
+});
+
+test('the last question leads there, and the engine is loaded only then', async (t) => {
+  const { page, press, says } = await open(t, '#start', { ready: '.front:not(.is-painted)' });
+  await press('Can you break it?');
+  await press('I give up');
+  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join());
+  assert.doesNotMatch(loaded + readFileSync(`${DIST}/worker.js`, 'utf8'), /quickjs/);
+  await page.getByRole('link', { name: 'Write the rules yourself' }).click();
+  await says('S1 and S2 both want to lead.');
+});
