@@ -1,6 +1,6 @@
 // The gallery: beside each playground what makes it, and at the end a form that makes one.
 
-const PANELS = ['cluster', 'timeline', 'why', 'logs', 'client', 'lesson', 'roles', 'settings', 'network', 'rules', 'compare', 'text', 'status', 'find'];
+const PANELS = ['cluster', 'timeline', 'why', 'logs', 'client', 'lesson', 'roles', 'stage', 'settings', 'network', 'rules', 'compare', 'text', 'status', 'find'];
 const LESSONS = [
   'why-consensus', 'three-roles', 'clean-election', 'split-votes', 'newer-leader', 'way-of-a-command',
   'leader-crashes', 'majorities', 'cut-off-leader', 'back-from-isolation', 'up-to-date-log',
@@ -63,7 +63,10 @@ let chosen = ['cluster'];
 form.addEventListener('submit', (event) => event.preventDefault());
 form.addEventListener('change', ({ target }) => {
   if (target.name === 'panel') {
-    chosen = chosen.filter((name) => name !== target.value);
+    // The stage stands in the place of the cluster.
+    const rival = target.checked && { stage: 'cluster', cluster: 'stage' }[target.value];
+    if (rival) form.querySelector(`[value=${rival}]`).checked = false;
+    chosen = chosen.filter((name) => name !== target.value && name !== rival);
     if (target.checked) chosen.push(target.value);
   }
   make();

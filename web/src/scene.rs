@@ -194,6 +194,8 @@ fn vote(place: usize, needed: usize, is_there: bool) -> Html {
 fn flight((number, flight): (usize, &Flight)) -> Html {
     let ([(x1, y1), (x2, y2)], (x, y)) = (flight.ends, flight.place());
     let id = format!("flight-{number}");
+    // A word on a level way stands on the side that has room.
+    let is_left = (y2 - y1).abs() < 1.0 && (x1 + x2) / 2.0 < x;
     // Only a heartbeat points somewhere.
     let orient = if flight.kind == MessageKind::Heartbeat { "auto" } else { "0" };
     html! {
@@ -202,7 +204,7 @@ fn flight((number, flight): (usize, &Flight)) -> Html {
             <marker id={id.clone()} {orient}><use href={format!("#{}", shape_id(flight.kind))} /></marker>
             <line class="carrier" x1={percent(x1)} y1={percent(y1)} x2={percent(x)} y2={percent(y)} marker-end={format!("url(#{id})")} />
             if flight.is_doomed { <svg x={percent(x2)} y={percent(y2)}><path class="front-lost" d="m-7-7 14 14m0-14L-7 7" /></svg> }
-            if !flight.label.is_empty() { <text x={percent(x)} y={percent(y)} dx="1.1em" dy=".35em">{ &flight.label }</text> }
+            if !flight.label.is_empty() { <text x={percent(x)} y={percent(y)} dx={if is_left { "-1.1em" } else { "1.1em" }} text-anchor={is_left.then_some("end")} dy=".35em">{ &flight.label }</text> }
         </g>
     }
 }

@@ -41,7 +41,7 @@ async function leaps(page, to) {
 }
 
 test('an address opens with its signs encoded, as mail programs send it', async (t) => {
-  for (const fragment of ['#lesson%2Fcut-off-leader', '#servers%3D3%26seed%3D7']) {
+  for (const fragment of ['#lesson%2Fcut-off-leader%3Blab', '#servers%3D3%26seed%3D7']) {
     const { page } = await open(t, fragment);
     assert.equal(await page.locator('.notices').textContent().catch(() => ''), '', fragment);
     assert.equal(await page.locator('.stage .server').count(), fragment.includes('servers') ? 3 : 5);

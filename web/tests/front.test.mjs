@@ -146,3 +146,9 @@ test('the laboratory opens where the browser takes no entry into its history', a
   await page.getByRole('button', { name: 'Open the lab' }).click();
   await page.locator('.panel.cluster .server.is-leader').waitFor({ timeout: 8_000 });
 });
+
+test('a follower crashes at a click on its middle', async (t) => {
+  const { page, says } = await front(t);
+  await page.getByRole('button', { name: /^S3, follower/ }).click();
+  await becomes(says, (text) => text.startsWith('S3 is down'));
+});

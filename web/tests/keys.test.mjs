@@ -192,7 +192,7 @@ test('a lesson that was chosen by keyboard has the focus, and its notes are anno
   await page.getByRole('dialog').getByRole('button').nth(2).focus();
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'lesson-note');
-  assert.equal(await page.locator('.lesson .note').getAttribute('aria-live'), 'polite');
+  assert.equal(await page.locator('.telling-text').getAttribute('aria-live'), 'polite');
   await page.keyboard.press('n');
   await page.waitForFunction(() => document.querySelectorAll('.steps .is-done').length === 1, undefined, { timeout: 20_000 });
   await watched.assertClean();

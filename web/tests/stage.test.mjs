@@ -14,17 +14,12 @@ async function open(t, address, options = {}) {
   return { watched, page, button: (name) => page.getByRole('button', { name, exact: true }) };
 }
 
-/** Goes on by so many steps. A second press skips the way; both come within one frame. */
+/** Goes on by so many steps. A second press skips the way; no frame comes between a look and its press. */
 const skip = (page, steps) => page.evaluate(async (count) => {
-  const press = () => {
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'n', bubbles: true, cancelable: true }));
-    return Promise.resolve().then().then();
-  };
   const place = () => document.querySelectorAll('.steps .is-done').length;
   for (const last = place() + count; place() < last;) {
-    await press();
-    if (document.querySelector('.is-passing')) await press();
-    await new Promise(requestAnimationFrame);
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'n', bubbles: true, cancelable: true }));
+    await new Promise((then) => { setTimeout(then, 50); });
   }
 }, steps);
 

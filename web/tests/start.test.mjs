@@ -169,7 +169,8 @@ test('who comes for a lesson reads its title until it is there', async (t) => {
 test('the places of the panels have names in the language of the program', async (t) => {
   const page = await fresh(t, { locale: 'ko-KR' });
   await page.route('**/*_bg.wasm', async (route) => {
-    assert.deepEqual(await page.locator('.panel-head h2').allTextContents(), ['클러스터', '역할', '로그', '이유', '클라이언트']);
+    // The program is asked for before the loader runs.
+    await becomes(() => page.locator('.panel-head h2').allTextContents(), (names) => names.join() === '클러스터,역할,로그,이유,클라이언트', 20_000);
     await route.continue();
   });
   await page.goto(here.dist.lab);

@@ -146,3 +146,25 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
     let crowd = embed("servers=12");
     assert!(Telling::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");
 }
+
+#[test]
+fn the_acts_of_a_step_are_named_one_at_a_time() {
+    let (mut store, mut said) = (after("why-consensus", 2), Vec::new());
+    store.update(Msg::NextNote);
+    while store.is_moving() {
+        said.extend(Some(told(&store).status).filter(|it| !it.is_empty()));
+        store.update(Msg::Tick(100.0));
+    }
+    let tenths: Vec<usize> = said.chunk_by(|a, b| a == b).map(<[String]>::len).collect();
+    assert!(tenths.len() == 3 && tenths.iter().all(|it| 20 <= *it), "{tenths:?}");
+}
+
+#[test]
+fn terms_stores_and_clients_are_shown_where_the_text_speaks_of_them() {
+    let note =
+        |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note.clone();
+    assert_eq!(note("back-from-isolation", 1, 2), "term 6");
+    assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
+    assert!(told(&after("stale-read", 2)).status.contains("get x = 1"));
+    assert_eq!(told(&after("stale-read", 5)).status, "", "the last request is another one");
+}

@@ -43,8 +43,8 @@ impl App {
                     <div class="telling">
                         <h1>if let Some(number) = telling.number { <b>{ number.to_string() }</b>{ " " } }{ &lesson.title }</h1>
                         { self.text(telling, lesson) }
-                        if !telling.client.is_empty() {
-                            <p class="telling-client">{ say!(language, "panel.client") }{ ": " }{ &telling.client }</p>
+                        if !telling.status.is_empty() {
+                            <p class="telling-status">{ &telling.status }</p>
                         }
                         { write_it(lesson, self.annex.exercise.as_ref(), language) }
                         { steps(lesson) }

@@ -104,6 +104,13 @@ impl Stage {
             voters: shown.majority.1,
             first: plan.has_indexes.then(|| logs::first_index(world, plan)),
         };
+        // A border with only crashed servers on one side divides nobody.
+        let is_up = |it: &Actor| it.lane != Lane::Down;
+        let divides =
+            |(left, right): (&[Actor], &[Actor])| left.iter().any(is_up) && right.iter().any(is_up);
+        if world.groups().is_empty() {
+            stage.cuts.retain(|cut| stage.servers.split_at_checked(*cut).is_some_and(divides));
+        }
         // Answers to heartbeats say nothing.
         let has_news = |id: NodeId| {
             stage.servers.iter().any(|it| it.id == id && it.log.iter().any(|entry| !entry.is_safe))

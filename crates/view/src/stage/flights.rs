@@ -61,7 +61,7 @@ impl Flight {
         }
     }
 
-    /// The place where it is now, which is never under a server.
+    /// The place where it is now.
     #[must_use]
     pub fn place(&self) -> (f32, f32) {
         const MARGIN: f32 = 0.16;

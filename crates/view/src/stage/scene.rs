@@ -84,6 +84,7 @@ impl Scene {
     pub fn of(play: &Playback, plan: Plan, language: Language) -> Self {
         let (mut stage, world) = (Stage::planned(play, plan), play.timeline().world());
         let (members, has_borders) = (world.configuration().0.members(), cuts(world).is_some());
+        let led = stage.leader().map(|leader| leader.term);
         for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
             let id = actor.id;
             let reached = world.all().iter().filter(|to| *to == id || world.connects(id, *to));
@@ -97,6 +98,12 @@ impl Scene {
                 ""
             };
             note.clone_into(&mut actor.note);
+            if actor.lane == Lane::Candidate
+                || actor.lane == Lane::Follower && led.is_some_and(|led| led < actor.term)
+            {
+                let term = say(language, "term", &[("term", &actor.term.0)]);
+                actor.note = if note.is_empty() { term } else { format!("{note} · {term}") };
+            }
         }
         Self { members: joint(world, language), ..Self::plain(stage, language) }
     }

@@ -28,8 +28,9 @@ pub struct Telling {
     pub rest: String,
     /// The word that is explained in the place of the rest.
     pub word: Option<Word>,
-    /// The last request of a client with its outcome, if the note speaks of clients. May be empty.
-    pub client: String,
+    /// The last act while a step plays; else the last request of a client with its outcome, if the note
+    /// speaks of clients. May be empty.
+    pub status: String,
 }
 
 impl Telling {
@@ -41,8 +42,8 @@ impl Telling {
         let plan = store.staging.plan.filter(|_| is_shown && has_room)?;
         let (play, language) = (&store.play, store.language);
         let scene = Scene { is_free: store.takes_faults(), ..Scene::of(play, plan, language) };
-        let [above, large, rest, client] = Default::default();
-        let mut told = Self { scene, number: None, above, large, rest, word: None, client };
+        let [above, large, rest, status] = Default::default();
+        let mut told = Self { scene, number: None, above, large, rest, word: None, status };
         if let Some(embed) = &frame.embed {
             told.large = caption(play, &told.scene.stage, language);
             if embed.has_controls && !store.is_moving() {
@@ -57,8 +58,15 @@ impl Telling {
         told.tell(lesson, view, play);
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
-        if let Some(last) = frame.client.requests.first().filter(|_| speaks && !is_asking) {
-            told.client = format!("{} · {}", last.text, last.outcome);
+        if let Some(passage) = lesson.passage {
+            let last = lesson.scenario.script.acts.iter().rfind(|cue| cue.at <= play.now());
+            let last = last.filter(|cue| passage.until < cue.at + passage.length);
+            told.status = last.map(|cue| scenario::mark(&cue.act, language)).unwrap_or_default();
+        } else if let Some(last) =
+            frame.client.requests.first().filter(|_| speaks && !is_asking && has_request(lesson))
+        {
+            told.status =
+                format!("{}: {} · {}", say!(language, "panel.client"), last.text, last.outcome);
         }
         Some(told)
     }
@@ -89,6 +97,7 @@ impl Telling {
             (self.large, self.rest) = (large.to_owned(), rest.to_owned());
             if play.is_at_note() {
                 light(&mut self.scene.stage, large, language);
+                show_stores(&mut self.scene.stage, &view.note, play, language);
             }
         }
     }
@@ -191,5 +200,28 @@ fn light(stage: &mut Stage, sentence: &str, language: Language) {
     let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
     if let Some(flight) = stage.flights.iter_mut().find(|it| refusals.contains(&it.kind)) {
         flight.label = say!(language, "stage-refuses").to_owned();
+    }
+}
+
+/// True if a client asked something in the step that led to the current note.
+fn has_request(lesson: &Lesson) -> bool {
+    let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
+    let (from, until) = (at(lesson.place.checked_sub(1)), at(Some(lesson.place)));
+    let mut acts = lesson.scenario.script.acts.iter();
+    acts.any(|cue| cue.act.asks().is_some() && from < Some(cue.at) && Some(cue.at) <= until)
+}
+
+/// Writes each server's first values below it, if the note speaks of applying.
+fn show_stores(stage: &mut Stage, note: &str, play: &Playback, language: Language) {
+    let Some(word) = Word::named("applied").and_then(|word| word.find(note, language)) else {
+        return;
+    };
+    for actor in &mut stage.servers {
+        let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
+        let values = running.iter().flat_map(|it| it.store().iter()).take(2);
+        let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
+        if !values.is_empty() && actor.note.is_empty() {
+            actor.note = format!("{}: {}", &note[word.clone()], values.join(" "));
+        }
     }
 }

@@ -4,7 +4,7 @@ use crate::state::choice::Jump;
 use crate::state::notice::Notice;
 use crate::state::player::Player;
 use crate::state::store::Store;
-use playback::{Destination, Remark};
+use playback::{Destination, Passage, Remark};
 use sim::{Edge, Span, Time};
 
 impl Store {
@@ -15,7 +15,7 @@ impl Store {
         }
         // An act that was impossible before may be possible by now.
         self.notices.tick(ms);
-        let passage = self.play.passage();
+        let passage = self.play.passage().map(|passage| self.paced(passage));
         let Some(time) = self.player.tick(ms, self.play.now(), passage) else { return };
         let time = self.not_beyond_end(time);
         let stops = self.play.play_to(time, Player::MOST_PER_TICK);
@@ -23,6 +23,20 @@ impl Store {
             self.player.pause();
         }
         self.end_of_embed();
+    }
+
+    /// The passage as the player takes it: one with several acts gets nearly twice the time, so that
+    /// they are seen one after the other.
+    fn paced(&self, passage: Passage) -> Passage {
+        const SEVERAL: usize = 3;
+        let acts = self.timeline().branch().script().acts.iter();
+        let within =
+            acts.filter(|cue| cue.at <= passage.until && passage.until < cue.at + passage.length);
+        if within.count() < SEVERAL {
+            passage
+        } else {
+            Passage { length: Span(passage.length.0 / 15 * 8), ..passage }
+        }
     }
 
     /// Pauses, and goes to a moment.
