@@ -25,7 +25,13 @@ use crate::text::words::Language;
 use playback::{Destination, Done, Playback, Remark};
 use scenario::link::LinkError;
 use scenario::{OpenedRun, Run, Scenario};
-use sim::{Act, BranchId, MessageId, Time, Timeline};
+use sim::{Act, BranchId, MessageId, Span, Time, Timeline};
+
+/// The part of the laboratory's first run that a page can paint before the program is there.
+/// Our page paints the first screen; this is for programs that paint the laboratory.
+pub const PAINTED: Span = Span::ms(220);
+/// The milliseconds for which that part plays, at the laboratory's first speed.
+pub const PAINTED_MS: f64 = 4_390.0;
 
 /// The page's state.
 #[derive(Clone, Debug)]
