@@ -152,3 +152,9 @@ test('a follower crashes at a click on its middle', async (t) => {
   await page.getByRole('button', { name: /^S3, follower/ }).click();
   await becomes(says, (text) => text.startsWith('S3 is down'));
 });
+
+test('nothing is painted before the whole picture is parsed', () => {
+  const html = readFileSync(INDEX, 'utf8');
+  const id = /<link rel="expect" href="#(.+?)" blocking="render"/.exec(html)?.[1];
+  assert.ok(html.lastIndexOf('class="door') < html.indexOf(` id="${id}"`));
+});

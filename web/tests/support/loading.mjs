@@ -57,7 +57,9 @@ async function load(browser, url, { bits, latency, slower }) {
     const [paint] = performance.getEntriesByName('first-contentful-paint');
     const shifts = new window.PerformanceObserver(() => {});
     shifts.observe({ type: 'layout-shift', buffered: true });
-    return [paint.startTime, window.movedAt, window.readyAt, shifts.takeRecords().reduce((sum, it) => sum + it.value, 0)];
+    // An animation may begin before anybody can see it.
+    const moves = Math.max(paint.startTime, window.movedAt);
+    return [paint.startTime, moves, window.readyAt, shifts.takeRecords().reduce((sum, it) => sum + it.value, 0)];
   });
   await context.close();
   return times;
