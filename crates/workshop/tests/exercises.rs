@@ -206,7 +206,8 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_act_that_the_code_lacks(
     let mut lab = page.lab();
     let again = Page::open(&lab.visit().fragment, None).lab();
     assert_eq!(again.timeline().world().digest(), lab.timeline().world().digest());
-    assert!(!format!("{:?}", Frame::of(&lab)).contains("Nothing changed"));
+    // The quote marks a sentence that is shown: the frame also holds the language with all its texts.
+    assert!(!format!("{:?}", Frame::of(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
     lab.update(view::msg::Msg::Menu(MenuOf::Server(raft::NodeId::new(1).unwrap())));
     let menu = format!("{:?}", Frame::of(&lab).menu);
