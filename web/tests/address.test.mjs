@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, launch, openPage, servePages, settles, together } from './support/browser.mjs';
+import { becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
 
 const here = together();
 
@@ -127,6 +127,7 @@ test('Back and Forward walk through what was done, and not through every tick', 
   assert.equal(await page.evaluate(() => history.length), entries + 2);
   const is = async (expected) => {
     await page.waitForFunction((d) => document.querySelector('.bar .badge').dataset.engine === d, expected.digest);
+    await drawn(page);
     assert.deepEqual(await seen(page), expected);
   };
   await page.goBack();

@@ -249,7 +249,10 @@ test('the way out opens the playground at the same moment of the same run', asyn
   const it = await book(t, (url) => script(url) + embed('start="900ms" lang="en" autoplay'));
   const frame = await frameOf(it.page);
   await ask(it.page, 'act', 'crash S1');
-  const [opened] = await Promise.all([it.watched.context.waitForEvent('page'), frame.locator('.embed-head .way-out').click()]);
+  await frame.locator('.embed-head .way-out').hover();
+  await it.page.mouse.down();
+  await stands(frame);
+  const [opened] = await Promise.all([it.watched.context.waitForEvent('page'), it.page.mouse.up()]);
   await opened.waitForSelector('.bar .badge', { state: 'attached' });
   const state = await ask(it.page, 'state');
   assert.equal(state.playing, false);

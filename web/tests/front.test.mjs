@@ -144,7 +144,7 @@ test('the laboratory opens where the browser takes no entry into its history', a
   const { page } = await front(t);
   await page.evaluate(() => { window.history.pushState = () => { throw new Error('refused'); }; });
   await page.getByRole('button', { name: 'Open the lab' }).click();
-  await page.locator('.panel.cluster .server.is-leader').waitFor({ timeout: 8_000 });
+  await page.locator('.panel.cluster .server.is-leader').waitFor();
 });
 
 test('a follower crashes at a click on its middle', async (t) => {

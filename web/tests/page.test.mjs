@@ -172,7 +172,7 @@ test('the ways between servers are drawn through a partition and after it', asyn
   await leader();
   await page.keyboard.press(' ');
   const become = (...counts) => page.waitForFunction((counts) => ['links', 'cut-links'].every((id, at) =>
-    (document.querySelector(`[data-name=${id}]`).getAttribute('d') ?? '').split('M').length - 1 === counts[at]), counts, { timeout: 5_000 });
+    (document.querySelector(`[data-name=${id}]`).getAttribute('d') ?? '').split('M').length - 1 === counts[at]), counts);
   await become(10, 0);
   for (const key of ['p', '1', '2', 'Enter']) await page.keyboard.press(key);
   await page.locator('.border').waitFor();
@@ -190,7 +190,7 @@ test('the messages on their way stay when the language changes', async (t) => {
   const before = await page.locator('[data-name=messages] > *').count();
   await page.locator('.speak').selectOption('ko');
   await page.waitForFunction(() => document.documentElement.lang === 'ko');
-  await page.waitForFunction((before) => document.querySelectorAll('[data-name=messages] > *').length === before, before, { timeout: 5_000 });
+  await page.waitForFunction((before) => document.querySelectorAll('[data-name=messages] > *').length === before, before);
   await clean();
 });
 

@@ -25,6 +25,9 @@ before(async () => {
     '/error.js': script('console.error("something is wrong")'),
     '/throw': `${HEAD}<script src="throw.js"></script>`,
     '/throw.js': script('setTimeout(() => { throw new Error("thrown") })'),
+    '/busy': `${HEAD}<button></button><script src="busy.js"></script>`,
+    '/busy.js': script(`const later = setTimeout; setTimeout = (then) => later(then, 100);
+      onkeydown = onclick = ({ type }) => setTimeout(() => setTimeout(() => { document.title = type }))`),
     '/inline': `${HEAD}<script>document.title = 'never'</script>`,
     '/late': `${HEAD}<button>ask</button><script src="late.js"></script>`,
     '/late.js': script('document.querySelector("button").onclick = () => fetch("/")'),
@@ -128,6 +131,15 @@ test('a folder is served with the right types, and nothing outside it', async (t
   for (const path of ['/', '/raft/b', '/raft/../secret', '/raft/%2e%2e/secret', '/raft/%']) {
     assert.equal((await ask(site, path))[0], 404, path);
   }
+});
+
+test('a key and a click return when the page has handled them, also from late timers', async (t) => {
+  const watched = await openPage(browser, `${host.url}busy`);
+  t.after(() => watched.close());
+  await watched.page.keyboard.press('a');
+  assert.equal(await watched.page.title(), 'keydown');
+  await watched.page.locator('button').click();
+  assert.equal(await watched.page.title(), 'click');
 });
 
 /** Asks for a path as it stands; `fetch` would tidy it first. */

@@ -13,6 +13,7 @@ import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after, before } from 'node:test';
 import { chromium } from 'playwright-core';
+import { bePatient, busy, handled } from './patient.mjs';
 import { serveDist } from './server.mjs';
 
 export { DIST, serveDist, servePages } from './server.mjs';
@@ -63,8 +64,9 @@ function isProgram(file) {
 }
 
 /** Two frames: what was pressed was heard, and what was heard is drawn. */
-export function drawn(page) {
-  return page.evaluate(() => new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then))));
+export async function drawn(page) {
+  await page.evaluate(() => new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then))));
+  await handled(page);
 }
 
 /** Lets time pass in the page: its own timers of at most that length have fired then, however busy the
@@ -99,7 +101,7 @@ export async function inFlight(page) {
 }
 
 /** The page draws after it was told: waits until `read` gives what `holds`, and says what it gave last. */
-export async function becomes(read, holds, within = 5_000) {
+export async function becomes(read, holds, within = 30_000) {
   const end = Date.now() + within;
   for (;;) {
     const is = await read();
@@ -160,6 +162,8 @@ class Watch {
 
   async begin() {
     const { context, page } = this;
+    bePatient(page);
+    if (process.env.BUSY) await context.addInitScript(busy);
     context.on('console', (message) => {
       if (message.type() !== 'error') return;
       // The text does not say what could not be loaded; a missing icon is seen only here.

@@ -1,0 +1,59 @@
+// Makes a test wait, after each key and press, until the page has handled it.
+//
+// Yew gives way to the browser after 16 ms of work, and goes on from a timer. On a busy machine a key
+// and the test's next look both come before that timer, so the test would read the page as it was.
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/** Yew may give way before it draws, before each component, and before it moves what it drew. */
+const TIMERS = 6;
+/** The longest wait, for a page that runs no timers. */
+const LONGEST_MS = 5_000;
+/** @type {WeakSet<object>} */
+const patched = new WeakSet();
+
+/**
+ * Waits until Yew has handled what it was told.
+ * @param {Page | import('playwright-core').Frame} page
+ */
+export function handled(page) {
+  const timers = page.evaluate(async (count) => {
+    for (let left = count; 0 < left; left -= 1) await new Promise((then) => setTimeout(then, 0));
+  }, TIMERS);
+  // A press may close the page, or leave it.
+  return Promise.race([timers.catch(() => {}), new Promise((then) => setTimeout(then, LONGEST_MS).unref())]);
+}
+
+/**
+ * @param {any} target
+ * @param {string[]} names
+ * @param {(it: any) => Page} pageOf
+ */
+function waitAfter(target, names, pageOf) {
+  if (patched.has(target)) return;
+  patched.add(target);
+  for (const name of names) {
+    const act = target[name];
+    target[name] = async function (/** @type {unknown[]} */ ...values) {
+      const result = await act.apply(this, values);
+      await handled(pageOf(this));
+      return result;
+    };
+  }
+}
+
+/** @param {Page} page */
+export function bePatient(page) {
+  waitAfter(page.keyboard, ['press', 'type'], () => page);
+  waitAfter(page.mouse, ['click', 'up'], () => page);
+  const locators = Object.getPrototypeOf(page.locator('html'));
+  waitAfter(locators, ['click', 'tap', 'press', 'fill', 'selectOption'], (locator) => locator.page());
+}
+
+/** Runs in a page, as on a busy machine: Yew gives way whenever it may, and its timer comes late. */
+export function busy() {
+  const [now, later] = [Date.now, window.setTimeout];
+  let ahead = 0;
+  Date.now = () => now() + (/wasm/.test(new Error().stack ?? '') ? (ahead += 16) : 0);
+  Object.assign(window, { setTimeout: (/** @type {() => void} */ then, ms = 0) => later(then, ms || 20) });
+}
