@@ -4,6 +4,7 @@ use crate::aim;
 use crate::comparison::Comparison;
 use crate::error::ParseError;
 use crate::limits::{MOST_ANSWERS, MOST_MINUTES};
+use crate::marked::Marked;
 use crate::moment::Moment;
 use crate::phrase::phrase;
 use crate::reading::{add_text, language, one_more, twice};
@@ -29,6 +30,7 @@ pub(crate) enum LessonLine {
     Goal,
     When,
     Then,
+    Mark,
 }
 
 /// The first words of the lines that describe a lesson. They stand before its course.
@@ -40,19 +42,20 @@ pub(crate) const DESCRIPTION: [(&str, LessonLine); 4] = [
 ];
 
 /// The first words of the lines in its course.
-pub(crate) const COURSE: [(&str, LessonLine); 6] = [
+pub(crate) const COURSE: [(&str, LessonLine); 7] = [
     ("ask", LessonLine::Ask),
     ("right", LessonLine::Answer(true)),
     ("wrong", LessonLine::Answer(false)),
     ("goal", LessonLine::Goal),
     ("when", LessonLine::When),
     ("then", LessonLine::Then),
+    ("mark", LessonLine::Mark),
 ];
 
 impl LessonLine {
     /// True if a note, perhaps without a text, must stand at the moment of this line.
     pub(crate) const fn stops(self) -> bool {
-        matches!(self, Self::Ask | Self::Goal)
+        matches!(self, Self::Ask | Self::Goal | Self::Mark)
     }
 
     /// True if this line describes the lesson.
@@ -91,7 +94,8 @@ impl LessonReader {
             | LessonLine::Compare
             | LessonLine::Ask
             | LessonLine::Goal
-            | LessonLine::Then => None,
+            | LessonLine::Then
+            | LessonLine::Mark => None,
         };
         if let (Err(_), Some(missing)) = (&read, missing) {
             *missing = None;
@@ -131,6 +135,12 @@ impl LessonReader {
             LessonLine::Ask => self.ask(words, moment),
             LessonLine::Answer(is_right) => self.answer(&words, moment, is_right, servers),
             LessonLine::Goal => self.goal(words, moment),
+            LessonLine::Mark => loop {
+                self.teaching.marks.push((moment, Marked::parse(&mut words, servers)?));
+                if words.clone().item().is_none() {
+                    return Ok(());
+                }
+            },
             LessonLine::When => {
                 let goal = begun(self.teaching.goals.last_mut(), moment, &words)?;
                 if goal.aims.len() == MOST_ANSWERS {

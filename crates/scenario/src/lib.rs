@@ -30,6 +30,7 @@ mod lesson_lines;
 pub mod lessons;
 pub mod limits;
 pub mod link;
+mod marked;
 mod moment;
 mod open;
 mod parameters;
@@ -68,6 +69,7 @@ pub use explain::{
 pub use glossary::Word;
 pub use idle::{Idle, idle, stays_silent};
 pub use language::{Language, Line, fill, line};
+pub use marked::Marked;
 pub use moment::Moment;
 pub use open::{OpenError, OpenedRun, Run, open};
 pub use parameters::{Fresh, ParameterError, decoded, fresh, moment, parameters, unescaped};

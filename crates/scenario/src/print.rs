@@ -100,6 +100,11 @@ fn course(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             }
             reached = note.moment;
             wrapped(f, "note", &note.text)?;
+            let marks: Vec<String> =
+                scenario.teaching.marks_at(note.moment).map(ToString::to_string).collect();
+            if !marks.is_empty() {
+                writeln!(f, "mark {}", marks.join(", "))?;
+            }
             if let Some(question) = scenario.teaching.question_at(note.moment) {
                 ask(f, question)?;
             }

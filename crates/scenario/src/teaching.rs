@@ -2,6 +2,7 @@
 
 use crate::aim::Aim;
 use crate::comparison::Comparison;
+use crate::marked::Marked;
 use crate::moment::Moment;
 use crate::text::Text;
 use alloc::string::String;
@@ -23,6 +24,8 @@ pub struct Teaching {
     pub questions: Vec<Question>,
     /// The tasks, ordered by moment, at most one for each.
     pub goals: Vec<Goal>,
+    /// The things that the stage points at, each with the moment of its note.
+    pub marks: Vec<(Moment, Marked)>,
 }
 
 /// A question to the reader. The run after its moment answers it.
@@ -84,6 +87,11 @@ impl Teaching {
     #[must_use]
     pub fn goal_at(&self, moment: Moment) -> Option<&Goal> {
         self.goals.iter().find(|goal| goal.moment == moment)
+    }
+
+    /// The marks at exactly this moment.
+    pub fn marks_at(&self, moment: Moment) -> impl Iterator<Item = &Marked> {
+        self.marks.iter().filter(move |(at, _)| *at == moment).map(|(_, marked)| marked)
     }
 
     /// True if there is nothing of it.
