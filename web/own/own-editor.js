@@ -1,9 +1,13 @@
-// The keys of the editor: Tab indents unless Escape came before it, and Enter keeps the indentation.
+// The parts of the editor that need the browser's layout or its keys. Tab indents unless Escape came before
+// it, Enter keeps the indentation, and Alt with an arrow goes to the next open cell.
 
-const EDITOR = '.own-code textarea';
+const EDITOR = '.own-code:not(.is-folded) textarea';
 const INDENT = '  ';
 
 let leaves = false;
+/** The element that got the focus last, which a cell loses when it closes. @type {EventTarget | null} */
+let focused = null;
+addEventListener('focusin', ({ target }) => { focused = target; });
 
 /** Types a text, so that the browser can undo it. @param {string} text */
 const type = (text) => document.execCommand('insertText', false, text);
@@ -20,6 +24,11 @@ addEventListener('keydown', (event) => {
     const line = target.value.slice(0, target.selectionStart).split('\n').pop() ?? '';
     if (type(`\n${indentOf(line)}${line.endsWith('{') ? INDENT : ''}`)) event.preventDefault();
   }
+  if (event.altKey && (key === 'ArrowDown' || key === 'ArrowUp')) {
+    const fields = [...document.querySelectorAll(EDITOR)];
+    const next = fields[fields.indexOf(target) + (key === 'ArrowDown' ? 1 : -1)];
+    if (next instanceof HTMLElement) next.focus();
+  }
   leaves = key === 'Escape';
 });
 
@@ -29,15 +38,34 @@ addEventListener('keydown', (event) => {
  * @param {boolean} edits true if the caret goes to its end
  */
 export function caret(number, edits) {
-  const [field, row] = [document.querySelector(EDITOR), document.querySelector(`.own-lines > :nth-child(${number})`)];
-  const box = field?.closest('.own-code');
-  if (!(field instanceof HTMLTextAreaElement && row instanceof HTMLElement && box)) return;
+  const row = document.querySelector(`.own-lines > [data-line="${number}"]`);
+  const box = row?.closest('.own-code');
+  const field = box?.querySelector('textarea');
+  if (!(field && row instanceof HTMLElement && box)) return;
   box.scrollTop = row.offsetTop - box.clientHeight / 2;
-  if (!edits) return;
-  const lines = field.value.split('\n');
-  const end = lines.slice(0, number).join('\n').length;
+  if (!edits && !(focused instanceof Element && focused.closest('.is-folded'))) return;
+  const [lines, place] = [field.value.split('\n'), [...box.querySelectorAll('[data-line]')].indexOf(row)];
+  const end = lines.slice(0, place + 1).join('\n').length;
   field.focus({ preventScroll: true });
   field.setSelectionRange(end, end);
+  if (!edits) return;
   row.scrollIntoView({ block: 'nearest' });
-  if (lines[number - 1] === '') type(indentOf(lines[number] ?? ''));
+  if (lines[place] === '') type(indentOf(lines[place + 1] ?? ''));
 }
+
+/** Draws an arrow from the server that is asked to the line that will answer, while that is in sight. */
+export function wire() {
+  const picture = document.querySelector('.own-wire');
+  if (!picture) return;
+  const places = [`.front-column.at-${picture.getAttribute('data-place')} .front-server`, '.own-lines .is-next', '.own-code'];
+  const [server, line, code] = places.map((it) => document.querySelector(it)?.getBoundingClientRect());
+  let path = '';
+  if (server && line && code && code.top < line.top && line.bottom < code.bottom) {
+    const [from, to] = [server, line].map((it) => it.top + it.height / 2);
+    const bend = Math.max(-6, Math.min(6, (to - from) / 2));
+    path = `M${server.right + 4} ${from}H${code.left - 26}q6 0 6 ${bend}V${to - bend}q0 ${bend} 6 ${bend}h12m-6-5 6 5-6 5`;
+  }
+  picture.firstElementChild?.setAttribute('d', path);
+}
+
+for (const name of ['resize', 'scroll', 'transitionend']) addEventListener(name, wire, true);

@@ -1,6 +1,6 @@
 // The browser's side of the exercises, loaded when one opens: styles, engine, editor and threads.
 
-import { caret } from './own-editor.js';
+import { caret, wire } from './own-editor.js';
 import { start as startEngine } from './own-engine.js';
 
 /** A thread that is within one call for so long is ended: some functions of arrays count no steps. */
@@ -29,6 +29,7 @@ export async function start(js) {
   await startEngine(quickjs, () => {});
   return {
     caret,
+    wire,
     stop: () => ends.splice(0).forEach((end) => end()),
     /** @type {(module: unknown, rest: unknown, job: unknown, searches: boolean, hear: (news: unknown) => void) => void} */
     work: (module, rest, job, searches, hear) => thread({ js, quickjs, module, rest, job }, searches ? Infinity : LONGEST_RUN_MS, hear),

@@ -4,13 +4,13 @@ use crate::markup::html;
 use crate::ports::{self, Listener};
 use crate::preferences::{colours, languages};
 use crate::rest;
-use crate::scene::scene;
+use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::ticker::Ticker;
 use crate::whole;
 use std::cell::RefCell;
 use view::embed::Embed;
 use view::shapes;
-use view::stage::Press;
+use view::stage::{Press, unbroken};
 use view::start::{ADDRESS, Door, Msg, Start, View};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, KeyboardEvent};
@@ -29,8 +29,6 @@ pub(crate) enum Heard {
     Told(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
-    /// A key was pressed outside of text and lists.
-    Key(KeyboardEvent),
     /// To the laboratory, with the run that is shown.
     Lab,
 }
@@ -44,6 +42,8 @@ thread_local! {
 pub(crate) struct Front {
     start: Start,
     ticker: Ticker,
+    /// True if the focus goes to the one button once that is drawn.
+    hands_over: bool,
     _keys: Listener,
 }
 
@@ -56,8 +56,10 @@ impl Component for Front {
         let link = ctx.link();
         let (keys, frames) = (link.clone(), link.clone());
         let on_key = move |event: Event| {
-            if let Ok(event) = event.dyn_into::<KeyboardEvent>() {
-                keys.send_message(Heard::Key(event));
+            // Decided here: Yew may handle a message after the browser has scrolled.
+            if let Some(msg) = event.dyn_ref().and_then(key) {
+                event.prevent_default();
+                keys.send_message(Heard::Told(msg));
             }
         };
         let (language, theme) = (ports::language(), ports::theme());
@@ -78,7 +80,12 @@ impl Component for Front {
             start
         });
         ports::wear(language, theme);
-        Self { start, ticker, _keys: Listener::new(ports::window().into(), "keydown", on_key) }
+        Self {
+            start,
+            ticker,
+            hands_over: false,
+            _keys: Listener::new(ports::window().into(), "keydown", on_key),
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
@@ -88,13 +95,6 @@ impl Component for Front {
                 let elapsed = self.ticker.elapsed(now);
                 self.start.update(Msg::Tick(elapsed));
             }
-            Heard::Key(event) => match key(&event) {
-                Some(msg) => {
-                    event.prevent_default();
-                    self.tell(msg);
-                }
-                None => return false,
-            },
             Heard::Lab => {
                 let visit = self.start.visit();
                 if ports::push_visit(&visit) {
@@ -110,6 +110,11 @@ impl Component for Front {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if core::mem::take(&mut self.hands_over)
+            && let Some(button) = ports::find(".front-act")
+        {
+            ports::focus(&button);
+        }
         if self.start.is_moving() {
             self.ticker.ask();
         } else {
@@ -126,7 +131,7 @@ impl Component for Front {
         let link = ctx.link();
         let tell = |msg: Msg| link.callback(move |_: MouseEvent| Heard::Told(msg));
         let [before, after] = &view.head;
-        let [happened, matters] = &view.sentence;
+        let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
         let pause = view.say(if view.is_paused { "play" } else { "pause" });
         let [course, lessons] = view.course();
         html! {
@@ -165,7 +170,7 @@ impl Component for Front {
                         { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
-                                <button class="plain" onclick={tell(Msg::Pause)}>{ pause }</button>
+                                <button class="plain" onclick={tell(Msg::Pause)}>{ glyph(if view.is_paused { PLAY } else { PAUSE }) }{ pause }</button>
                                 <span>{ view.say("slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
@@ -173,7 +178,7 @@ impl Component for Front {
                             }
                             <span class="front-spring" />
                             if view.is_touched {
-                                <button class="plain" onclick={tell(Msg::Again)}>{ view.say("again") }</button>
+                                <button class="plain" onclick={tell(Msg::Again)}>{ glyph(AGAIN) }{ view.say("again") }</button>
                             }
                         </footer>
                     </section>
@@ -192,6 +197,8 @@ impl Component for Front {
 
 impl Front {
     fn tell(&mut self, msg: Msg) {
+        self.hands_over |=
+            matches!(msg, Msg::Door(_) | Msg::Act) && ports::focus_is_within(":focus-visible");
         if matches!(msg, Msg::Door(_)) {
             // On a phone the questions stand below the picture.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
@@ -211,7 +218,7 @@ impl Front {
 
 const fn pressed(press: Press) -> Heard {
     Heard::Told(match press {
-        Press::Button => Msg::Act,
+        Press::Button | Press::Answer(_) => Msg::Act,
         Press::Server(id) => Msg::Server(id),
         Press::Between(columns) => Msg::Between(columns),
     })

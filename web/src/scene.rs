@@ -8,7 +8,7 @@ use crate::panel::term_class;
 use sim::{Edge, MessageKind, Standing};
 use view::geometry::Round;
 use view::shapes::{CROWN, shape_id};
-use view::stage::{Actor, Flight, Kind, Lane, Place, Press, Ring, Saved, Scene, Stage};
+use view::stage::{Actor, Flight, Kind, Lane, Members, Place, Press, Ring, Saved, Scene, Stage};
 use yew::prelude::*;
 
 /// The picture with its one button.
@@ -20,14 +20,14 @@ pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
         stage.leader().is_some() && stage.taken.is_some_and(|edge| falls.contains(&edge));
     let is_crowned = stage.taken == Some(Edge::WinsElection);
     html! {
-        <div class={classes!("scene", size, stage.first.map(|_| "has-indexes"), is_crowned.then_some("is-crowned"))}>
+        <div class={classes!("scene", size, stage.first.map(|_| "has-indexes"), stage.plan.has_joint.then_some("has-joint"), is_crowned.then_some("is-crowned"))}>
             <span class={classes!("bracket", has_fallen.then_some("is-lit"))} />
-            { lane(view, "front-lane in-leader", "role-leader") }
-            { lane(view, "front-lane in-candidate", "role-candidate") }
-            { lane(view, "front-lane in-follower", "role-follower") }
-            { lane(view, "front-lane in-logs", "logs") }
+            { lane(view, "front-lane in-leader", "role-leader", Some(Lane::Leader)) }
+            { lane(view, "front-lane in-candidate", "role-candidate", Some(Lane::Candidate)) }
+            { lane(view, "front-lane in-follower", "role-follower", Some(Lane::Follower)) }
+            { lane(view, "front-lane in-logs", "logs", None) }
             <div class="lights"><svg aria-hidden="true">{ for stage.leaders().map(|it| light(stage, it)) }</svg></div>
-            { edge(view, "front-edge wins", if view.members.is_empty() { "edge-wins" } else { "edge-wins-both" }, &[Edge::WinsElection]) }
+            { edge(view, "front-edge wins", view.wins(), &[Edge::WinsElection]) }
             { edge(view, "front-edge stands", "edge-stands", &[Edge::StartsElection, Edge::NewElection]) }
             { edge(view, "front-edge falls", "edge-falls", &falls) }
             <div class="front-room">
@@ -35,29 +35,47 @@ pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
                 <>{ for stage.cuts.iter().map(|cut| html! { <span class={classes!("front-border", at(*cut))} /> }) }</>
                 if let Some(first) = stage.first {
                     <ol class="log indexes" aria-hidden="true">
-                        { for (first.0..).take(stage.plan.rows).map(|index| html! { <li>{ index.to_string() }</li> }) }
+                        { for (first.0..).take(stage.plan.rows).map(|it| index(view, it, tell)) }
                     </ol>
                 }
                 { act(view, tell) }
                 <>{ for stage.servers.iter().map(|it| column(view, it, tell)) }</>
                 if view.can_cut { { for (1..stage.servers.len()).map(|place| between(view, place, tell)) } }
                 { throne(view) }
-                if !view.members.is_empty() {
-                    <p class="front-members">{ for view.members.iter().map(|line| html! { <span>{ line }</span> }) }</p>
-                }
             </div>
+            if !view.members.is_empty() { <div class="front-members">{ for view.members.iter().map(members) }</div> }
         </div>
     }
 }
 
-fn lane(view: &Scene, class: &'static str, key: &str) -> Html {
+fn lane(view: &Scene, class: &'static str, key: &str, lane: Option<Lane>) -> Html {
     let [name, does] = view.both(key);
-    html! { <div class={class}><b>{ name }</b><i>{ does }</i></div> }
+    html! { <div class={class}><b>{ name }</b><i>{ does }</i>if let Some(lane) = lane { <span class="unseen">{ view.names_in(lane) }</span> }</div> }
 }
 
 fn edge(view: &Scene, class: &'static str, key: &str, taken: &[Edge]) -> Html {
     let is_lit = view.stage.taken.is_some_and(|edge| taken.contains(&edge));
     html! { <span class={classes!(class, is_lit.then_some("is-lit"))}>{ view.say(key) }</span> }
+}
+
+/// An index beside the logs. As an answer it is for pointers: the same button stands in the text.
+#[inline(never)]
+fn index(view: &Scene, index: u64, tell: &Callback<Press>) -> Html {
+    match view.answers.iter().find(|(it, _)| it.0 == index) {
+        Some(&(_, place)) => {
+            html! { <li class="is-asked" onclick={tell.reform(move |_: MouseEvent| Press::Answer(place))}>{ index.to_string() }</li> }
+        }
+        None => html! { <li>{ index.to_string() }</li> },
+    }
+}
+
+/// A list of members: a bar in the column of each, filled if it has the entry.
+#[inline(never)]
+fn members(list: &Members) -> Html {
+    let bar = |(id, has_it): &(raft::NodeId, bool)| {
+        html! { <b class={classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"))}>{ format!(" {id}") }</b> }
+    };
+    html! { <p>{ list.name }<>{ for list.all.iter().map(bar) }</>{ ": " }{ &list.sum }</p> }
 }
 
 /// The class of a column, by its place from 0.
@@ -134,6 +152,9 @@ fn column(view: &Scene, actor: &Actor, tell: &Callback<Press>) -> Html {
             <ol class="log" aria-hidden="true">
                 { for actor.log.iter().map(|it| entry(view, it)) }
                 { for (filled..view.stage.plan.rows).map(|_| html! { <li class="is-empty" /> }) }
+                if let Some(row) = actor.next_row.filter(|row| *row < view.stage.plan.rows) {
+                    <li class={classes!("sends-from", at(row), (row < filled).then_some("is-beside"))}><span>{ scenario::say!(view.language, "stage-next") }</span></li>
+                }
             </ol>
         </div>
     }
@@ -160,6 +181,7 @@ fn entry(view: &Scene, it: &Saved) -> Html {
 }
 
 fn face(view: &Scene, actor: &Actor) -> Html {
+    let needed = if view.hides_majority { actor.votes } else { view.stage.needed };
     let is_round = actor.standing != Standing::Learner;
     html! {
         <svg viewBox="-50 -50 100 100" aria-hidden="true">
@@ -176,7 +198,7 @@ fn face(view: &Scene, actor: &Actor) -> Html {
                 <path class="front-cross" d="m-16-16 32 32m0-32-32 32" />
             } else if actor.lane == Lane::Candidate {
                 <text class="name" y="5">{ actor.id.to_string() }</text>
-                { for (0..view.stage.needed).map(|it| vote(it, view.stage.needed, it < actor.votes)) }
+                <g class="front-votes">{ for (0..needed).map(|it| vote(it, needed, it < actor.votes)) }</g>
             } else {
                 <text class="name" y="11">{ actor.id.to_string() }</text>
             }
@@ -194,8 +216,9 @@ fn vote(place: usize, needed: usize, is_there: bool) -> Html {
 fn flight((number, flight): (usize, &Flight)) -> Html {
     let ([(x1, y1), (x2, y2)], (x, y)) = (flight.ends, flight.place());
     let id = format!("flight-{number}");
-    // A word on a level way stands on the side that has room.
-    let is_left = (y2 - y1).abs() < 1.0 && (x1 + x2) / 2.0 < x;
+    // A word on a level way stands above it.
+    let (dx, dy, anchor) =
+        if (y2 - y1).abs() < 1.0 { ("0", "-1em", "middle") } else { ("1.1em", ".35em", "start") };
     // Only a heartbeat points somewhere.
     let orient = if flight.kind == MessageKind::Heartbeat { "auto" } else { "0" };
     html! {
@@ -204,7 +227,7 @@ fn flight((number, flight): (usize, &Flight)) -> Html {
             <marker id={id.clone()} {orient}><use href={format!("#{}", shape_id(flight.kind))} /></marker>
             <line class="carrier" x1={percent(x1)} y1={percent(y1)} x2={percent(x)} y2={percent(y)} marker-end={format!("url(#{id})")} />
             if flight.is_doomed { <svg x={percent(x2)} y={percent(y2)}><path class="front-lost" d="m-7-7 14 14m0-14L-7 7" /></svg> }
-            if !flight.label.is_empty() { <text x={percent(x)} y={percent(y)} dx={if is_left { "-1.1em" } else { "1.1em" }} text-anchor={is_left.then_some("end")} dy=".35em">{ &flight.label }</text> }
+            if !flight.label.is_empty() { <text x={percent(x)} y={percent(y)} {dx} {dy} text-anchor={anchor}>{ &flight.label }</text> }
         </g>
     }
 }
@@ -246,10 +269,24 @@ fn act(view: &Scene, tell: &Callback<Press>) -> Html {
 fn place(stage: &Stage, place: Place) -> String {
     match place {
         Place::Throne => "at-throne".to_owned(),
-        Place::Cut(columns) => at(columns) + " on-cut",
+        Place::Cut(columns) => {
+            let is_near = |it: &Actor| (it.place()..=it.place() + 1).contains(&columns);
+            let has_room = stage.leader().is_some() && !stage.leaders().any(is_near);
+            at(columns) + if has_room { " on-cut has-room" } else { " on-cut" }
+        }
         Place::Beside(id) => {
             let column = usize::from(id.number()) - 1;
             at(column) + if 2 * column < stage.plan.columns { "" } else { " is-left" }
         }
     }
+}
+
+/// The signs of the small buttons below the stage.
+pub(crate) const PAUSE: &str = "M4 2v8M8 2v8";
+pub(crate) const PLAY: &str = "M3 2v8l7-4Z";
+pub(crate) const AGAIN: &str = "M2.500 4A4 4 0 1 1 2.100 7M2 1.500v3h3";
+
+/// One of those signs.
+pub(crate) fn glyph(path: &'static str) -> Html {
+    html! { <svg class="front-glyph" viewBox="0 0 12 12" aria-hidden="true"><path d={path} /></svg> }
 }

@@ -14,7 +14,7 @@ async function front(t, options = {}) {
   const watched = await openPage(here.browser, `${here.dist.url}#start`, { ready: '.front', ...options });
   t.after(() => watched.close());
   const { page } = watched;
-  const says = () => page.locator('.say p').textContent();
+  const says = async () => (await page.locator('.say p').textContent()).replaceAll('\u00a0', ' ');
   const button = page.locator('.front-act');
   /** Waits until there is something to do, and gives its text. */
   const offered = () => becomes(async () => ((await button.getAttribute('aria-disabled')) ? '' : button.textContent()), Boolean, 60_000);
@@ -71,14 +71,13 @@ test('a press crashes the leader, the others elect one, and each step is said', 
 
 for (const [number, presses] of [[0, 2], [1, 2], [2, 2], [3, 1]]) {
   test(`question ${number + 1} is opened, answered and left by keys alone`, async (t) => {
-    const { watched, page, button, offered } = await front(t);
+    const { watched, page, offered } = await front(t);
     const door = page.locator('.door').nth(number);
     await door.focus();
     await page.keyboard.press('Enter');
     assert.equal(await door.getAttribute('aria-current'), 'true');
     for (let press = 0; press < presses; press += 1) {
       await offered();
-      await button.focus();
       await page.keyboard.press('Enter');
     }
     await page.locator('.doors li').nth(number).locator('a').waitFor({ timeout: 60_000 });
@@ -157,4 +156,47 @@ test('nothing is painted before the whole picture is parsed', () => {
   const html = readFileSync(INDEX, 'utf8');
   const id = /<link rel="expect" href="#(.+?)" blocking="render"/.exec(html)?.[1];
   assert.ok(html.lastIndexOf('class="door') < html.indexOf(` id="${id}"`));
+});
+
+test('no sentence and no question moves the picture, at any width', async (t) => {
+  const jumps = [];
+  for (const locale of ['en', 'ko']) {
+    const texts = readFileSync(file(`crates/view/src/stage/${locale}.txt`), 'utf8').replace(/\{(server|gone|other).*?\}/g, 'S4').replace(/\{.*?\}/g, '3');
+    const rows = [...texts.slice(texts.indexOf('\ncalm:')).matchAll(/^([\w-]+): (.*?) \| (.*?)(?: \| .*)?$/gm)].map((row) => row.slice(1));
+    const { page } = await front(t, { locale, reducedMotion: 'reduce' });
+    const tops = new Map();
+    for (const [number, keys] of [/^\w+$/, /^write-/, /^two-/, /^four-/, /^(break-.*|\w+)$/].entries()) {
+      if (number) await page.locator('.door').nth(number - 1).click();
+      for (const [width, height] of [[320, 568], [360, 740], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [1440, 900]]) {
+        await page.setViewportSize({ width, height });
+        const seen = await page.evaluate((all) => all.map(([key, bold, rest]) => {
+          const shown = document.querySelector('.say p');
+          const tried = shown.cloneNode();
+          tried.append(Object.assign(document.createElement('b'), { textContent: bold }), ` ${rest}`);
+          shown.replaceWith(tried);
+          const top = document.querySelector('.scene').offsetTop;
+          tried.replaceWith(shown);
+          return [key, top];
+        }), rows.filter(([key]) => keys.test(key)));
+        if (!number) tops.set(width, seen[0][1]);
+        jumps.push(...seen.filter(([, top]) => 1 < Math.abs(top - tops.get(width))).map(([key, top]) => `${locale} ${width} ${key}: ${top - tops.get(width)}`));
+      }
+    }
+  }
+  assert.deepEqual(jumps, []);
+});
+
+test('a screen reader is told who stands in each lane', async (t) => {
+  const { page } = await front(t);
+  assert.deepEqual(await page.locator('.front-lane .unseen').allTextContents(), ['S1', 'nobody', 'S2, S3, S4, S5']);
+});
+
+test('the servers fly to the laboratory, and nothing of the flight stays', async (t) => {
+  const { page } = await front(t);
+  await page.evaluate(() => {
+    window.flown = [];
+    new window.MutationObserver((changes) => window.flown.push(...changes.flatMap((it) => [...it.removedNodes]))).observe(document.body, { childList: true });
+  });
+  await page.getByRole('button', { name: 'Open the lab' }).click();
+  await becomes(() => page.evaluate(() => window.flown.map((it) => it.dataset.server).join()), (names) => names === 'S1,S2,S3,S4,S5');
 });

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { DIST, openPage, together } from './support/browser.mjs';
+import { DIST, becomes, openPage, stands, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 
 const here = together();
@@ -20,7 +20,7 @@ async function open(t, fragment, options = {}) {
   return {
     page,
     press,
-    editor: page.locator('.own-code textarea'),
+    editor: page.locator('.own-code textarea').first(),
     says: (text) => page.locator('.own-say').filter({ hasText: text }).waitFor(),
     helped: async () => {
       for (const name of ['Show me how', 'Show me the lines', 'Write them for me']) await press(name);
@@ -112,11 +112,11 @@ test('a link plays in a fresh profile, and the lab and raft-lab have its digest'
   await mine.says('Copies were not enough.');
   await mine.press('Share');
   const { hash } = new URL(await mine.page.locator('.own-link input').inputValue());
-  const { page, press, says, editor, clean } = await open(t, hash);
+  const { page, press, says, clean } = await open(t, hash);
   await says('Your line 10 let S1 commit');
   assert.match(await page.locator('.own-notice').textContent(), /somebody’s own code/);
   const [file] = await Promise.all([page.waitForEvent('download'), press('Save the file')]);
-  assert.equal(readFileSync(await file.path(), 'utf8'), await editor.inputValue());
+  assert.equal(readFileSync(await file.path(), 'utf8'), (await page.locator('textarea').evaluateAll((all) => all.map((it) => it.value))).join('\n\n'));
   await press('See the whole run in the lab');
   const engine = () => page.locator('.bar .badge').getAttribute('data-engine');
   const atFailure = await engine();
@@ -143,4 +143,31 @@ test('the last question leads there, and the engine is loaded only then', async 
   assert.doesNotMatch(loaded + readFileSync(`${DIST}/worker.js`, 'utf8'), /quickjs/);
   await page.getByRole('link', { name: 'Write the rules yourself' }).click();
   await says('S1 and S2 both want to lead.');
+});
+
+test('an arrow runs from S3 to the line that will answer, at any size of the window', async (t) => {
+  const { page } = await open(t, '#own');
+  for (const [width, height] of [[1440, 900], [1280, 585]]) {
+    await page.setViewportSize({ width, height });
+    await stands(page);
+    const [wire, server, line] = await page.evaluate(() => ['.own-wire path', '.at-2 .front-server', '.is-next'].map((it) => document.querySelector(it).getBoundingClientRect().toJSON()));
+    assert.ok(Math.abs(wire.left - server.right) < 8 && Math.abs(wire.right - line.left) < 8);
+    assert.ok(line.top < wire.top && wire.top < line.bottom);
+  }
+});
+
+test('the caret follows a failure into another cell, and Alt with an arrow leads back', async (t) => {
+  const { page, press, says, editor, helped } = await open(t, '#own');
+  const focused = () => page.evaluate(() => document.activeElement.ariaLabel);
+  await press('Run my code');
+  await helped();
+  await press('Now break it');
+  await says('forgot its vote');
+  await press('When somebody asks');
+  await editor.press('Control+Enter');
+  await becomes(focused, (name) => name === 'What a server remembers');
+  await press('When somebody asks');
+  await press('Save S3’s vote');
+  await page.keyboard.press('Alt+ArrowUp');
+  assert.equal(await focused(), 'When somebody asks for a vote');
 });

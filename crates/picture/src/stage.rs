@@ -75,7 +75,8 @@ pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
         let at = Point::new(MARGIN + NAMES - 2.0, LOGS + 15.0 + ROW * row as f64);
         write(pen, at, palette.muted, "text-anchor=\"end\"", &index.to_string());
     }
-    write(pen, Point::new(MARGIN, LOGS - 7.0), palette.ink, "", &scene.members.join(" · "));
+    let members: Vec<String> = scene.members.iter().map(ToString::to_string).collect();
+    write(pen, Point::new(MARGIN, LOGS - 7.0), palette.ink, "", &members.join(" · "));
     for flight in &stage.flights {
         let (line, colour) =
             (path(&flight.ends.map(|end| room.point(end))), palette.term(flight.term).line);

@@ -84,7 +84,7 @@ fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open(
         entries.filter(|it| it.is_lit || it.conflicts).map(|it| it.text).collect::<Vec<_>>()
     };
     assert_eq!(marked("cut-off-leader", 4), ["x = 9"; 3]);
-    assert_eq!(marked("conflicting-logs", 2), ["x = 8", "x = 9"]);
+    assert_eq!(marked("conflicting-logs", 2), ["x = 8", "x = 9", "x = 2"]);
     assert_eq!(marked("conflicting-logs", 3), [""; 0]);
 }
 
@@ -167,4 +167,51 @@ fn terms_stores_and_clients_are_shown_where_the_text_speaks_of_them() {
     assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
     assert!(told(&after("stale-read", 2)).status.contains("get x = 1"));
     assert_eq!(told(&after("stale-read", 5)).status, "", "the last request is another one");
+}
+
+#[test]
+fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
+    let mut store = after("conflicting-logs", 1);
+    let (index, place) = told(&store).scene.answers[1];
+    store.intend(Intent::Press(Press::Answer(place)));
+    play(&mut store);
+    let Telling { scene, large, .. } = told(&store);
+    assert_eq!(large, format!("Up to index {}.", index.0));
+    let shown = |it: &view::stage::Actor| (it.log.iter().position(|it| it.is_lit), it.next_row);
+    let shown: Vec<_> = scene.stage.servers.iter().map(shown).collect();
+    assert_eq!(shown, [(Some(3), Some(4)), (Some(3), None), (None, None)]);
+    assert_eq!(told(&after("conflicting-logs", 3)).scene.stage.servers[0].next_row, Some(2));
+    assert_eq!(told(&after("clean-election", 3)).scene.answers, [], "votes are no indexes");
+}
+
+#[test]
+fn every_mark_of_a_lesson_points_at_something() {
+    for lesson in lessons::ALL {
+        let scenario = lesson.scenario();
+        for (step, note) in scenario.notes.iter().enumerate() {
+            let marks = scenario.teaching.marks_at(note.moment).count();
+            if 0 < marks {
+                let servers = told(&after(lesson.name, step)).scene.stage.servers;
+                let lit = servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count();
+                let next = servers.iter().filter_map(|it| it.next_row).count();
+                assert!(marks <= lit + next, "{} {step}", lesson.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
+    assert!(told(&open("changing-members")).scene.stage.plan.has_joint);
+    let members = told(&after("changing-members", 2)).scene.members;
+    assert_eq!(members[1].to_string(), "New members S1 S4 S5: 3 of 3 ✓");
+}
+
+#[test]
+fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
+    let wins = |steps| {
+        let scene = told(&after("clean-election", steps)).scene;
+        scene.say(scene.wins())
+    };
+    assert_eq!([wins(3), wins(4)], ["gets enough votes", "gets 3 of 5 votes"]);
 }

@@ -156,6 +156,7 @@ fn check(start: &Start, view: &View) {
         } else if text.contains("asks for votes") {
             assert_eq!(standing(id), Some(Standing::Candidate), "{text}");
             let votes = view.stage.servers.iter().find(|it| it.id == id).unwrap().votes;
+            assert!(0 < votes, "a candidate has voted for itself");
             assert!(view.sentence[1].ends_with(&format!("and it has {votes}.")), "{text}");
         } else if text.contains("is gone") || text.contains("is down") {
             assert_eq!(standing(id), Some(Standing::Down), "{text}");

@@ -1,6 +1,6 @@
 //! The event and the line to which a failure goes back.
 
-use crate::report::Blame;
+use crate::report::{Blame, Reply};
 use own::Trail;
 use raft::{Body, NodeId, Rule, Term};
 use sim::{Deviation, MessageKind, Property, Record, Script, Standing, Violation};
@@ -100,6 +100,15 @@ impl Evidence {
     /// The answers of a voter that had two candidates to choose from.
     pub(crate) fn deciding_answers(&self) -> Answers {
         self.pair(|it| it.answer.is_some()).map_or(Vec::new(), |pair| answers(&pair))
+    }
+
+    /// The lines that gave those answers.
+    pub(crate) fn replies(&self, code: &str, script: &Script) -> Vec<Reply> {
+        let reply = |Ballot { record, candidate, answer, .. }| {
+            let line = *Trail::of(code, script, record, "answer")?.lines.last()?;
+            Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
+        };
+        self.pair(|it| it.answer.is_some()).into_iter().flatten().filter_map(reply).collect()
     }
 
     /// The event that led to this violation, or to a cluster that is stuck; and the votes that show it.

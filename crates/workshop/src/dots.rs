@@ -9,6 +9,8 @@ pub struct Dots {
     pub paths: [String; 5],
     /// The number of dots.
     pub count: usize,
+    /// The place of each cluster, and its run as a scenario.
+    runs: Vec<((usize, usize), String)>,
     /// The number of places that were looked at, for the ground and for the crown.
     passed: [usize; 2],
     /// The number of clusters with each number of elections.
@@ -25,7 +27,7 @@ impl Dots {
     /// The number of clusters after which the next exercise is offered.
     pub const ENOUGH: usize = 1_000;
 
-    pub(crate) fn add(&mut self, elections: u8) {
+    pub(crate) fn add(&mut self, elections: u8, run: String) {
         // Many is measured among the clusters so far, since the crown has about half of the places.
         let elections = usize::from(elections).min(self.seen.len() - 1);
         self.seen[elections] += 1;
@@ -36,8 +38,17 @@ impl Dots {
         let is_many = 2 <= shade;
         let Some((x, y)) = self.place(is_many).or_else(|| self.place(!is_many)) else { return };
         self.count += 1;
+        self.runs.push(((x, y), run));
         // Writing into a text cannot fail.
         let _ = write!(self.paths[shade], "M{x} {y}h0");
+    }
+
+    /// The cluster whose dot is nearest to a place: its number from 1, and its run.
+    pub(crate) fn nearest(&self, x: u8, y: u8) -> Option<(usize, String)> {
+        let far =
+            |at: (usize, usize)| at.0.abs_diff(x.into()).pow(2) + at.1.abs_diff(y.into()).pow(2);
+        let (number, (_, run)) = (1..).zip(&self.runs).min_by_key(|(_, it)| far(it.0))?;
+        Some((number, run.clone()))
     }
 
     /// The next free place, in an order that looks random.
@@ -65,7 +76,7 @@ mod tests {
     #[test]
     fn every_cluster_gets_a_place_of_its_own() {
         let mut dots = Dots::default();
-        (0..Dots::ALL + 9).for_each(|_| dots.add(3));
+        (0..Dots::ALL + 9).for_each(|_| dots.add(3, String::new()));
         let places: std::collections::BTreeSet<&str> =
             dots.paths.iter().flat_map(|path| path.split_terminator("h0")).collect();
         assert_eq!((places.len(), dots.count), (Dots::ALL, Dots::ALL));

@@ -12,6 +12,8 @@ pub struct Exercise {
     pub template: &'static str,
     /// The moment at which the first run waits for the code.
     pub(crate) stands: Time,
+    /// The number of the server that has to answer then; 0 if it is no single one.
+    pub(crate) asked: u8,
     /// The runs that a search plays before its random ones. The first is that of the button.
     runs: &'static [&'static str],
     steps: &'static str,
@@ -30,6 +32,7 @@ pub static EXERCISES: [Exercise; 4] = [
         name: "1",
         template: include_str!("../exercises/vote.js"),
         stands: Time::ms(109),
+        asked: 3,
         runs: &[BOTH_ASK, VOTER_CRASHES, SHORT_LOG],
         steps: include_str!("../exercises/vote.txt"),
     },
@@ -37,6 +40,7 @@ pub static EXERCISES: [Exercise; 4] = [
         name: "2",
         template: include_str!("../exercises/log.js"),
         stands: Time::ms(158),
+        asked: 3,
         runs: &[LATE_MESSAGE],
         steps: include_str!("../exercises/log.txt"),
     },
@@ -44,6 +48,7 @@ pub static EXERCISES: [Exercise; 4] = [
         name: "3",
         template: include_str!("../exercises/commit.js"),
         stands: Time::ms(688),
+        asked: 1,
         runs: &[FIGURE_8],
         steps: include_str!("../exercises/commit.txt"),
     },
@@ -51,6 +56,7 @@ pub static EXERCISES: [Exercise; 4] = [
         name: "all",
         template: own::SERVER,
         stands: Time::ms(95),
+        asked: 0,
         runs: &[LEADER_CRASHES, BOTH_ASK, VOTER_CRASHES, SHORT_LOG, LATE_MESSAGE, FIGURE_8],
         steps: "",
     },
@@ -89,6 +95,12 @@ impl Exercise {
     #[must_use]
     pub const fn is_whole(&self) -> bool {
         self.steps.is_empty()
+    }
+
+    /// The functions of the server that are given.
+    #[must_use]
+    pub fn given(&self) -> String {
+        crate::cells::given(self.template)
     }
 
     pub(crate) fn runs(&self) -> impl Iterator<Item = Scenario> {

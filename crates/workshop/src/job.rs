@@ -34,8 +34,8 @@ pub enum Work {
 /// A message of a thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum News {
-    /// More clusters held: the number of elections in each, and the last one as a scenario.
-    Held(Vec<u8>, String),
+    /// More clusters held: each with its number of elections, and as a scenario.
+    Held(Vec<(u8, String)>),
     /// A cluster with so many faults failed, and is being shortened.
     Shortens(u32),
     /// The result. Nothing follows it.
@@ -48,7 +48,7 @@ const BATCH: usize = 20;
 const MOST_SHORTENING: u64 = 60_000;
 
 impl Job {
-    /// Does the work, as long as `tell` returns true.
+    /// Carries out the work, as long as `tell` returns true.
     pub fn run(&self, tell: &mut dyn FnMut(News) -> bool) {
         let refused = |Refused { kind, line, says }| Some(Report::error(kind, says, line));
         if let Some(report) = self.result(tell).unwrap_or_else(refused) {
@@ -77,9 +77,7 @@ impl Job {
                 match prepared.iter().map(play).find(|it| it.outcome != Outcome::Holds) {
                     Some(report) => Some(report),
                     None => search(OwnServer::load_blind(&self.code)?, *seed, tell)
-                        .as_ref()
-                        .map(play)
-                        .map(repeated),
+                        .map(|(run, lengths)| repeated(Report { lengths, ..play(&run) })),
                 }
             }
         })
@@ -95,12 +93,12 @@ fn repeated(report: Report) -> Report {
     }
 }
 
-/// The first run that fails, shortened.
+/// The first run that fails, shortened, and the number of acts in each run on the way there.
 fn search(
     server: &'static OwnServer,
     seed: u32,
     tell: &mut dyn FnMut(News) -> bool,
-) -> Option<Scenario> {
+) -> Option<(Scenario, Vec<u32>)> {
     let settings = with_server(&Script::default(), server).settings;
     let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
     let (mut search, mut held) = (Search::new(wanted, u64::from(seed)), Vec::new());
@@ -109,21 +107,28 @@ fn search(
         if let Some((script, term)) =
             search.take_last().filter(|_| progress.phase == Phase::Searches)
         {
-            held.push(u8::try_from(term.0).unwrap_or(u8::MAX));
             let end = script.acts.last().map(|cue| cue.at).unwrap_or_default() + Span::ms(300);
-            if held.len() == BATCH
-                && !tell(News::Held(core::mem::take(&mut held), printed(script, end)))
-            {
+            held.push((u8::try_from(term.0).unwrap_or(u8::MAX), printed(script, end)));
+            if held.len() == BATCH && !tell(News::Held(core::mem::take(&mut held))) {
                 return None;
             }
         }
         progress = search.advance(1);
     }
-    tell(News::Shortens(search.shortest()?.script.acts.len() as u32));
+    let mut lengths = vec![search.shortest()?.script.acts.len() as u32];
+    tell(News::Shortens(lengths[0]));
     let most = progress.records + MOST_SHORTENING;
     while progress.phase != Phase::Searches && progress.records < most {
         progress = search.advance(1);
+        if let Phase::Shortens { acts } = progress.phase {
+            lengths.push(acts as u32);
+        }
     }
     let found = search.shortest()?;
-    Some(Scenario { script: found.script.clone(), end: found.at, ..Scenario::default() })
+    // A shortening that was given up or refused is not shown.
+    let last = found.script.acts.len() as u32;
+    lengths.retain(|acts| last < *acts);
+    lengths.dedup();
+    lengths.push(last);
+    Some((Scenario { script: found.script.clone(), end: found.at, ..Scenario::default() }, lengths))
 }

@@ -8,7 +8,10 @@
 #![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
 
 mod blame;
+mod cells;
 mod dots;
+mod editing;
+mod editor;
 mod exercise;
 mod job;
 mod listing;
@@ -24,9 +27,10 @@ mod trial;
 mod update;
 
 pub use dots::Dots;
+pub use editor::{CellView, Mark, Tone};
 pub use exercise::{EXERCISES, Exercise};
 pub use job::{Job, News, Work};
-pub use listing::{Line, Mark, listing};
+pub use listing::Line;
 pub use proof::Proof;
 pub use sheet::{Choice, Sheet};
 pub use state::{Kept, Msg, Request, Workshop};

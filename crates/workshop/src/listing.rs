@@ -5,24 +5,12 @@ use own::tokens::{Token, tokens};
 /// A line, as pieces with their classes.
 pub type Line = Vec<(&'static str, String)>;
 
-/// The line that matters now.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
-    /// The number, from 1.
-    pub line: u32,
-    /// The words at its end; may be empty.
-    pub says: String,
-    /// True if it made the mistake.
-    pub is_wrong: bool,
-}
-
 const KEYWORDS: &str =
     "break const continue else for function if in let new of return this throw while";
 const VALUES: &str = "true false null undefined Infinity";
 
 /// The lines of a text.
-#[must_use]
-pub fn listing(code: &str) -> Vec<Line> {
+pub(crate) fn listing(code: &str) -> Vec<Line> {
     let (mut lines, mut line) = (Vec::new(), Line::new());
     for (token, piece) in tokens(code) {
         let is_of = |words: &str| words.split(' ').any(|word| word == piece);

@@ -11,20 +11,24 @@ use scenario::Language;
 pub struct Proof {
     /// The heading of the values.
     pub title: String,
-    /// The names that the code could have used, each with its value.
-    pub values: Vec<(String, String)>,
+    /// The names that the code could have used, each with its value and its meaning, which may be empty.
+    pub values: Vec<[String; 3]>,
     /// The engine's words about a mistake.
     pub error: String,
     /// The misspelt line, and the corrected one.
     pub correction: Option<[String; 2]>,
     /// The heading of the faults of a run that the search found, and those faults.
     pub faults: Option<(String, Vec<String>)>,
+    /// The number of acts in some of the longer runs that failed, the longest first.
+    pub longer: Vec<u32>,
     /// The rule with its section, and its sentence in English.
     pub rule: Option<(String, &'static str)>,
     /// The functions of the whole server, each with its line if it answered otherwise than Raft.
     pub handlers: Vec<(&'static str, Option<u32>)>,
 }
 
+/// The most longer runs that are drawn.
+const MOST_LONGER: usize = 5;
 const HANDLERS: &str = "electionTimeout requestVote requestVoteReply command heartbeat appendEntries appendEntriesReply";
 
 impl Proof {
@@ -43,18 +47,20 @@ impl Proof {
                 ..Self::default()
             };
         }
-        let found = workshop.hunt.faults.zip(workshop.reel.as_ref());
+        let found = report.lengths.first().zip(workshop.reel.as_ref());
         let faults = found.map(|(before, reel)| {
             let acts = &reel.play.timeline().branch().script().acts;
-            let title = say(language, "faults", &[("before", &before), ("n", &acts.len())]);
+            let title = say(language, "faults", &[("before", before), ("n", &acts.len())]);
             (title, acts.iter().map(|cue| scenario::mark(&cue.act, language)).collect())
         });
+        let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
         let differs = |name| (name, report.differs.iter().find(|it| it.0 == name).map(|it| it.1));
         let named =
             |rule: Rule| format!("{} {} ({})", text(language, "rule"), rule.id(), rule.section());
         Self {
             title: say(language, "knew", &[("server", &format!("S{}", blame.server))]),
-            values: values(blame),
+            values: values(blame, language),
+            longer: longer.iter().copied().step_by(longer.len() / MOST_LONGER + 1).collect(),
             faults,
             rule: Rule::from_id(&blame.rule).map(|rule| (named(rule), rule.sentence())),
             handlers: HANDLERS
@@ -68,7 +74,7 @@ impl Proof {
 }
 
 /// The values that matter for a known mistake; all of them for another.
-fn values(blame: &Blame) -> Vec<(String, String)> {
+fn values(blame: &Blame, language: Language) -> Vec<[String; 3]> {
     let names = match blame.key.as_str() {
         "twice" | "forgot" => "candidate this.votedFor",
         "lacks" => "lastLogIndex lastLogTerm this.log",
@@ -83,7 +89,15 @@ fn values(blame: &Blame) -> Vec<(String, String)> {
         let is_shown =
             names.is_empty() && value != "undefined" || names.split(' ').any(|it| it == name);
         let value = value.replace("\"term\":", "term: ").replace("\"command\":", "command: ");
-        is_shown.then(|| (name.to_owned(), value.replace(',', ", ")))
+        let key = if name == "this.votedFor" && value == "null" { &blame.key } else { name };
+        let means = || {
+            if names.is_empty() || name == "this.log" {
+                String::new()
+            } else {
+                text(language, &format!("means-{key}"))
+            }
+        };
+        is_shown.then(|| [name.to_owned(), value.replace(',', ", "), means()])
     };
     blame.knew.iter().filter_map(value).collect()
 }

@@ -15,6 +15,19 @@ pub struct Report {
     pub(crate) answers: Vec<(u8, u8, u64, bool)>,
     /// The functions that answered otherwise than Raft, each with its line.
     pub(crate) differs: Vec<(String, u32)>,
+    /// The lines that answered two candidates.
+    pub(crate) replies: Vec<Reply>,
+    /// The number of acts in each run on the way from the one that failed to this one.
+    pub(crate) lengths: Vec<u32>,
+}
+
+/// The answer of one line to a candidate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Reply {
+    pub(crate) record: u64,
+    pub(crate) line: u32,
+    pub(crate) candidate: u8,
+    pub(crate) is_yes: bool,
 }
 
 /// The end of a run.

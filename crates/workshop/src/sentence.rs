@@ -12,7 +12,9 @@ use sim::Property;
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
     let (name, count) = (workshop.exercise.name, workshop.hunt.dots.count);
-    let counted = |key| say(language, key, &[("n", &grouped(count))]);
+    let counted = |key| {
+        say(language, key, &[("n", &grouped(count)), ("number", &grouped(workshop.hunt.watched))])
+    };
     match &workshop.phase {
         Phase::Write if workshop.code == workshop.exercise.template => {
             text(language, &format!("write-{name}"))
@@ -31,7 +33,15 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
     let (blame, reel) = (&report.blame, workshop.reel.as_ref());
     let (leader, broken) = reel.map_or((None, None), |reel| reel.result);
+    let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
     let key = match &report.outcome {
+        Outcome::Holds
+            if workshop.exercise.name == "1"
+                && reel.is_some_and(|it| it.is_first)
+                && chose_leader =>
+        {
+            "chose".into()
+        }
         Outcome::Holds if leader.is_some() && reel.is_some_and(|it| it.is_first) => {
             format!("works-{}", workshop.exercise.name)
         }
@@ -63,7 +73,8 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
         Some(_) => "differs",
     };
     let has_two = broken.is_some_and(|it| it.property == Property::ElectionSafety);
-    let values: [(&str, &dyn Display); 11] = [
+    let values: [(&str, &dyn Display); 12] = [
+        ("voter", &name(report.answers.first().map_or(0, |it| it.0))),
         ("leader", &name(leader.map_or(0, raft::NodeId::number))),
         ("first", &candidate(0)),
         ("second", &candidate(1)),

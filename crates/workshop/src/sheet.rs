@@ -1,9 +1,9 @@
 //! The contents of an exercise at one moment, as plain values.
 
 use crate::dots::Dots;
-use crate::listing::Mark;
+use crate::editor::{CellView, Mark, cells, marks};
 use crate::proof::Proof;
-use crate::report::{Outcome, Report};
+use crate::report::Outcome;
 use crate::sentence::sentence;
 use crate::state::{Msg, Notice, Phase, Workshop};
 use crate::texts::{say, text};
@@ -19,12 +19,20 @@ use view::words::parts;
 pub struct Sheet<'a> {
     /// The headline, what happened, and why it matters.
     pub sentence: [String; 3],
-    /// The stage. Its button runs the code.
+    /// The stage.
     pub scene: Option<Scene>,
+    /// The message of the button on the stage.
+    pub act: Option<Msg>,
+    /// The server from which a line runs to the marked line of code.
+    pub asked: Option<NodeId>,
+    /// True if the stage shows a cluster of a search.
+    pub is_of_search: bool,
     /// The dots of a search, in the place of the stage.
     pub dots: Option<&'a Dots>,
-    /// The line that matters.
-    pub mark: Option<Mark>,
+    /// The code.
+    pub cells: Vec<CellView<'a>>,
+    /// The lines that matter.
+    pub marks: Vec<Mark>,
     /// The evidence for a failure.
     pub proof: Option<Proof>,
     /// The help in words, and as lines of code, which may be empty.
@@ -74,11 +82,18 @@ impl<'a> Sheet<'a> {
             .collect();
         // The right one is not always in the same place.
         choices.rotate_right(step.map_or(0, |step| (step.key.len() + step.old.len()) % 3));
+        let mut scene = scene(workshop, language).filter(|_| !has_dots);
+        let mut buttons = buttons(workshop, label, language);
+        let act = scene.as_mut().and_then(|scene| offer(workshop, scene, &mut buttons));
         Self {
             sentence: [head, happened, matters],
-            scene: scene(workshop, language).filter(|_| !has_dots),
+            scene,
+            act,
+            asked: NodeId::new(workshop.exercise.asked).filter(|_| workshop.phase == Phase::Write),
+            is_of_search: workshop.hunt.has_begun,
             dots: has_dots.then_some(&workshop.hunt.dots),
-            mark: mark(workshop, language),
+            cells: cells(workshop, language),
+            marks: marks(workshop, language),
             proof: failure.map(|report| Proof::of(workshop, report, language)),
             hint: step.filter(|_| 0 < help.hints).map(|step| {
                 [
@@ -87,7 +102,7 @@ impl<'a> Sheet<'a> {
                 ]
             }),
             choices,
-            buttons: buttons(workshop, label, language),
+            buttons,
             tools: tools(workshop, language),
             notice: match &workshop.notice {
                 Some(Notice::Text(key)) => text(language, key),
@@ -99,14 +114,24 @@ impl<'a> Sheet<'a> {
     }
 }
 
+/// Puts the button on the stage that starts the cluster, or that breaks it, and gives its message.
+fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)>) -> Option<Msg> {
+    if workshop.phase == Phase::Write {
+        scene.offer(text(scene.language, "run"), Kind::Mends);
+        return Some(Msg::Run);
+    }
+    // Beside a leader in the middle its words have no room.
+    let has_room = [0, scene.stage.plan.columns - 1].contains(&scene.stage.leader()?.place());
+    let (label, msg) = buttons.pop_if(|(_, msg)| has_room && *msg == Msg::Search)?;
+    scene.offer(label, Kind::Breaks);
+    Some(msg)
+}
+
 fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
     let reel = workshop.reel.as_ref()?;
     let has_indexes = workshop.exercise.name != "1" || workshop.hunt.faults.is_some();
     let rows = if has_indexes { 4 } else { 3 };
-    let mut scene = Scene::of(&reel.play, Plan { has_indexes, rows, columns: 0 }, language);
-    if workshop.phase == Phase::Write {
-        scene.offer(text(language, "run"), Kind::Mends);
-    }
+    let mut scene = Scene::of(&reel.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
     let Some(report) = workshop.report().filter(|_| reel.is_at_stop()) else { return Some(scene) };
     let stage = &mut scene.stage;
     if let Some(actor) = stage.servers.iter_mut().find(|it| it.id.number() == report.blame.server) {
@@ -134,24 +159,6 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
         stage.flights = report.answers.iter().enumerate().filter_map(answer).collect();
     }
     Some(scene)
-}
-
-fn mark(workshop: &Workshop, language: Language) -> Option<Mark> {
-    if let Some((line, says)) = &workshop.typo {
-        return Some(Mark { line: *line, says: says.clone(), is_wrong: true });
-    }
-    let exercise = workshop.exercise;
-    if workshop.phase == Phase::Write && workshop.code == exercise.template {
-        let (before, _) = exercise.template.split_once(exercise.steps().next()?.old)?;
-        let says = text(language, &format!("will-{}", exercise.name));
-        return Some(Mark { line: before.lines().count() as u32 + 1, says, is_wrong: false });
-    }
-    let Report { blame, answers, .. } =
-        workshop.failure().filter(|_| workshop.code == workshop.tried)?;
-    let votes = answers.iter().filter(|_| blame.key != "forgot");
-    let votes: Vec<String> =
-        votes.map(|it| say(language, "yes-to", &[("server", &format!("S{}", it.1))])).collect();
-    (0 < blame.line).then(|| Mark { line: blame.line, says: votes.join(", "), is_wrong: true })
 }
 
 fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {

@@ -1,5 +1,6 @@
 //! The state of an exercise, its messages, and its requests to the browser.
 
+use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::exercise::{Exercise, Step};
 use crate::job::{Job, News};
@@ -15,6 +16,8 @@ use view::foreign::Foreign;
 pub struct Workshop {
     pub(crate) exercise: &'static Exercise,
     pub(crate) code: String,
+    /// The same code, as the editor divides it.
+    pub(crate) cells: Cells,
     /// The code that was tried last.
     pub(crate) tried: String,
     /// The code that a button wrote last.
@@ -66,8 +69,8 @@ pub(crate) struct Hunt {
     /// True if there was one: from then on the code is tried by a search.
     pub(crate) has_begun: bool,
     pub(crate) dots: Dots,
-    /// The last cluster that held, as a scenario.
-    pub(crate) sample: String,
+    /// The number of the cluster that is watched.
+    pub(crate) watched: usize,
     /// The number of faults in the cluster that failed, before it was shortened.
     pub(crate) faults: Option<u32>,
 }
@@ -94,8 +97,10 @@ pub(crate) enum Notice {
 pub enum Msg {
     /// Milliseconds of real time.
     Tick(f64),
-    /// The text of the editor.
-    Type(String),
+    /// The text of a cell, by its place.
+    Type(usize, String),
+    /// Open a cell, or close it.
+    Fold(usize),
     /// Nothing was typed for a second.
     Rest,
     /// The contents of a file, in the place of the code.
@@ -106,8 +111,8 @@ pub enum Msg {
     Search,
     /// End the search, or go back to its dots.
     Stop,
-    /// Play one cluster of the search.
-    Watch,
+    /// Play the cluster whose dot is nearest to this column and row.
+    Watch(u8, u8),
     /// One record forward, or back.
     Step(bool),
     /// Put the caret into this line.
@@ -191,6 +196,26 @@ impl Workshop {
     /// The same, if it is a failure.
     pub(crate) fn failure(&self) -> Option<&Report> {
         self.report().filter(|report| report.outcome != Outcome::Holds)
+    }
+
+    /// Shows the first run at the moment at which it waits. Up to there the template plays it.
+    pub(crate) fn rewind(&mut self) {
+        let Exercise { template, stands, .. } = *self.exercise;
+        let first = self.exercise.runs().next();
+        self.reel = first.and_then(|run| Reel::new(template, &run, stands, (stands, u64::MAX)));
+        if let Some(reel) = &mut self.reel {
+            reel.play.leap_to(stands);
+            reel.is_playing = false;
+        }
+    }
+
+    /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
+    pub(crate) fn fragment(&mut self) -> Option<String> {
+        let reel = self.reel.as_ref()?;
+        let (foreign, timeline) = (self.foreign(&self.code, reel), reel.play.timeline());
+        let has_run = reel.code == self.code && self.report().is_some();
+        let link = foreign.link(timeline.branch().script(), has_run.then(|| timeline.world()));
+        link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()
     }
 
     /// The run with this code in its links.

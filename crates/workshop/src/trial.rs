@@ -69,6 +69,9 @@ pub(crate) fn trial(code: &str, script: &Script, end: Time, must_commit: bool) -
         report.differs = evidence.differs().collect();
         (report.blame, report.answers) = evidence.blame(violation, code, script);
     }
+    if must_commit {
+        report.replies = evidence.replies(code, script);
+    }
     report
 }
 

@@ -1,5 +1,6 @@
 //! The effect of messages on an exercise.
 
+use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::exercise::{EXERCISES, Exercise};
 use crate::job::{Job, News, Work};
@@ -8,7 +9,6 @@ use crate::report::{Outcome, Report};
 use crate::share::{LONGEST_CODE, changed};
 use crate::state::{Help, Hunt, Kept, Msg, Notice, Phase, Request, Workshop};
 use crate::trial::printed;
-use own::tokens::tokens;
 use scenario::link::{LinkError, Replay};
 use scenario::{OpenError, OpenedRun, Run};
 use sim::Time;
@@ -34,6 +34,7 @@ impl Workshop {
         let mut workshop = Self {
             exercise,
             code: kept.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
+            cells: Cells::default(),
             tried: String::new(),
             written: exercise.template.to_owned(),
             kept,
@@ -55,6 +56,7 @@ impl Workshop {
         } else if let Some(link) = parts.next().filter(|link| !link.is_empty()) {
             workshop.notice = workshop.open_link(link, &mut requests).err().map(Notice::Link);
         }
+        workshop.cells.follow(&workshop.code, exercise.is_whole());
         (workshop, requests)
     }
 
@@ -79,10 +81,13 @@ impl Workshop {
     /// Handles a message, and returns the requests to the browser.
     pub fn update(&mut self, msg: Msg) -> Vec<Request> {
         let mut requests = Vec::new();
-        let out = &mut requests;
+        let (out, blamed) = (&mut requests, self.blamed_line());
         match msg {
             Msg::Tick(ms) => self.reel.iter_mut().for_each(|reel| reel.tick(ms)),
-            Msg::Type(code) => self.edit(&code, out),
+            Msg::Type(place, text) => self.type_into(place, &text, out),
+            Msg::Fold(place) => {
+                self.cells.get_mut(place).into_iter().for_each(|it| it.is_open ^= true)
+            }
             Msg::Rest if self.code == self.tried => {}
             Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
             Msg::Open(bytes) => match scenario::decode(&bytes) {
@@ -92,12 +97,19 @@ impl Workshop {
             Msg::Run => self.run(out),
             Msg::Search => self.search(out),
             // A failure that is being shortened must not get lost.
-            Msg::Stop | Msg::Watch if self.hunt.faults.is_some() => {}
+            Msg::Stop | Msg::Watch(..) if self.hunt.faults.is_some() => {}
             Msg::Stop => self.start(Phase::Holds, [], out),
-            Msg::Watch if self.hunt.sample.is_empty() => {}
-            Msg::Watch => self.start(Phase::Tries, [Work::Play(self.hunt.sample.clone())], out),
+            Msg::Watch(x, y) => {
+                if let Some((number, run)) = self.hunt.dots.nearest(x, y) {
+                    self.hunt.watched = number;
+                    self.start(Phase::Tries, [Work::Play(run)], out);
+                }
+            }
             Msg::Step(is_forward) => self.reel.iter_mut().for_each(|reel| reel.step(is_forward)),
-            Msg::Edit(line) => out.push(Request::Caret(line)),
+            Msg::Edit(line) => {
+                self.cells.open(line, false);
+                out.push(Request::Caret(line));
+            }
             Msg::Hint => self.hint(out),
             Msg::Choose(choice) => {
                 if let Some(code) = self.help.step.as_ref().map(|step| step.with(choice)) {
@@ -110,6 +122,7 @@ impl Workshop {
             }
             Msg::StartOver => {
                 self.replace(self.exercise.template, out);
+                self.cells.open(1, true);
                 (self.phase, self.hunt, self.help) =
                     (Phase::Write, Hunt::default(), Help::default());
                 self.rewind();
@@ -132,19 +145,11 @@ impl Workshop {
             Msg::Hear(news) => self.hear(news, out),
             Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
         }
+        if let Some(line) = self.blamed_line().filter(|line| 0 < *line && Some(*line) != blamed) {
+            self.cells.open(line, true);
+        }
         self.arrive(out);
         requests
-    }
-
-    /// Shows the first run at the moment at which it waits. Up to there the template plays it.
-    fn rewind(&mut self) {
-        let Exercise { template, stands, .. } = *self.exercise;
-        let first = self.exercise.runs().next();
-        self.reel = first.and_then(|run| Reel::new(template, &run, stands, (stands, u64::MAX)));
-        if let Some(reel) = &mut self.reel {
-            reel.play.leap_to(stands);
-            reel.is_playing = false;
-        }
     }
 
     fn job(&self, work: Work) -> Job {
@@ -180,46 +185,6 @@ impl Workshop {
         self.start(Phase::Searches, (1..=self.threads).map(Work::Search), out);
     }
 
-    fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
-        let code = code.replace("\r\n", "\n").replace('\r', "\n");
-        self.code = code.replace(['“', '”'], "\"").replace(['‘', '’'], "'");
-        // The dots are about the code as it was.
-        (self.typo, self.link, self.hunt.dots) = (None, None, Dots::default());
-        if self.failure().is_none() && self.phase != Phase::Write {
-            self.phase = Phase::Write;
-            self.rewind();
-        }
-        out.push(Request::Work(Vec::new()));
-        // The code of a link never replaces one's own.
-        self.is_borrowed &= self.kept.code.is_some();
-        if self.is_borrowed {
-            out.extend(self.fragment().map(Request::Address));
-        } else {
-            self.kept.code = Some(self.code.clone());
-            out.extend([
-                Request::Keep(self.kept.clone()),
-                Request::Address(self.exercise.address()),
-            ]);
-        }
-    }
-
-    fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
-        // A text that a button wrote never takes the place of one that a person wrote.
-        if code != self.code && self.code != self.written {
-            self.undo = Some(self.code.clone());
-        }
-        self.edit(code, out);
-        self.written.clone_from(&self.code);
-    }
-
-    /// Brings the earlier code back, and keeps this one if a person wrote it.
-    fn swap(&mut self, out: &mut Vec<Request>) {
-        if let Some(code) = self.undo.take() {
-            self.replace(&code, out);
-            self.written.clear();
-        }
-    }
-
     fn replace_and_run(&mut self, code: &str, out: &mut Vec<Request>) {
         self.replace(code, out);
         self.run(out);
@@ -234,22 +199,6 @@ impl Workshop {
         }
     }
 
-    /// The code with the word that is meant in the place of the misspelt one.
-    pub(crate) fn corrected(&self) -> Option<String> {
-        let (wrong, right) = self.failure()?.correction()?;
-        // `this.server` is misspelt, and `server({` is not.
-        let (is_field, mut last) = (self.code.contains(&format!(".{wrong}")), "");
-        let correct = |(_, piece)| {
-            let is_in_place = core::mem::replace(&mut last, piece) == "." || !is_field;
-            if is_in_place && piece.trim_matches(['"', '\'']) == wrong {
-                piece.replace(wrong, right)
-            } else {
-                piece.to_owned()
-            }
-        };
-        Some(tokens(&self.code).map(correct).collect()).filter(|code| *code != self.code)
-    }
-
     fn hear(&mut self, news: News, out: &mut Vec<Request>) {
         match news {
             News::Done(report) if matches!(self.phase, Phase::Tries | Phase::Searches) => {
@@ -257,14 +206,16 @@ impl Workshop {
             }
             News::Done(report) => {
                 if let Outcome::Error(_, says) = report.outcome {
+                    self.cells.open(report.blame.line, false);
                     self.typo = Some((report.blame.line, says));
                 }
             }
             News::Shortens(faults) => self.hunt.faults = self.hunt.faults.max(Some(faults)),
             News::Held(..) if self.hunt.faults.is_some() => {}
-            News::Held(elections, sample) => {
-                elections.into_iter().for_each(|count| self.hunt.dots.add(count));
-                self.hunt.sample = sample;
+            News::Held(clusters) => {
+                clusters
+                    .into_iter()
+                    .for_each(|(elections, run)| self.hunt.dots.add(elections, run));
                 if Dots::ENOUGH <= self.hunt.dots.count && !self.kept.is_done && !self.is_borrowed {
                     self.kept.is_done = true;
                     out.push(Request::Keep(self.kept.clone()));
@@ -346,15 +297,6 @@ impl Workshop {
         if is_for_lab {
             self.open_lab(out);
         }
-    }
-
-    /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
-    fn fragment(&mut self) -> Option<String> {
-        let reel = self.reel.as_ref()?;
-        let (foreign, timeline) = (self.foreign(&self.code, reel), reel.play.timeline());
-        let has_run = reel.code == self.code && self.report().is_some();
-        let link = foreign.link(timeline.branch().script(), has_run.then(|| timeline.world()));
-        link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()
     }
 
     fn open_lab(&mut self, out: &mut Vec<Request>) {

@@ -2,10 +2,11 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use scenario::Language;
+use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 use view::frame::Frame;
 use view::store::Store;
-use workshop::{EXERCISES, Kept, Msg, News, Request, Sheet, Workshop};
+use workshop::{EXERCISES, Kept, Msg, News, Request, Sheet, Tone, Workshop};
 
 /// An exercise with a browser around it.
 struct Page {
@@ -37,7 +38,7 @@ impl Page {
             let mut count = 0;
             for job in jobs {
                 job.run(&mut |news| {
-                    count += if let News::Held(more, _) = &news { more.len() } else { 0 };
+                    count += if let News::Held(more) = &news { more.len() } else { 0 };
                     self.requests.extend(self.workshop.update(Msg::Hear(news)));
                     count < self.clusters
                 });
@@ -54,7 +55,7 @@ impl Page {
     }
 
     fn marked(&self) -> &str {
-        let line = self.sheet().mark.unwrap().line;
+        let line = self.sheet().marks[0].line;
         self.workshop.code().lines().nth(line as usize - 1).unwrap().trim()
     }
 
@@ -108,7 +109,10 @@ fn with_line(line: &str) -> String {
 fn the_vote_fails_in_three_ways_each_at_its_line() {
     let mut page = Page::open("own", None);
     page.says(Msg::Run, "Two leaders! S3 cannot say no. Your line 5 let S3 vote twice in term 1: for S1, and then for S2");
-    let knew = [("candidate".into(), "\"S2\"".into()), ("this.votedFor".into(), "null".into())];
+    let knew = [
+        ["candidate", "\"S2\"", "who asks"],
+        ["this.votedFor", "null", "whom it chose before. It is not written down!"],
+    ];
     assert_eq!(page.sheet().proof.unwrap().values, knew);
     page.chooses_wrongly();
     page.tell(Msg::Hint);
@@ -122,7 +126,14 @@ fn the_vote_fails_in_three_ways_each_at_its_line() {
     page.chooses_wrongly();
     page.clusters = 100;
     page.says(Msg::Choose(0), "100 clusters, and no failure yet.");
-    page.says(Msg::Watch, "One of 100 clusters.");
+    let paths = page.sheet().dots.unwrap().paths.concat();
+    let mut watched = BTreeSet::new();
+    for dot in paths.split_terminator("h0").take(3) {
+        let (x, y) = dot[1..].split_once(' ').unwrap();
+        page.says(Msg::Watch(x.parse().unwrap(), y.parse().unwrap()), " of 100.");
+        watched.insert(page.link());
+    }
+    assert_eq!(watched.len(), 3, "each dot is a cluster of its own");
 }
 
 #[test]
@@ -133,6 +144,8 @@ fn the_log_fails_by_a_late_message_and_without_the_consistency_check() {
     page.chooses_wrongly();
     page.says(Msg::Choose(0), "The old message did no harm.");
     page.says(Msg::Search, "though its log differs");
+    let longer = page.sheet().proof.unwrap().longer;
+    assert!(1 < longer.len() && longer.is_sorted_by(|a, b| a > b), "{longer:?}");
     page.chooses_wrongly();
     page.clusters = 100;
     page.says(Msg::Choose(0), "100 clusters");
@@ -159,7 +172,10 @@ fn the_whole_server_holds_and_an_edit_ends_what_the_search_said() {
     page.says(Msg::Run, "S2 leads");
     page.clusters = 40;
     page.says(Msg::Search, "40 clusters");
-    page.says(Msg::Type(with_line("return { voteGranted: false }")), "What does your code do now?");
+    page.says(
+        Msg::Type(0, with_line("return { voteGranted: false }")),
+        "What does your code do now?",
+    );
     page.says(Msg::Run, "Nobody leads.");
 }
 
@@ -192,7 +208,7 @@ fn a_link_has_code_result_and_moment_and_never_replaces_ones_own_code() {
             (page.sheet().sentence, page.sheet().scene)
         );
         assert!(other.sheet().notice.contains("somebody’s own code"));
-        other.tell(Msg::Type("theirs".into()));
+        other.tell(Msg::Type(0, "theirs".into()));
         assert!(!other.requests.iter().any(|it| matches!(it, Request::Keep(_))));
     }
     assert!(!Page::open(&link[..link.len() - 9], None).sheet().notice.is_empty());
@@ -242,7 +258,7 @@ fn a_failure_that_is_being_shortened_is_never_called_no_failure() {
     let mut page = Page::open("own/all", None);
     page.clusters = 20;
     page.tell(Msg::Search);
-    for msg in [Msg::Hear(News::Shortens(9)), Msg::Watch, Msg::Stop] {
+    for msg in [Msg::Hear(News::Shortens(9)), Msg::Watch(0, 0), Msg::Stop] {
         page.says(msg, "One cluster failed.");
     }
 }
@@ -251,10 +267,10 @@ fn a_failure_that_is_being_shortened_is_never_called_no_failure() {
 fn no_button_loses_code_that_a_person_wrote() {
     let mine = with_line("// mine");
     let mut page = Page::open("own", Some(&mine));
-    for msg in [Msg::Run, Msg::Choose(2), Msg::StartOver, Msg::Type("newer".into())] {
+    for msg in [Msg::Run, Msg::Choose(2), Msg::StartOver, Msg::Type(0, with_line("// newer"))] {
         page.tell(msg);
     }
-    for code in [mine.as_str(), "newer"] {
+    for code in [mine, with_line("// newer")] {
         page.tell(Msg::Undo);
         assert_eq!(page.workshop.code(), code);
     }
@@ -277,7 +293,7 @@ fn a_correction_changes_only_the_field_and_a_loop_that_ends_is_not_blamed() {
     assert_eq!(page.sheet().choices, []);
     page.tell(Msg::Correct);
     assert_eq!(page.workshop.code(), template);
-    page.tell(Msg::Type(template.replacen("    }\n", "    }\nfor (;;) this.lastEntry()\n", 1)));
+    page.tell(Msg::Type(0, template.replacen("    }\n", "    }\nfor (;;) this.lastEntry()\n", 1)));
     page.says(Msg::Run, "line 2. A loop never ends.");
 }
 
@@ -295,4 +311,45 @@ fn a_whole_server_that_differs_only_in_its_timer_is_not_accused() {
     let mut page = Page::open("own/all", Some(&code));
     page.clusters = 20;
     page.says(Msg::Search, "20 clusters");
+}
+
+#[test]
+fn each_answer_stands_at_its_line_and_only_the_cell_that_matters_is_open() {
+    let lines = "if (this.votedFor) return { voteGranted: false }\nthis.votedFor = candidate";
+    let mut page = Page::open("own", Some(&with_line(lines)));
+    let open = |page: &Page| {
+        page.sheet().cells.iter().map(|it| (it.first, it.is_open)).collect::<Vec<_>>()
+    };
+    page.says(Msg::Run, "S3 said yes to S1 and no to S2.");
+    let marks = page.sheet().marks;
+    let marks: Vec<_> = marks.iter().map(|it| (it.line, it.says.as_str(), it.tone)).collect();
+    assert_eq!(marks, [(6, "yes to S1", Tone::Right), (4, "no to S2", Tone::Right)]);
+    assert_eq!(open(&page), [(1, true), (9, false)]);
+    page.tell(page.sheet().act.unwrap());
+    assert_eq!(open(&page), [(1, false), (9, true)]);
+    assert_eq!(page.sheet().cells[1].note, "");
+    page.tell(Msg::Choose(0));
+    assert_eq!(page.sheet().cells[1].note, "votedFor is on disk ✓");
+}
+
+#[test]
+fn a_cell_keeps_its_borders_while_somebody_types_and_a_pasted_file_replaces_all_cells() {
+    let mut page = Page::open("own", None);
+    page.tell(Msg::Type(1, "  dis “".into()));
+    assert_eq!(page.sheet().cells[1].text, "  dis \"");
+    let typed = page.workshop.code().to_owned();
+    assert!(typed.starts_with("server({") && typed.ends_with("},\n\n  dis \""));
+    page.tell(Msg::Type(0, own::SERVER.into()));
+    assert_eq!(page.workshop.code(), own::SERVER);
+    page.tell(Msg::Undo);
+    assert_eq!(page.workshop.code(), typed);
+}
+
+#[test]
+fn the_given_functions_leave_out_the_solution() {
+    for (exercise, name) in
+        EXERCISES.iter().zip(["requestVote(", "appendEntries(", "appendEntriesReply("])
+    {
+        assert!(exercise.given().contains("lastEntry() {") && !exercise.given().contains(name));
+    }
 }

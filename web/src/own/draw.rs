@@ -40,9 +40,8 @@ pub(super) fn exercise(
     tell: &Callback<Msg>,
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
-    let offers = sheet.scene.as_ref().is_some_and(|it| it.button.is_some());
-    let press =
-        tell.filter_reform(move |press| (offers && press == Press::Button).then_some(Msg::Run));
+    let act = sheet.act.clone();
+    let press = tell.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
@@ -54,13 +53,13 @@ pub(super) fn exercise(
                 <h1>{ head }</h1>
                 <p role="status"><b>{ happened }</b>{ " " }{ matters }</p>
             </div>
-            <div class="front-play">
+            <div class={classes!("front-play", sheet.is_of_search.then_some("is-of-search"))}>
                 if !sheet.notice.is_empty() { <p class="own-notice" role="alert">{ &sheet.notice }</p> }
                 if let Some(view) = &sheet.scene { { scene(view, &Callback::from(move |it| { press.emit(it); })) } }
                 if let Some(all) = sheet.dots { { dots(all, language, tell) } }
             </div>
             <div class="own-card">
-                { editor(workshop, sheet.mark.as_ref(), language, tell) }
+                { editor(sheet, language, tell) }
                 if !sheet.choices.is_empty() { { choices(&sheet.choices, language, tell) } }
                 if let Some([words, lines]) = &sheet.hint {
                     <div class="own-proof is-hint" role="status" tabindex="0"><p>{ words }</p>if !lines.is_empty() { <pre>{ lines }</pre> }</div>
@@ -74,10 +73,14 @@ pub(super) fn exercise(
                         <input type="text" readonly=true value={url.clone()} onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()} />
                     </label>
                 }
-                if let Some(whole) = EXERCISES.last().filter(|_| !workshop.exercise().is_whole()) {
-                    <details><summary>{ text(language, "given") }</summary><pre tabindex="0" translate="no">{ whole.template }</pre></details>
-                }
+                <div class="own-rest">
+                    <span><kbd>{ "Ctrl" }</kbd>{ " " }<kbd>{ "Enter" }</kbd>{ " " }{ text(language, "runs-it") }</span>
+                    if !workshop.exercise().is_whole() {
+                        <details><summary>{ text(language, "given") }</summary><pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre></details>
+                    }
+                </div>
             </div>
+            if let Some(id) = sheet.asked { <svg class="own-wire" data-place={(id.number() - 1).to_string()} aria-hidden="true"><path /></svg> }
             { foot(workshop, sheet, language, tell) }
         </main>
     }
@@ -108,13 +111,27 @@ fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callb
 
 fn dots(all: &Dots, language: Language, tell: &Callback<Msg>) -> Html {
     html! {
-        <button class="own-dots" onclick={tells(tell, Msg::Watch)}>
+        <button class="own-dots" onclick={tell.reform(|event| watch(&event))}>
             <svg viewBox={format!("-1 -1 {} {}", Dots::WIDTH + 1, Dots::HEIGHT + 1)} aria-hidden="true">
                 { for all.paths.iter().map(|path| html! { <path d={path.clone()} /> }) }
             </svg>
             <span>{ text(language, "watch-one") }</span>
         </button>
     }
+}
+
+/// The message for a press on the dots. A key, which has no place, takes any of them.
+fn watch(event: &MouseEvent) -> Msg {
+    let Some(picture) = ports::find(".own-dots svg").filter(|_| 0 < event.detail()) else {
+        let any = ports::seed() as usize;
+        return Msg::Watch((any % Dots::WIDTH) as u8, (any / Dots::WIDTH % Dots::HEIGHT) as u8);
+    };
+    let (room, columns, rows) =
+        (picture.get_bounding_client_rect(), Dots::WIDTH as f64, Dots::HEIGHT as f64);
+    let dot = (room.width() / (columns + 1.0)).min(room.height() / (rows + 1.0));
+    let x = (f64::from(event.client_x()) - room.x() - room.width() / 2.0) / dot + columns / 2.0;
+    let y = (f64::from(event.client_y()) - room.y() - room.height() / 2.0) / dot + rows / 2.0;
+    Msg::Watch(x as u8, y as u8)
 }
 
 fn choices(all: &[Choice], language: Language, tell: &Callback<Msg>) -> Html {
@@ -135,6 +152,10 @@ fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
         }
         None => html! { <li>{ "✓ " }{ *name }</li> },
     };
+    let value = |[name, value, means]: &[String; 3]| {
+        html! { <div><dt translate="no">{ name }</dt><dd><span translate="no">{ value }</span>if !means.is_empty() { { " " }<i>{ means }</i> }</dd></div> }
+    };
+    let longer = |acts: &u32| html! { <p>{ for (0..*acts).map(|_| html! { <i /> }) }</p> };
     if *proof == Proof::default() {
         return Html::default();
     }
@@ -142,13 +163,14 @@ fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
         <div class="own-proof" tabindex="0">
             if !proof.error.is_empty() { <pre lang="en">{ &proof.error }</pre> }
             if let Some([old, new]) = &proof.correction { <pre translate="no"><del>{ old }</del><ins>{ new }</ins></pre> }
-            if let Some((name, says)) = &proof.rule { <p><b>{ name }</b>{ " " }<span lang="en">{ *says }</span></p> }
             if !proof.values.is_empty() {
                 <h2>{ &proof.title }</h2>
-                <dl translate="no">{ for proof.values.iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
+                <dl>{ for proof.values.iter().map(value) }</dl>
             }
+            if let Some((name, says)) = &proof.rule { <p><b>{ name }</b>{ " " }<span lang="en">{ *says }</span></p> }
             if let Some((title, faults)) = &proof.faults {
                 <h2>{ title }</h2>
+                <div class="own-longer">{ for proof.longer.iter().map(longer) }</div>
                 <ul class="own-faults">{ for faults.iter().map(|fault| html! { <li>{ fault }</li> }) }</ul>
             }
             if !proof.handlers.is_empty() {

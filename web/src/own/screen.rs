@@ -51,6 +51,8 @@ pub(crate) struct Own {
     shared: Option<(String, bool)>,
     /// The marked line that was scrolled to.
     shown_line: Option<u32>,
+    /// The line into which the caret goes once its cell is drawn.
+    caret: Option<u32>,
     drawn_at: f64,
     ticker: Ticker,
     rest: Option<Timeout>,
@@ -85,6 +87,7 @@ impl Component for Own {
             theme,
             shared: None,
             shown_line: None,
+            caret: None,
             drawn_at: 0.0,
             ticker: Ticker::new(move |now| frames.send_message(Heard::Frame(now))),
             rest: None,
@@ -132,6 +135,10 @@ impl Component for Own {
             engine.show_line(line, false);
         }
         self.shown_line = line;
+        if let Some(line) = self.caret.take() {
+            engine.show_line(line, true);
+        }
+        engine.draw_wire();
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -162,7 +169,7 @@ impl Own {
     /// Passes a message to the workshop. True if the screen must be redrawn.
     fn tell(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Ok((workshop, _)) = &mut self.open else { return false };
-        if matches!(msg, Msg::Type(_)) {
+        if matches!(msg, Msg::Type(..)) {
             let link = ctx.link().clone();
             self.rest =
                 Some(Timeout::new(REST_MS, move || link.send_message(Heard::Told(Msg::Rest))));
@@ -188,7 +195,7 @@ impl Own {
             match request {
                 Request::Work(jobs) => engine.work(&jobs),
                 Request::Keep(kept) => kept::keep(workshop.exercise(), &kept),
-                Request::Caret(line) => engine.show_line(line, true),
+                Request::Caret(line) => self.caret = Some(line),
                 Request::Address(fragment) => ports::replace_fragment(&fragment),
                 Request::Go(fragment) => ports::go_to(&fragment),
                 Request::Share(fragment) => {

@@ -25,6 +25,8 @@ extern "C" {
     fn stop(this: &Scripts);
     #[wasm_bindgen(method)]
     fn caret(this: &Scripts, line: u32, edits: bool);
+    #[wasm_bindgen(method)]
+    fn wire(this: &Scripts);
 }
 
 /// The loaded engine. Its threads end when it is dropped.
@@ -57,6 +59,11 @@ impl Engine {
         }
     }
 
+    /// Draws the line from a server to the code that answers for it.
+    pub(super) fn draw_wire(&self) {
+        self.scripts.wire();
+    }
+
     /// Scrolls to a line; with `edits` the caret goes there.
     pub(super) fn show_line(&self, line: u32, edits: bool) {
         self.scripts.caret(line, edits);
@@ -69,7 +76,7 @@ impl Drop for Engine {
     }
 }
 
-/// Does the job of this thread, if it has one.
+/// Carries out the job of this thread, if it has one.
 #[inline(never)]
 pub(crate) fn work(scope: &DedicatedWorkerGlobalScope) {
     let job = Reflect::get(scope, &"job".into()).unwrap_or_default();

@@ -157,6 +157,9 @@ impl Component for App {
         match heard {
             Heard::Told(msg) => self.tell(ctx, msg),
             Heard::Intended(intent) => {
+                if intent == Intent::Screen(Screen::Lab) {
+                    super::flight::take_off();
+                }
                 let may_act = !self.is_embedded && matches!(intent, Intent::Press(_));
                 let before = may_act.then(|| self.store.visit());
                 let requests = self.store.intend(intent);

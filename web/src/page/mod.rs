@@ -12,6 +12,7 @@ mod course;
 mod dialog;
 mod embed;
 mod events;
+mod flight;
 mod header;
 mod host;
 mod motion;

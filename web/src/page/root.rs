@@ -82,7 +82,11 @@ impl Root {
         let leave = Callback::from(move |()| {
             let root = root.clone();
             // The screen is still speaking.
-            Timeout::new(0, move || root.look()).forget();
+            let open = move || {
+                super::flight::take_off();
+                root.look();
+            };
+            Timeout::new(0, open).forget();
         });
         Shown::Front(
             Renderer::<Front>::with_root_and_props(self.element.clone(), front::Props { leave })

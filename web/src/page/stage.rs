@@ -9,13 +9,13 @@ use crate::panel::button::{button, tells};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::question::aims;
 use crate::panel::word::{told, word};
-use crate::scene::scene;
+use crate::scene::{AGAIN, glyph, scene};
 use scenario::{Word, say};
 use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
 use view::msg::{LessonAsk, Msg};
-use view::stage::{Screen, Telling};
+use view::stage::{Screen, Telling, unbroken};
 use yew::prelude::*;
 
 impl App {
@@ -78,7 +78,7 @@ impl App {
                 if lesson.goal.is_some() {
                     { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
                 } else if 1 < lesson.place {
-                    <button class="plain" onclick={tells(&self.intend, Intent::Replay)}>{ say!(language, "stage-replay") }</button>
+                    <button class="plain" onclick={tells(&self.intend, Intent::Replay)}>{ glyph(AGAIN) }{ say!(language, "stage-replay") }</button>
                 }
                 if self.store.is_moving() || !self.store.playback().is_at_note() { { button("plain", plays, Msg::PlayOrPause, dispatch) } }
             </footer>
@@ -94,7 +94,7 @@ impl App {
             <div data-name={NOTE} class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
                 aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
                 if !telling.above.is_empty() { <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p> }
-                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>{ told(&unbroken(&telling.large), &large, language) }</h2>
+                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>{ told(&unbroken(&telling.large, language), &large, language) }</h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
                         { aims(goal) }
@@ -108,7 +108,7 @@ impl App {
                         { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ ": " }{ asked.says(language) }
                     </p>
                 } else {
-                    <p key={telling.rest.clone()} class="telling-rest">{ told(&unbroken(&telling.rest), &rest, language) }</p>
+                    <p key={telling.rest.clone()} class="telling-rest">{ told(&unbroken(&telling.rest, language), &rest, language) }</p>
                 }
                 if lesson.is_left { <p class="telling-above">{ say!(language, "lesson-left") }</p> }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) { <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p> }
@@ -154,9 +154,4 @@ impl App {
             _ => return None,
         })
     }
-}
-
-/// The text with `x = 1` kept on one line.
-fn unbroken(text: &str) -> String {
-    text.replace(" = ", "\u{a0}=\u{a0}")
 }

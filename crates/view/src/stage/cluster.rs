@@ -47,6 +47,8 @@ pub struct Actor {
     pub votes: usize,
     /// The last entries, the oldest first.
     pub log: Vec<Saved>,
+    /// The row of its log from which the leader sends, if the text speaks of that.
+    pub next_row: Option<usize>,
     /// The ring around it.
     pub ring: Option<Ring>,
     /// A few words below it; may be empty.
@@ -88,8 +90,9 @@ impl Stage {
                 waited: timer
                     .map(|(_, over)| *over)
                     .filter(|_| !matches!(seen.standing, Standing::Leader | Standing::Learner)),
-                votes: seen.votes.len(),
+                votes: votes(seen),
                 log: node.map(|node| logs::shown(world, node, plan)).unwrap_or_default(),
+                next_row: None,
                 ring: None,
                 note: String::new(),
             }
@@ -155,6 +158,12 @@ impl Actor {
     pub fn place(&self) -> usize {
         usize::from(self.id.number()) - 1
     }
+}
+
+/// The votes of a candidate. Its own is among them, also while that is on its way to the disk.
+pub(crate) fn votes(seen: &playback::Seen) -> usize {
+    let is_writing = seen.standing == Standing::Candidate && seen.voted_for == Some(seen.id);
+    seen.votes.len().max(usize::from(is_writing))
 }
 
 /// The change of a role within the last moment.

@@ -64,8 +64,10 @@ impl Flight {
     /// The place where it is now.
     #[must_use]
     pub fn place(&self) -> (f32, f32) {
-        const MARGIN: f32 = 0.16;
-        let ([(x1, y1), (x2, y2)], way) = (self.ends, MARGIN + self.way * (1.0 - 2.0 * MARGIN));
+        let [(x1, y1), (x2, y2)] = self.ends;
+        // Between neighbours in one lane, the servers cover most of the way.
+        let margin = if (y2 - y1).abs() < 1.0 && (x2 - x1).abs() < 35.0 { 0.33 } else { 0.16 };
+        let way = margin + self.way * (1.0 - 2.0 * margin);
         (x1 + (x2 - x1) * way, y1 + (y2 - y1) * way)
     }
 }

@@ -12,6 +12,8 @@ use sim::{Asked, Command, World};
 pub struct Saved {
     /// `x = 1`; empty for a snapshot.
     pub text: String,
+    /// The index; 0 for a snapshot.
+    pub index: Index,
     /// The term.
     pub term: Term,
     /// The number of rows that a snapshot covers; 0 for an entry.
@@ -38,6 +40,7 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<Saved> {
     let leader = leader.filter(|leader| leader.current_term() == node.current_term());
     let cell = |(index, entry): (Index, &Entry)| Saved {
         text: text(world, node, (index, entry), if plan.columns < 7 { spaced } else { short }),
+        index,
         term: entry.term,
         is_safe: is_safe(world, index, entry.term),
         is_writing: world.settings().own.is_none() && node.durable_index() < index,

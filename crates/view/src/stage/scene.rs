@@ -2,13 +2,14 @@
 
 use super::cluster::{Actor, Ring, Stage};
 use super::lane::Lane;
+use super::members::Members;
 use super::texts::{parts, say};
 use crate::state::plan::{Plan, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
 use playback::Playback;
-use raft::{NodeId, NodeSet};
-use sim::{Standing, World};
+use raft::{Index, NodeId};
+use sim::Standing;
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +23,11 @@ pub struct Scene {
     /// The request in the Leader lane to press a server; may be empty.
     pub hint: String,
     /// The old and the new members during joint consensus, each with the copies of that entry.
-    pub members: Vec<String>,
+    pub members: Vec<Members>,
+    /// The indexes that answer the open question, each with its place among the answers.
+    pub answers: Vec<(Index, usize)>,
+    /// True if the size of a majority is not shown, because it may answer the open question.
+    pub hides_majority: bool,
     /// True if a press on a server crashes it or brings it back.
     pub is_free: bool,
     /// True if the network can be cut between two servers.
@@ -74,6 +79,8 @@ impl Scene {
             button: None,
             hint: String::new(),
             members: Vec::new(),
+            answers: Vec::new(),
+            hides_majority: false,
             is_free: false,
             can_cut: false,
         }
@@ -105,7 +112,7 @@ impl Scene {
                 actor.note = if note.is_empty() { term } else { format!("{note} · {term}") };
             }
         }
-        Self { members: joint(world, language), ..Self::plain(stage, language) }
+        Self { members: Members::of_joint(world, language), ..Self::plain(stage, language) }
     }
 
     /// Adds the one button, beside the leader or in its empty place.
@@ -134,10 +141,28 @@ impl Scene {
         parts(&self.say(key))
     }
 
+    /// The key of the words at the arrow to the Leader lane.
+    #[must_use]
+    pub const fn wins(&self) -> &'static str {
+        match (self.hides_majority, self.members.is_empty()) {
+            (true, _) => "edge-wins-enough",
+            (false, true) => "edge-wins",
+            (false, false) => "edge-wins-both",
+        }
+    }
+
     /// `term 2`.
     #[must_use]
     pub fn term(&self, term: raft::Term) -> String {
         say(self.language, "term", &[("term", &term.0)])
+    }
+
+    /// The servers in a lane, for a screen reader.
+    #[must_use]
+    pub fn names_in(&self, lane: Lane) -> String {
+        let there = self.stage.servers.iter().filter(|it| it.lane == lane);
+        let names: Vec<String> = there.map(|it| it.id.to_string()).collect();
+        if names.is_empty() { self.say("no-server") } else { names.join(", ") }
     }
 
     /// A server in words, for a screen reader.
@@ -155,7 +180,7 @@ impl Scene {
             ("server", &actor.id),
             ("term", &actor.term.0),
             ("votes", &actor.votes),
-            ("needed", &self.stage.needed),
+            ("needed", if self.hides_majority { &"?" } else { &self.stage.needed }),
             ("log", &log),
         ];
         let mut text = say(self.language, key, &values);
@@ -174,25 +199,4 @@ impl Scene {
     pub fn entry(&self, saved: &super::logs::Saved) -> String {
         if saved.covers == 0 { saved.text.clone() } else { self.say("snapshot") }
     }
-}
-
-/// `Old members S1 S2 S3: 2 of 3 ✓`, and the same for the new ones.
-fn joint(world: &World, language: Language) -> Vec<String> {
-    let (configuration, index) = world.configuration();
-    if !configuration.is_joint() {
-        return Vec::new();
-    }
-    let has_it =
-        |id: &NodeId| world.server(*id).is_some_and(|it| index <= it.node().configuration().1);
-    let line = |name: &str, members: NodeSet| {
-        let (copies, of) = (members.iter().filter(has_it).count(), members.len());
-        let names: Vec<String> = members.iter().map(|id| id.to_string()).collect();
-        let sum = scenario::say!(language, "note-of", place = copies, of = of);
-        let sign = if members.majority() <= copies { " ✓" } else { "" };
-        format!("{name} {}: {sum}{sign}", names.join(" "))
-    };
-    vec![
-        line(scenario::say!(language, "stage-old"), configuration.outgoing),
-        line(scenario::say!(language, "stage-new"), configuration.voters),
-    ]
 }

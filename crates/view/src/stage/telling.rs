@@ -3,6 +3,7 @@
 use super::cluster::{Ring, Stage};
 use super::lane::Lane;
 use super::logs::has;
+use super::marks::{light, mark, show_stores};
 use super::scene::{Kind, Scene};
 use crate::frame::{Frame, GoalView, LessonView, QuestionView};
 use crate::state::plan::Plan;
@@ -10,8 +11,8 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
+use raft::Index;
 use scenario::{Aim, Word, say};
-use sim::MessageKind;
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,6 +57,9 @@ impl Telling {
         told.number = place.map(|place| place + 1);
         told.word = store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
         told.tell(lesson, view, play);
+        if play.is_at_note() {
+            mark(&mut told.scene.stage, lesson, play.timeline().world());
+        }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
         if let Some(passage) = lesson.passage {
@@ -86,6 +90,8 @@ impl Telling {
         if let Some(question) = view.question.as_ref().filter(|it| !it.text.is_empty()) {
             (self.large, self.rest) = (question.text.clone(), view.note.clone());
             // Nothing may give the answer away.
+            self.scene.hides_majority = self.scene.answers.is_empty()
+                && question.answers.iter().any(|it| it.label.parse::<u64>().is_ok());
             let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
             entries.for_each(|entry| entry.conflicts = false);
         } else if let Some(goal) = &view.goal {
@@ -116,9 +122,17 @@ impl Telling {
         }
     }
 
-    /// Marks the servers that are answers.
+    /// Marks the servers and the indexes that are answers.
     fn ring(&mut self, question: &QuestionView) {
-        let Scene { stage, hint, language, .. } = &mut self.scene;
+        let Scene { stage, hint, language, answers, .. } = &mut self.scene;
+        if question.is_open
+            && Word::named("index").is_some_and(|it| it.find(&question.text, *language).is_some())
+        {
+            let numbers = question.answers.iter().zip(0..);
+            answers.extend(
+                numbers.filter_map(|(it, place)| Some((Index(it.label.parse().ok()?), place))),
+            );
+        }
         for actor in &mut stage.servers {
             let Some(answer) = question.answers.iter().find(|it| it.server == Some(actor.id))
             else {
@@ -184,44 +198,10 @@ fn first_sentence(note: &str) -> (&str, &str) {
     (first, rest.trim_start())
 }
 
-/// Frames the entries that the sentence names, and gives a refusal its word.
-fn light(stage: &mut Stage, sentence: &str, language: Language) {
-    let names = |text: &str| {
-        let is_part = |sign: char| sign.is_ascii_alphanumeric();
-        let mut places = sentence.match_indices(text).map(|(at, _)| at);
-        places.any(|at| {
-            !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)
-        })
-    };
-    for entry in stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
-        let put = format!("put {}", entry.text.replace(" = ", " "));
-        entry.is_lit = entry.text.contains('=') && (names(&entry.text) || names(&put));
-    }
-    let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
-    if let Some(flight) = stage.flights.iter_mut().find(|it| refusals.contains(&it.kind)) {
-        flight.label = say!(language, "stage-refuses").to_owned();
-    }
-}
-
 /// True if a client asked something in the step that led to the current note.
 fn has_request(lesson: &Lesson) -> bool {
     let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
     let (from, until) = (at(lesson.place.checked_sub(1)), at(Some(lesson.place)));
     let mut acts = lesson.scenario.script.acts.iter();
     acts.any(|cue| cue.act.asks().is_some() && from < Some(cue.at) && Some(cue.at) <= until)
-}
-
-/// Writes each server's first values below it, if the note speaks of applying.
-fn show_stores(stage: &mut Stage, note: &str, play: &Playback, language: Language) {
-    let Some(word) = Word::named("applied").and_then(|word| word.find(note, language)) else {
-        return;
-    };
-    for actor in &mut stage.servers {
-        let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
-        let values = running.iter().flat_map(|it| it.store().iter()).take(2);
-        let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
-        if !values.is_empty() && actor.note.is_empty() {
-            actor.note = format!("{}: {}", &note[word.clone()], values.join(" "));
-        }
-    }
 }

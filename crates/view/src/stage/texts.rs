@@ -11,8 +11,38 @@ pub(crate) fn say(language: Language, key: &str, values: &[(&str, &dyn Display)]
     SHEETS.say(language, key, values)
 }
 
+/// The text with `x = 1` and `3 of 5` each kept on one line.
+#[must_use]
+pub fn unbroken(text: &str, language: Language) -> String {
+    let (of, words) = (say(language, "of", &[]), text.split(' ').collect::<Vec<_>>());
+    let is_number = |at: usize| {
+        words.get(at).and_then(|it| it.bytes().next()).is_some_and(|it| it.is_ascii_digit())
+    };
+    let binds = |at: usize| {
+        words[at] == "=" || words[at] == of && is_number(at.wrapping_sub(1)) && is_number(at + 1)
+    };
+    let mut whole = String::new();
+    for (at, word) in words.iter().enumerate() {
+        if 0 < at {
+            whole.push(if binds(at - 1) || binds(at) { '\u{a0}' } else { ' ' });
+        }
+        whole += word;
+    }
+    whole
+}
+
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_value_and_a_share_stay_on_one_line() {
+        let bound = |text, language| super::unbroken(text, language).replace('\u{a0}', "~");
+        assert_eq!(
+            bound("of x = 2 on 3 of 5 of them", super::Language::ENGLISH),
+            "of x~=~2 on 3~of~5 of them"
+        );
+        assert_eq!(bound("5표 중 3표를 얻어", super::Language::KOREAN), "5표~중~3표를 얻어");
+    }
+
     #[test]
     fn both_languages_have_the_same_keys_parts_and_values() {
         assert_eq!(super::SHEETS.first_difference(), None);

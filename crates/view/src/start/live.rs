@@ -345,7 +345,7 @@ impl Live {
             Said::Waits => text("waits", &[]),
             Said::Asks(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
-                let votes = votes.map_or(0, |it| it.votes.len());
+                let votes = votes.map_or(0, crate::stage::votes);
                 text("asks", &[("server", &server), ("votes", &votes)])
             }
             Said::Split(server, other) => text("split", &[("server", &server), ("other", &other)]),

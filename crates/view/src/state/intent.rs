@@ -41,4 +41,6 @@ pub enum Press {
     Server(NodeId),
     /// The place right of so many columns.
     Between(usize),
+    /// An index beside the logs, by its place among the answers.
+    Answer(usize),
 }

@@ -1,7 +1,7 @@
 //! The size of the stage for a whole run, and which runs it can show.
 
 use raft::{Index, Payload};
-use scenario::{Aim, Language, Scenario, Word};
+use scenario::{Aim, Language, Marked, Scenario, Word};
 use sim::{Act, Action, Run, Server, World};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
@@ -13,6 +13,8 @@ pub struct Plan {
     pub rows: usize,
     /// True if all entries are shown, with index and term; otherwise only those of clients.
     pub has_indexes: bool,
+    /// True if room is kept for the two lists of members of a joint consensus.
+    pub has_joint: bool,
 }
 
 impl Plan {
@@ -28,7 +30,7 @@ impl Plan {
     /// The smallest stage for so many servers.
     #[must_use]
     pub const fn small(columns: usize) -> Self {
-        Self { columns, rows: Self::FEWEST_ROWS, has_indexes: false }
+        Self { columns, rows: Self::FEWEST_ROWS, has_indexes: false, has_joint: false }
     }
 
     /// The stage for this run; none if it has too many servers.
@@ -53,7 +55,7 @@ impl Plan {
     fn look_ahead(scenario: &Scenario) -> Option<(Self, bool)> {
         let (script, has_indexes) = (&scenario.script, speaks_of_indexes(scenario));
         let mut run = Run::new(script);
-        let mut shows_all = shows(run.world());
+        let (mut shows_all, mut has_joint) = (shows(run.world()), false);
         while let Some(record) = run.step(script, scenario.end) {
             if Self::MOST_RECORDS < record.number {
                 shows_all = false;
@@ -62,6 +64,7 @@ impl Plan {
             if let Action::Act(act) = &record.action {
                 shows_all &= !is_of_clocks(act) && shows(run.world());
             }
+            has_joint |= run.world().configuration().0.is_joint();
         }
         let length = |server: &Server| {
             let log = server.node().log();
@@ -72,7 +75,7 @@ impl Plan {
         let servers = run.world().servers();
         let longest = servers.iter().map(length).max().unwrap_or_default();
         let rows = longest.clamp(Self::FEWEST_ROWS, Self::MOST_ROWS);
-        let plan = Self { columns: servers.len(), rows, has_indexes };
+        let plan = Self { columns: servers.len(), rows, has_indexes, has_joint };
         (plan.columns <= Self::MOST_COLUMNS)
             .then_some((plan, shows_all && longest <= Self::LONGEST_LOG))
     }
@@ -82,18 +85,20 @@ fn is_of_clocks(act: &Act) -> bool {
     matches!(act, Act::Clock(_)) && act.said().is_some_and(|(verb, _)| verb.name != "align")
 }
 
-/// True if a note names something that only a log with indexes shows.
+/// True if a note or a mark names something that only a log with indexes shows.
 fn speaks_of_indexes(scenario: &Scenario) -> bool {
     let mut words = ["index", "noop", "joint", "snapshot"].into_iter().filter_map(Word::named);
-    words.any(|word| {
-        let says = |language: &Language| {
-            scenario
-                .notes
-                .iter()
-                .any(|note| word.find(note.text.read(*language), *language).is_some())
-        };
-        Language::ALL.iter().any(says)
-    })
+    let mut marks = scenario.teaching.marks.iter();
+    marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
+        || words.any(|word| {
+            let says = |language: &Language| {
+                scenario
+                    .notes
+                    .iter()
+                    .any(|note| word.find(note.text.read(*language), *language).is_some())
+            };
+            Language::ALL.iter().any(says)
+        })
 }
 
 /// True if the stage shows every fault of this world.

@@ -88,6 +88,7 @@ impl Store {
             }),
             Press::Server(id) => self.press_server(id),
             Press::Between(_) => Vec::new(),
+            Press::Answer(place) => self.update(Msg::Lesson(LessonAsk::Answer(place))),
         }
     }
 

@@ -1,0 +1,69 @@
+//! The things on the stage that a lesson's note speaks of.
+
+use super::cluster::Stage;
+use crate::text::words::Language;
+use playback::{Lesson, Playback};
+use raft::{Index, NodeId, Role};
+use scenario::{Marked, Word, say};
+use sim::{MessageKind, World};
+
+/// Frames the entries that the sentence names, and gives a refusal its word.
+pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
+    let names = |text: &str| {
+        let is_part = |sign: char| sign.is_ascii_alphanumeric();
+        let mut places = sentence.match_indices(text).map(|(at, _)| at);
+        places.any(|at| {
+            !sentence[..at].ends_with(is_part) && !sentence[at + text.len()..].starts_with(is_part)
+        })
+    };
+    for entry in stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
+        let put = format!("put {}", entry.text.replace(" = ", " "));
+        entry.is_lit = entry.text.contains('=') && (names(&entry.text) || names(&put));
+    }
+    let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
+    if let Some(flight) = stage.flights.iter_mut().find(|it| refusals.contains(&it.kind)) {
+        flight.label = say!(language, "stage-refuses").to_owned();
+    }
+}
+
+/// Carries out the `mark` lines of the current note, which replace what its sentence names.
+pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, world: &World) {
+    let Some(note) = lesson.scenario.notes.get(lesson.place) else { return };
+    let marks = lesson.scenario.teaching.marks_at(note.moment);
+    let marks: Vec<&Marked> = marks.filter(|it| **it != Marked::Indexes).collect();
+    if marks.is_empty() {
+        return;
+    }
+    for actor in &mut stage.servers {
+        for entry in &mut actor.log {
+            let put = entry.text.split_once('=');
+            let put = put.map(|(key, value)| Marked::Put(key.trim().into(), value.trim().into()));
+            entry.is_lit = marks.contains(&&Marked::Entry(actor.id, entry.index))
+                || put.is_some_and(|put| marks.contains(&&put));
+        }
+        let next = next_index(world, actor.id).filter(|_| marks.contains(&&Marked::Next(actor.id)));
+        let row = next.zip(stage.first).and_then(|(next, first)| next.0.checked_sub(first.0));
+        actor.next_row = row.map(|row| row as usize);
+    }
+}
+
+/// The leader's `nextIndex` for this follower.
+fn next_index(world: &World, id: NodeId) -> Option<Index> {
+    let Role::Leader(leader) = world.server(world.leader()?)?.node().role() else { return None };
+    leader.peers.iter().find(|peer| peer.id == id).map(|peer| peer.next_index)
+}
+
+/// Writes each server's first values below it, if the note speaks of applying.
+pub(super) fn show_stores(stage: &mut Stage, note: &str, play: &Playback, language: Language) {
+    let Some(word) = Word::named("applied").and_then(|word| word.find(note, language)) else {
+        return;
+    };
+    for actor in &mut stage.servers {
+        let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
+        let values = running.iter().flat_map(|it| it.store().iter()).take(2);
+        let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
+        if !values.is_empty() && actor.note.is_empty() {
+            actor.note = format!("{}: {}", &note[word.clone()], values.join(" "));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! The code as a list of cells, one for each event. Joined by empty lines, they are the file.
+
+/// The names with which a cell begins, after an empty line.
+const NAMES: [&str; 3] = ["disk", "notePeer", "heartbeat"];
+const BETWEEN: &str = "\n\n";
+
+/// A part of the file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Cell {
+    /// The name with which it begins; empty for the first cell.
+    pub(crate) name: &'static str,
+    pub(crate) text: String,
+    pub(crate) is_open: bool,
+}
+
+/// The cells of a file. Their borders stay where they are while somebody types.
+#[derive(Debug, Default)]
+pub(crate) struct Cells(Vec<Cell>);
+
+impl Cells {
+    /// Divides another file into cells, or with `is_whole` keeps it in one. Open cells stay open.
+    pub(crate) fn follow(&mut self, code: &str, is_whole: bool) {
+        if !self.0.is_empty() && self.code() == code {
+            return;
+        }
+        let old = core::mem::take(&mut self.0);
+        for text in code.split(BETWEEN) {
+            let name = NAMES.into_iter().find(|name| !is_whole && defines(text, name));
+            match (self.0.last_mut(), name) {
+                (Some(last), None) => last.text.extend([BETWEEN, text]),
+                (last, name) => {
+                    let name = last.and(name).unwrap_or_default();
+                    let is_open = old.iter().any(|it| it.name == name && it.is_open);
+                    self.0.push(Cell { name, text: text.to_owned(), is_open });
+                }
+            }
+        }
+        if !self.0.iter().any(|it| it.is_open) {
+            self.open(1, true);
+        }
+    }
+
+    pub(crate) fn code(&self) -> String {
+        self.0.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(BETWEEN)
+    }
+
+    /// The cells, each with the number of its first line.
+    pub(crate) fn numbered(&self) -> impl Iterator<Item = (u32, &Cell)> {
+        self.0.iter().scan(1, |next, cell| {
+            let first = *next;
+            *next += cell.text.split('\n').count() as u32 + 1;
+            Some((first, cell))
+        })
+    }
+
+    pub(crate) fn get_mut(&mut self, place: usize) -> Option<&mut Cell> {
+        self.0.get_mut(place)
+    }
+
+    /// True if this text for a cell is a whole file, which somebody has pasted into it.
+    pub(crate) fn is_file(&self, text: &str) -> bool {
+        let ends = text.trim_end().trim_end_matches(';').ends_with("\n})");
+        1 < self.0.len() && ends && text.lines().any(|line| line.starts_with("server("))
+    }
+
+    /// Opens the cell of a line; with `is_alone` it closes the others.
+    pub(crate) fn open(&mut self, line: u32, is_alone: bool) {
+        let place = self.numbered().skip(1).filter(|(first, _)| *first <= line).count();
+        for (at, cell) in self.0.iter_mut().enumerate() {
+            cell.is_open = at == place || cell.is_open && !is_alone;
+        }
+    }
+}
+
+/// True if the text begins with the function or the field of this name.
+fn defines(text: &str, name: &str) -> bool {
+    let rest = text.strip_prefix("  ").and_then(|it| it.strip_prefix(name));
+    rest.is_some_and(|rest| rest.starts_with(['(', ':']))
+}
+
+/// The functions of the right server that this template leaves out. The others would be the solution.
+pub(crate) fn given(template: &str) -> String {
+    let is_written = |line: &str| {
+        let name = line.trim_start().split('(').next().unwrap_or_default();
+        defines(line, name) && template.lines().any(|it| defines(it, name))
+    };
+    let functions = own::SERVER.trim_end().trim_end_matches("})").split(BETWEEN).skip(1);
+    functions.filter(|it| !it.lines().any(is_written)).collect::<Vec<_>>().join(BETWEEN)
+}
