@@ -43,7 +43,7 @@ export function caret(number, edits) {
   const field = box?.querySelector('textarea');
   if (!(field && row instanceof HTMLElement && box)) return;
   box.scrollTop = row.offsetTop - box.clientHeight / 2;
-  if (!edits && !(focused instanceof Element && focused.closest('.is-folded'))) return;
+  if (!edits && !(focused instanceof HTMLElement && focused.closest('.is-folded'))) return;
   const [lines, place] = [field.value.split('\n'), [...box.querySelectorAll('[data-line]')].indexOf(row)];
   const end = lines.slice(0, place + 1).join('\n').length;
   field.focus({ preventScroll: true });

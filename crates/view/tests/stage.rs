@@ -215,3 +215,17 @@ fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
     };
     assert_eq!([wins(3), wins(4)], ["gets enough votes", "gets 3 of 5 votes"]);
 }
+
+#[test]
+fn an_arrow_stays_lit_while_the_voters_enter_the_new_term() {
+    assert_eq!(
+        told(&after("clean-election", 3)).scene.stage.taken,
+        Some(sim::Edge::StartsElection)
+    );
+}
+
+#[test]
+fn no_message_is_drawn_to_a_crashed_server() {
+    let flights = told(&after("up-to-date-log", 3)).scene.stage.flights;
+    assert!(!flights.is_empty() && flights.iter().all(|it| it.id.to.number() != 1), "{flights:?}");
+}

@@ -114,14 +114,15 @@ impl Stage {
         if world.groups().is_empty() {
             stage.cuts.retain(|cut| stage.servers.split_at_checked(*cut).is_some_and(divides));
         }
-        // Answers to heartbeats say nothing.
+        // Answers to heartbeats say nothing, and neither do messages to a crashed server.
         let has_news = |id: NodeId| {
             stage.servers.iter().any(|it| it.id == id && it.log.iter().any(|entry| !entry.is_safe))
         };
         let told = motion
             .messages
             .iter()
-            .filter(|it| it.kind != MessageKind::Acknowledgement || has_news(it.id.from));
+            .filter(|it| it.kind != MessageKind::Acknowledgement || has_news(it.id.from))
+            .filter(|it| stage.servers.iter().any(|to| to.id == it.id.to && is_up(to)));
         stage.flights = told.filter_map(|moving| stage.flight(moving)).collect();
         stage
     }
@@ -171,6 +172,8 @@ fn taken(play: &Playback) -> Option<Edge> {
     const JUST_NOW: Span = Span::ms(60);
     let (record, now) = (play.record(), play.now());
     let changes = play.history().changes();
-    let last = changes.iter().rfind(|change| change.record <= record)?;
+    let last = changes.iter().rfind(|change| {
+        change.record <= record && (change.from != change.to || change.to == Standing::Candidate)
+    })?;
     last.edge.filter(|_| now.since(last.time) <= JUST_NOW && Time::ZERO < last.time)
 }
