@@ -50,7 +50,7 @@ const LESSON = { 'in a lesson': (page) => page.locator('.lesson .note').waitFor(
 const QUESTION = {
   'at a question': async (page) => {
     await page.locator('.lesson .note').waitFor();
-    await press('n', 'n')(page);
+    await press('n')(page);
     await page.locator('.answers').waitFor();
   },
 };
@@ -76,6 +76,7 @@ async function begin(page, address, turn) {
     document.activeElement?.blur();
     location.hash = hash;
   }, address || `#seed=1&at=${900 + turn}ms`);
+  await drawn(page);
   if (address) return;
   await becomes(() => page.locator('.clock').textContent(), (clock) => clock === `0:00.${900 + turn}`);
   await page.locator('.stage .is-leader').first().waitFor();
