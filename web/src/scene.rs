@@ -33,6 +33,9 @@ pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
             <div class="front-room">
                 <svg class="front-flights" aria-hidden="true">{ for stage.flights.iter().enumerate().map(flight) }</svg>
                 <>{ for stage.cuts.iter().map(|cut| html! { <span class={classes!("front-border", at(*cut))} /> }) }</>
+                if let Some(Place::Cut(cut)) = view.button.as_ref().map(|it| it.place).filter(|_| stage.cuts.is_empty()) {
+                    <span class={classes!("front-border", "is-planned", at(cut))} />
+                }
                 if let Some(first) = stage.first {
                     <ol class="log indexes" aria-hidden="true">
                         { for (first.0..).take(stage.plan.rows).map(|it| index(view, it, tell)) }

@@ -157,7 +157,9 @@ fn check(start: &Start, view: &View) {
             assert_eq!(standing(id), Some(Standing::Candidate), "{text}");
             let votes = view.stage.servers.iter().find(|it| it.id == id).unwrap().votes;
             assert!(0 < votes, "a candidate has voted for itself");
-            assert!(view.sentence[1].ends_with(&format!("and it has {votes}.")), "{text}");
+            let candidates = view.stage.servers.iter().filter(|it| it.lane == Lane::Candidate);
+            assert_eq!(view.sentence[1].ends_with("asks too."), 1 < candidates.count());
+            assert!(view.sentence[1].contains(&format!("and it has {votes}.")), "{text}");
         } else if text.contains("is gone") || text.contains("is down") {
             assert_eq!(standing(id), Some(Standing::Down), "{text}");
         } else if text.contains("is back") {
@@ -198,4 +200,14 @@ fn a_value_is_saved_again_after_the_ninth() {
         (0..200).for_each(|_| start.update(Msg::Tick(50.0)));
     }
     assert_eq!(View::of(&start).value, Some((2, true)));
+}
+
+#[test]
+fn the_button_that_cuts_the_network_stands_where_the_cut_will_be() {
+    let mut start = Start::new(Language::ENGLISH, Theme::Light);
+    start.update(Msg::Door(1));
+    let place = View::of(&start).button.unwrap().place;
+    start.update(Msg::Act);
+    start.update(Msg::Tick(500.0));
+    assert_eq!(place, view::start::Place::Cut(View::of(&start).stage.cuts[0]));
 }

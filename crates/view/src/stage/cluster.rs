@@ -172,8 +172,11 @@ fn taken(play: &Playback) -> Option<Edge> {
     const JUST_NOW: Span = Span::ms(60);
     let (record, now) = (play.record(), play.now());
     let changes = play.history().changes();
-    let last = changes.iter().rfind(|change| {
-        change.record <= record && (change.from != change.to || change.to == Standing::Candidate)
-    })?;
-    last.edge.filter(|_| now.since(last.time) <= JUST_NOW && Time::ZERO < last.time)
+    let past = changes.iter().rev().skip_while(|it| record < it.record);
+    let recent = past.take_while(|it| now.since(it.time) <= JUST_NOW && Time::ZERO < it.time);
+    let mut edges = recent.filter_map(|it| it.edge);
+    // The rivals of a winner step down right after it, and the win is the news.
+    let last = edges.next()?;
+    let has_won = last == Edge::CandidateStepsDown && edges.any(|it| it == Edge::WinsElection);
+    Some(if has_won { Edge::WinsElection } else { last })
 }

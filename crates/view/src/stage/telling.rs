@@ -84,6 +84,8 @@ impl Telling {
 
     fn tell(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
         let language = self.scene.language;
+        let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
+        let asked = asked.map_or("", |it| it.text.read(language));
         if let Some(question) = &view.question {
             self.ring(question);
         }
@@ -95,10 +97,10 @@ impl Telling {
             let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
             entries.for_each(|entry| entry.conflicts = false);
         } else if let Some(goal) = &view.goal {
-            self.set_goal(goal, &view.note, play);
+            // The note may begin with the answer to the last question.
+            self.set_goal(goal, format!("{asked} {}", view.note).trim_start(), play);
         } else {
-            let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
-            self.above = asked.map_or("", |it| it.text.read(language)).to_owned();
+            self.above = asked.to_owned();
             let (large, rest) = first_sentence(&view.note);
             (self.large, self.rest) = (large.to_owned(), rest.to_owned());
             if play.is_at_note() {

@@ -51,6 +51,9 @@ pub(super) const DOORS: [(&[Passage], &str); 4] = [
     (&[], "break-end"),
 ];
 
+/// The number of columns left of the cut in the second question.
+pub(super) const CUT: usize = 2;
+
 /// The lesson that shows why, for each question.
 pub(super) const LESSONS: [&str; 4] =
     ["leader-crashes", "cut-off-leader", "majorities", "old-entry"];

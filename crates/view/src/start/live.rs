@@ -346,7 +346,15 @@ impl Live {
             Said::Asks(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
-                text("asks", &[("server", &server), ("votes", &votes)])
+                let asks = text("asks", &[("server", &server), ("votes", &votes)]);
+                match shown
+                    .servers
+                    .iter()
+                    .find(|it| it.standing == Standing::Candidate && it.id != server)
+                {
+                    Some(rival) => format!("{asks} {}", text("asks-too", &[("server", &rival.id)])),
+                    None => asks,
+                }
             }
             Said::Split(server, other) => text("split", &[("server", &server), ("other", &other)]),
             Said::Crowned(server) => {

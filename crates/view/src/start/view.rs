@@ -1,6 +1,6 @@
 //! The contents of the first screen, as plain values.
 
-use super::doors::{DOORS, LESSONS};
+use super::doors::{CUT, DOORS, LESSONS};
 use super::live::{Deed, Live};
 use super::{Open, Room, Start};
 use crate::stage::texts::{parts, say};
@@ -57,7 +57,9 @@ impl View {
     #[must_use]
     pub fn of(start: &Start) -> Self {
         let language = start.language;
-        let stage = Stage::of(start.playback());
+        let mut stage = Stage::of(start.playback());
+        // Disks are the subject of a lesson; here an entry is dashed or safe.
+        stage.servers.iter_mut().flat_map(|it| &mut it.log).for_each(|it| it.is_writing = false);
         let door = start.door.as_ref();
         let live = match door {
             None => Some(&start.live),
@@ -89,7 +91,8 @@ impl View {
         };
         let leader = stage.leader().map(|it| it.id);
         let place = leader.map_or(Place::Throne, Place::Beside);
-        let place = stage.cuts.first().map_or(place, |cut| Place::Cut(*cut));
+        let is_of_cut = door.is_some_and(|open| open.number == 1 && !open.is_over);
+        let place = if is_of_cut { Place::Cut(CUT) } else { place };
         let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
         let address = is_broken.then(|| format!("#{}", crate::state::foreign::ADDRESS));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
