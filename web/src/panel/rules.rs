@@ -141,6 +141,6 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Callback<Msg>) -> Html {
 }
 
 /// A section with the name of its source in this language.
-fn cited(section: &str, language: Language) -> String {
+pub(super) fn cited(section: &str, language: Language) -> String {
     section.replace("thesis", say!(language, "thesis"))
 }

@@ -4,6 +4,7 @@ use super::button::tells;
 use super::compare::{label, whose};
 use super::drawing::Drawing;
 use super::part::Part;
+use super::rules::cited;
 use super::term_class;
 use crate::markup::html;
 use scenario::say;
@@ -39,7 +40,7 @@ impl Drawing for Whys {
             <section class="panel why" aria-label={label(say!(language, "panel.why"), pair.as_ref())}>
                 <div class="panel-head"><h2>{ say!(language, "panel.why") }</h2>{ whose(pair.as_ref()) }</div>
                 if let Some((newest, others)) = whys.split_first() {
-                    { in_full(newest, dispatch) }
+                    { in_full(newest, *language, dispatch) }
                     <ol>{ for others.iter().map(earlier) }</ol>
                 } else {
                     <p class="hint">{ say!(language, "why-empty") }</p>
@@ -51,10 +52,10 @@ impl Drawing for Whys {
 
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
-fn in_full(why: &Why, dispatch: &Callback<Msg>) -> Html {
+fn in_full(why: &Why, language: Language, dispatch: &Callback<Msg>) -> Html {
     let reason = |Reason { text, section, rule }: &Reason| {
         let show = tells(dispatch, Msg::Drawer(Ask::ShowRule(*rule)));
-        html! { <p>{ text }{ " " }<button class="section link" onclick={show}>{ *section }</button></p> }
+        html! { <p>{ text }{ " " }<button class="section link" onclick={show}>{ cited(section, language) }</button></p> }
     };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>
@@ -81,7 +82,7 @@ pub(crate) fn why_line(frame: &Frame, language: Language) -> Html {
             <span class="heading">{ say!(language, "panel.why") }</span>
             <b class="headline">{ &why.headline }</b>
             if let Some(Reason { text, section, .. }) = reason {
-                <span>{ text }{ " " }<span class="section">{ *section }</span></span>
+                <span>{ text }{ " " }<span class="section">{ cited(section, language) }</span></span>
             }
         </p>
     }
