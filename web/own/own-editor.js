@@ -8,6 +8,9 @@ let leaves = false;
 /** The element that got the focus last, which a cell loses when it closes. @type {EventTarget | null} */
 let focused = null;
 addEventListener('focusin', ({ target }) => { focused = target; });
+/** The fields in which the browser has something to undo. @type {WeakSet<EventTarget>} */
+const typedIn = new WeakSet();
+addEventListener('input', ({ target }) => target && typedIn.add(target));
 
 /** Types a text, so that the browser can undo it. @param {string} text */
 const type = (text) => document.execCommand('insertText', false, text);
@@ -23,6 +26,16 @@ addEventListener('keydown', (event) => {
   if (isPlain && key === 'Enter') {
     const line = target.value.slice(0, target.selectionStart).split('\n').pop() ?? '';
     if (type(`\n${indentOf(line)}${line.endsWith('{') ? INDENT : ''}`)) event.preventDefault();
+  }
+  if (event.ctrlKey || event.metaKey) {
+    const undo = document.querySelector('.own .undoes');
+    if (key === 'Enter') target.closest('.own-code')?.scrollTo({ left: 0 });
+    if (key === 'z' && !typedIn.has(target) && undo instanceof HTMLElement) {
+      event.preventDefault();
+      undo.click();
+      // The fields are new ones then.
+      setTimeout(() => [...document.querySelectorAll('textarea')].find((it) => it.matches(EDITOR))?.focus());
+    }
   }
   if (event.altKey && (key === 'ArrowDown' || key === 'ArrowUp')) {
     const fields = [...document.querySelectorAll(EDITOR)];
@@ -42,7 +55,7 @@ export function caret(number, edits) {
   const box = row?.closest('.own-code');
   const field = box?.querySelector('textarea');
   if (!(field && row instanceof HTMLElement && box)) return;
-  box.scrollTop = row.offsetTop - box.clientHeight / 2;
+  box.scrollTo(0, row.offsetTop - box.clientHeight / 2);
   if (!edits && !(focused instanceof HTMLElement && focused.closest('.is-folded'))) return;
   const [lines, place] = [field.value.split('\n'), [...box.querySelectorAll('[data-line]')].indexOf(row)];
   const end = lines.slice(0, place + 1).join('\n').length;

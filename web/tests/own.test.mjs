@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { DIST, becomes, openPage, stands, together } from './support/browser.mjs';
+import { DIST, becomes, openPage, settles, stands, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 
 const here = together();
@@ -170,4 +170,33 @@ test('the caret follows a failure into another cell, and Alt with an arrow leads
   await press('Save S3’s vote');
   await page.keyboard.press('Alt+ArrowUp');
   assert.equal(await focused(), 'When somebody asks for a vote');
+});
+
+test('a reload in the lab keeps every branch of own code, and a button leads back to the code', async (t) => {
+  const { page, press } = await open(t, '#own');
+  await press('Run my code');
+  await press('See the whole run in the lab');
+  await page.locator('.stage .server').first().waitFor();
+  for (const key of ['ArrowLeft', 'ArrowLeft', '3', 'c']) await page.keyboard.press(key);
+  await settles(page);
+  const seen = async () => [await page.locator('.reach button').first().textContent(), await page.locator('.bar .badge').getAttribute('data-engine')];
+  const before = await seen();
+  assert.match(before[0], /2/);
+  await page.reload();
+  assert.deepEqual(await seen(), before);
+  await press('Settings');
+  await page.locator('.drawer .settings').first().waitFor();
+  assert.equal(await page.locator('.profiles').count(), 0, 'a profile needs our algorithm');
+  await press('Back to the code');
+  await page.locator('.own-code').first().waitFor();
+});
+
+test('Ctrl Z after a pasted file brings back the code before it', async (t) => {
+  const { page, editor } = await open(t, '#own');
+  const mine = `// mine\n${await editor.inputValue()}`;
+  await editor.fill(mine);
+  await editor.fill('server({\n  heartbeat() {},\n\n  disk: {},\n})\n');
+  assert.equal(await editor.inputValue(), 'server({\n  heartbeat() {},');
+  await page.keyboard.press('Control+z');
+  assert.equal(await editor.inputValue(), mine);
 });

@@ -10,10 +10,22 @@ impl Workshop {
         if self.cells.is_file(&text) {
             self.replace(&text, out);
             self.written.clear();
+            self.cells.open(1, false);
+            out.push(Request::Caret(1));
         } else if let Some(cell) = self.cells.get_mut(place) {
             cell.text = text;
             self.edit(&self.cells.code(), out);
         }
+    }
+
+    /// Puts an empty line before this one, and the caret into it.
+    pub(crate) fn insert(&mut self, line: u32, out: &mut Vec<Request>) {
+        let mut lines: Vec<&str> = self.code.split('\n').collect();
+        lines.insert((line.saturating_sub(1) as usize).min(lines.len()), "");
+        self.edit(&lines.join("\n"), out);
+        self.edition += 1;
+        self.cells.open(line, false);
+        out.push(Request::Caret(line));
     }
 
     pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
@@ -46,6 +58,7 @@ impl Workshop {
         }
         self.edit(code, out);
         self.written.clone_from(&self.code);
+        self.edition += 1;
     }
 
     /// Brings the earlier code back, and keeps this one if a person wrote it.

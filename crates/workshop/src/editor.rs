@@ -20,6 +20,8 @@ pub struct CellView<'a> {
     pub first: u32,
     /// The coloured lines, each with true if the template has it.
     pub lines: Vec<(Line, bool)>,
+    /// A number that grows when a button changes the code: the field's own undo no longer fits then.
+    pub edition: u32,
     /// True if the code is shown.
     pub is_open: bool,
 }
@@ -66,6 +68,7 @@ pub(crate) fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>
                 .into_iter()
                 .zip(cell.text.split('\n').map(is_given))
                 .collect(),
+            edition: workshop.edition,
             is_open: cell.is_open,
         }
     });

@@ -28,7 +28,7 @@ pub struct Proof {
 }
 
 /// The most longer runs that are drawn.
-const MOST_LONGER: usize = 5;
+const MOST_LONGER: usize = 3;
 const HANDLERS: &str = "electionTimeout requestVote requestVoteReply command heartbeat appendEntries appendEntriesReply";
 
 impl Proof {
@@ -55,8 +55,14 @@ impl Proof {
         });
         let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
         let differs = |name| (name, report.differs.iter().find(|it| it.0 == name).map(|it| it.1));
-        let named =
-            |rule: Rule| format!("{} {} ({})", text(language, "rule"), rule.id(), rule.section());
+        let named = |rule: Rule| {
+            format!(
+                "{} {} ({})",
+                text(language, "rule"),
+                rule.id(),
+                rule.section().replace("thesis", scenario::say!(language, "thesis"))
+            )
+        };
         Self {
             title: say(language, "knew", &[("server", &format!("S{}", blame.server))]),
             values: values(blame, language),

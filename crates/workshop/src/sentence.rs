@@ -33,6 +33,7 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
     let (blame, reel) = (&report.blame, workshop.reel.as_ref());
     let (leader, broken) = reel.map_or((None, None), |reel| reel.result);
+    let bracket = missing_bracket(&workshop.tried);
     let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
     let key = match &report.outcome {
         Outcome::Holds
@@ -52,6 +53,7 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
             kind.clone()
         }
         Outcome::Error(..) if report.correction().is_some() => "misspelt".into(),
+        Outcome::Error(..) if blame.server == 0 && bracket.is_some() => "bracket".into(),
         Outcome::Error(..) => "error".into(),
         Outcome::Stuck if leader.is_none() => "no-leader".into(),
         Outcome::Stuck => "no-progress".into(),
@@ -73,7 +75,8 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
         Some(_) => "differs",
     };
     let has_two = broken.is_some_and(|it| it.property == Property::ElectionSafety);
-    let values: [(&str, &dyn Display); 12] = [
+    let values: [(&str, &dyn Display); 13] = [
+        ("bracket", &bracket.unwrap_or_default()),
         ("voter", &name(report.answers.first().map_or(0, |it| it.0))),
         ("leader", &name(leader.map_or(0, raft::NodeId::number))),
         ("first", &candidate(0)),
@@ -91,6 +94,16 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
         ("right", &right),
     ];
     say(language, &key, &[&values[..], &place].concat())
+}
+
+/// A bracket of which the code has fewer than of its partner.
+fn missing_bracket(code: &str) -> Option<&'static str> {
+    let count = |sign: &str| own::tokens::tokens(code).filter(|(_, it)| *it == sign).count();
+    let mut pairs = [["(", ")"], ["{", "}"], ["[", "]"]].into_iter();
+    pairs
+        .find(|[opens, closes]| count(opens) != count(closes))?
+        .into_iter()
+        .min_by_key(|it| count(it))
 }
 
 /// `3,412`.

@@ -3,7 +3,7 @@
 use crate::dots::Dots;
 use crate::editor::{CellView, Mark, cells, marks};
 use crate::proof::Proof;
-use crate::report::Outcome;
+use crate::report::{Blame, Outcome};
 use crate::sentence::sentence;
 use crate::state::{Msg, Notice, Phase, Workshop};
 use crate::texts::{say, text};
@@ -173,7 +173,8 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
             [button("run", Msg::Run), None]
         }
         Phase::Searches if workshop.hunt.faults.is_none() => [next, button("stop", Msg::Stop)],
-        Phase::Holds if count < Dots::ENOUGH => [button("break", Msg::Search), None],
+        Phase::Holds if count < Dots::ENOUGH => [button("resume", Msg::Resume), None],
+        Phase::Holds if count < Dots::ALL => [next, button("resume", Msg::Resume)],
         Phase::Holds => [next, button("share-code", Msg::Share)],
         Phase::Shows(report) if report.outcome == Outcome::Holds && 0 < count => {
             [next, button("dots", Msg::Stop)]
@@ -189,19 +190,29 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
             } else if workshop.corrected().is_some() {
                 Some((label, Msg::Correct))
             } else {
-                // An empty line before an answer is the place for what is missing.
-                let line = report.blame.line.max(1);
-                let before =
-                    line.checked_sub(2).and_then(|at| workshop.code.lines().nth(at as usize));
-                let has_room =
-                    report.blame.key == "twice" && before.is_some_and(|it| it.trim().is_empty());
-                Some((label, Msg::Edit(line - u32::from(has_room))))
+                Some((label, place_to_mend(workshop, &report.blame)))
             };
             let hint = button(&format!("how-{}", workshop.help.hints), Msg::Hint);
             [main, hint.filter(|_| workshop.help.step.is_some())]
         }
     };
     buttons.into_iter().flatten().collect()
+}
+
+/// The message that puts the caret where the correction belongs, which may be before the blamed line.
+fn place_to_mend(workshop: &Workshop, blame: &Blame) -> Msg {
+    let Some(step) = workshop.help.step.as_ref().filter(|it| it.key == blame.key) else {
+        return Msg::Edit(blame.line.max(1));
+    };
+    let lines: Vec<&str> = workshop.code.lines().map(str::trim).collect();
+    let place = lines.iter().position(|it| it.starts_with(step.old.trim()));
+    let line = place.map_or(blame.line.max(1), |place| place as u32 + 1);
+    let adds_lines = step.choices.first().is_some_and(|right| right.ends_with(step.old));
+    match line.checked_sub(2).and_then(|before| lines.get(before as usize)) {
+        _ if !adds_lines => Msg::Edit(line),
+        Some(&"") => Msg::Edit(line - 1),
+        Some(_) | None => Msg::Insert(line),
+    }
 }
 
 fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {

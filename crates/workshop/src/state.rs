@@ -18,6 +18,8 @@ pub struct Workshop {
     pub(crate) code: String,
     /// The same code, as the editor divides it.
     pub(crate) cells: Cells,
+    /// The number of times that a button or a file replaced the code.
+    pub(crate) edition: u32,
     /// The code that was tried last.
     pub(crate) tried: String,
     /// The code that a button wrote last.
@@ -109,6 +111,8 @@ pub enum Msg {
     Run,
     /// Search for a cluster in which it fails.
     Search,
+    /// Go on with a search that was stopped.
+    Resume,
     /// End the search, or go back to its dots.
     Stop,
     /// Play the cluster whose dot is nearest to this column and row.
@@ -117,6 +121,8 @@ pub enum Msg {
     Step(bool),
     /// Put the caret into this line.
     Edit(u32),
+    /// Put an empty line before this one, and the caret into it.
+    Insert(u32),
     /// Say how; then show the lines; then write them.
     Hint,
     /// Write these lines of the step, and try them.

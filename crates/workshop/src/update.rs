@@ -35,6 +35,7 @@ impl Workshop {
             exercise,
             code: kept.code.clone().unwrap_or_else(|| exercise.template.to_owned()),
             cells: Cells::default(),
+            edition: 0,
             tried: String::new(),
             written: exercise.template.to_owned(),
             kept,
@@ -96,6 +97,7 @@ impl Workshop {
             },
             Msg::Run => self.run(out),
             Msg::Search => self.search(out),
+            Msg::Resume => self.resume(out),
             // A failure that is being shortened must not get lost.
             Msg::Stop | Msg::Watch(..) if self.hunt.faults.is_some() => {}
             Msg::Stop => self.start(Phase::Holds, [], out),
@@ -110,6 +112,7 @@ impl Workshop {
                 self.cells.open(line, false);
                 out.push(Request::Caret(line));
             }
+            Msg::Insert(line) => self.insert(line, out),
             Msg::Hint => self.hint(out),
             Msg::Choose(choice) => {
                 if let Some(code) = self.help.step.as_ref().map(|step| step.with(choice)) {
@@ -120,13 +123,7 @@ impl Workshop {
             Msg::Correct => {
                 self.corrected().iter().for_each(|code| self.replace_and_run(code, out))
             }
-            Msg::StartOver => {
-                self.replace(self.exercise.template, out);
-                self.cells.open(1, true);
-                (self.phase, self.hunt, self.help) =
-                    (Phase::Write, Hunt::default(), Help::default());
-                self.rewind();
-            }
+            Msg::StartOver => self.start_over(out),
             Msg::Undo => self.swap(out),
             Msg::Adopt => {
                 (self.undo, self.is_borrowed) = (self.kept.code.clone(), false);
@@ -183,6 +180,21 @@ impl Workshop {
         self.hunt = Hunt { has_begun: true, ..Hunt::default() };
         self.rewind();
         self.start(Phase::Searches, (1..=self.threads).map(Work::Search), out);
+    }
+
+    /// Goes on with a search, from other seeds, so that no cluster counts twice.
+    fn resume(&mut self, out: &mut Vec<Request>) {
+        if self.phase == Phase::Holds {
+            let used = self.hunt.dots.count as u32 * self.threads;
+            self.start(Phase::Searches, (used + 1..=used + self.threads).map(Work::Search), out);
+        }
+    }
+
+    fn start_over(&mut self, out: &mut Vec<Request>) {
+        self.replace(self.exercise.template, out);
+        self.cells.open(1, true);
+        (self.phase, self.hunt, self.help) = (Phase::Write, Hunt::default(), Help::default());
+        self.rewind();
     }
 
     fn replace_and_run(&mut self, code: &str, out: &mut Vec<Request>) {

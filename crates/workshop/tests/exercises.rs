@@ -184,6 +184,7 @@ fn a_mistake_in_the_code_is_marked_at_its_line() {
     for (line, says) in [
         ("while (!this.votedFor) {}", "S3 stopped at your line 4. A loop never ends."),
         ("this.requestVote({ term })", "no verdict"),
+        ("if (this.votedFor) { // }", "A “}” is missing."),
         ("if (term", "cannot start"),
         ("this.votedfor = candidate", "line 4. There is no “votedfor”. Did you mean “votedFor”?"),
     ] {
@@ -222,6 +223,9 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_act_that_the_code_lacks(
     let mut lab = page.lab();
     let again = Page::open(&lab.visit().fragment, None).lab();
     assert_eq!(again.timeline().world().digest(), lab.timeline().world().digest());
+    let kept = again.playback().with_branches_of(&lab.visit()).unwrap();
+    assert_eq!(kept.timeline().world().digest(), lab.timeline().world().digest());
+    assert!(playback::Playback::returned(&lab.visit()).is_none(), "never with our algorithm");
     // The quote marks a sentence that is shown: the frame also holds the language with all its texts.
     assert!(!format!("{:?}", Frame::of(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
@@ -352,4 +356,39 @@ fn the_given_functions_leave_out_the_solution() {
     {
         assert!(exercise.given().contains("lastEntry() {") && !exercise.given().contains(name));
     }
+}
+
+#[test]
+fn the_main_button_puts_the_caret_where_the_correction_belongs() {
+    let at_caret = |page: &mut Page| {
+        page.tell(page.sheet().buttons[0].1.clone());
+        let Some(Request::Caret(line)) = page.requests.pop() else { panic!("no caret") };
+        page.workshop
+            .code()
+            .lines()
+            .skip(line as usize - 1)
+            .take(2)
+            .map(str::trim)
+            .collect::<Vec<_>>()
+            .join("|")
+    };
+    let (mut vote, mut log) = (Page::open("own", None), Page::open("own/2", None));
+    for msg in [Msg::Run, Msg::Choose(0), Msg::Search] {
+        vote.tell(msg.clone());
+        log.tell(msg);
+    }
+    vote.tell(Msg::Choose(0));
+    assert_eq!(at_caret(&mut vote), "|this.votedFor = candidate");
+    assert!(at_caret(&mut log).starts_with("if (!this.log[prevLogIndex])"));
+}
+
+#[test]
+fn a_stopped_search_goes_on_with_other_clusters() {
+    let mut page = Page::open("own/all", None);
+    page.clusters = 20;
+    page.tell(Msg::Search);
+    let first = format!("{:?}", page.requests.pop());
+    page.tell(Msg::Stop);
+    page.says(page.sheet().buttons[0].1.clone(), "40 clusters");
+    assert_ne!(format!("{:?}", page.requests.pop()), first);
 }

@@ -87,7 +87,7 @@ pub(super) fn exercise(
 }
 
 fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callback<Msg>) -> Html {
-    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={tells(tell, msg.clone())}>{ says }</button> };
+    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class={classes!("plain", (*msg == Msg::Undo).then_some("undoes"))} onclick={tells(tell, msg.clone())}>{ says }</button> };
     let (code, opened) = (workshop.code().to_owned(), tell.clone());
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {
@@ -155,7 +155,7 @@ fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
     let value = |[name, value, means]: &[String; 3]| {
         html! { <div><dt translate="no">{ name }</dt><dd><span translate="no">{ value }</span>if !means.is_empty() { { " " }<i>{ means }</i> }</dd></div> }
     };
-    let longer = |acts: &u32| html! { <p>{ for (0..*acts).map(|_| html! { <i /> }) }</p> };
+    let longer = |acts: &u32| html! { <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p> };
     if *proof == Proof::default() {
         return Html::default();
     }

@@ -57,7 +57,7 @@ fn field(
         <div class={classes!("own-code", (!cell.is_open).then_some("is-folded"), (cell.lines.len() < 6).then_some("is-few"))} translate="no">
             <div>
                 <div class="own-lines" aria-hidden="true">{ for cell.lines.iter().zip(numbers.clone()).map(line) }</div>
-                <textarea aria-label={cell.title.clone()} aria-description={about} aria-invalid={wrong.map(|_| "true")} wrap="off"
+                <textarea key={cell.edition.to_string()} aria-label={cell.title.clone()} aria-description={about} aria-invalid={wrong.map(|_| "true")} wrap="off"
                     spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" value={cell.text.to_owned()} {oninput} />
             </div>
         </div>

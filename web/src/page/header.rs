@@ -39,8 +39,12 @@ impl Drawing for Header {
         html! {
             <header class="bar">
                 <h1 class="brand" title={say!(language, "tagline")}><a href="#start">{ "Raft Playground" }</a></h1>
-                <a class="plain new-here" href="#start">{ say!(language, "new-here") }</a>
-                { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                if *is_foreign {
+                    <button class="plain lessons" onclick={back_to_code}>{ say!(language, "own-back") }</button>
+                } else {
+                    <a class="plain new-here" href="#start">{ say!(language, "new-here") }</a>
+                    { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                }
                 <button class="plain fresh" onclick={restart}>{ say!(language, "fresh") }</button>
                 <button data-name={button_of(Tool::Log)} aria-pressed={opens_log.to_string()}
                     class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
@@ -76,6 +80,11 @@ impl Drawing for Header {
             </header>
         }
     }
+}
+
+/// Opens the exercise with this run: the same address without the laboratory's words.
+fn back_to_code(_: MouseEvent) {
+    ports::go_to(scenario::unescaped(&ports::address().1).split(';').next().unwrap_or_default());
 }
 
 /// The choice of language and colours.

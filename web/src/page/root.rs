@@ -99,8 +99,10 @@ impl Root {
         let root = self.clone();
         let lab = Callback::from(move |run: Box<(Playback, Foreign)>| {
             let ((address, fragment), root) = (ports::address(), root.clone());
+            let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
+            let play = kept.and_then(|visit| run.0.with_branches_of(&visit)).unwrap_or(run.0);
             let mut store = Box::new(
-                Store::foreign(&address, run.0, run.1, ports::language(), ports::theme())
+                Store::foreign(&address, play, run.1, ports::language(), ports::theme())
                     .with_learned(ports::learned()),
             );
             // Back returns to the code, unless the address has asked for the laboratory itself.

@@ -23,7 +23,7 @@ pub(crate) fn settings(view: &SettingsView, language: Language, dispatch: &Callb
                         { button("link", say!(language, "put-back"), Msg::Drawer(Ask::PutBack), dispatch) }
                     </p>
                 }
-                { profiles(view.profile, language, dispatch) }
+                if view.has_profiles() { { profiles(view.profile, language, dispatch) } }
                 { for view.groups.iter().map(|it| group(it, language, dispatch)) }
             </div>
             if !view.waits.is_empty() {

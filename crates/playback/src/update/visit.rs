@@ -34,6 +34,9 @@ pub struct Visit {
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
     pub(crate) pair: Option<KeptPair>,
+    /// True if its servers ran somebody's own code, without which it is another run.
+    #[serde(default)]
+    pub(crate) is_foreign: bool,
 }
 
 /// A branch, as a link to its end.
@@ -76,6 +79,7 @@ impl Playback {
             is_on_stage: false,
             own: self.own.keep(),
             pair: self.kept_pair(),
+            is_foreign: self.timeline.world().settings().own.is_some(),
         }
     }
 
@@ -83,8 +87,20 @@ impl Playback {
     /// Forward, which undo each other, there is nothing to undo.
     #[must_use]
     pub fn returned(visit: &Visit) -> Option<Self> {
+        Self::restored(visit, None)
+    }
+
+    /// The same with the program that the servers of this run have, which no visit holds.
+    #[must_use]
+    pub fn with_branches_of(&self, visit: &Visit) -> Option<Self> {
+        Self::restored(visit, self.timeline.world().settings().own)
+    }
+
+    fn restored(visit: &Visit, own: Option<sim::Own>) -> Option<Self> {
         let kept = visit.branches.iter().map(KeptBranch::kept).collect::<Option<Vec<Kept>>>();
-        let kept = kept.filter(|_| visit.engine == ENGINE_VERSION)?;
+        let mut kept =
+            kept.filter(|_| visit.engine == ENGINE_VERSION && visit.is_foreign == own.is_some())?;
+        kept.iter_mut().for_each(|it| it.script.settings.own = own);
         let mut playback = Self::of(Timeline::restore(kept, BranchId(visit.current))?);
         if let Some(pair) = &visit.pair {
             playback.resume_pair(pair);
@@ -113,7 +129,8 @@ impl Playback {
     }
 
     fn keep(&self, id: BranchId, branch: &Branch) -> Option<KeptBranch> {
-        let Kept { script, parent, end: (time, record) } = branch.keep_for_later();
+        let Kept { mut script, parent, end: (time, record) } = branch.keep_for_later();
+        script.settings.own = None;
         let moment = Reached { time, record };
         let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
         Some(KeptBranch {

@@ -71,6 +71,12 @@ const SECTIONS: [Section; 7] = [
 ];
 
 impl SettingsView {
+    /// True if profiles can be chosen: they need the settings of our algorithm.
+    #[must_use]
+    pub fn has_profiles(&self) -> bool {
+        self.groups.iter().flat_map(|it| &it.rows).filter_map(|it| it.setting).any(is_ours)
+    }
+
     pub(crate) fn of(store: &Store) -> Self {
         let settings = store.next_run().settings;
         let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));

@@ -7,7 +7,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::Playback;
 use scenario::Scenario;
-use sim::Act;
+use sim::{Act, Span};
 
 impl Store {
     /// Shows a run of somebody's code, standing at its moment.
@@ -23,6 +23,9 @@ impl Store {
         store.foreign = Some(foreign);
         store.player.pause();
         store.update(Msg::Fit);
+        // Most failures come within the first election, which the usual window would squeeze.
+        let twice = Span(2 * store.play.now().0).max(Span::ms(300));
+        store.window.length = store.window.length.min(twice);
         store
     }
 
