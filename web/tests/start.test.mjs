@@ -182,13 +182,18 @@ test('what needs the rest of the program before it has arrived gets it at once',
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   let asked = 0;
-  await page.route('**/*_rest.wasm', (route) => { asked += 1; return asked === 1 ? route.abort() : route.continue(); });
+  // Every download in the background fails, however often it is tried.
+  await page.route('**/*_rest.wasm', (route) => {
+    if (route.request().resourceType() !== 'xhr') return route.abort();
+    asked += 1;
+    return route.continue();
+  });
   await page.goto(here.dist.url);
   await page.locator('.front:not(.is-painted)').waitFor();
   await page.getByRole('button', { name: 'Open the lab' }).click();
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.locator('.drawer').getByText('Leader election').waitFor();
-  assert.deepEqual([asked, errors], [2, []]);
+  assert.deepEqual([asked, errors], [1, []]);
 });
 
 test('a host that names another type for the program does no harm', async (t) => {
