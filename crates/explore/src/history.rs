@@ -45,7 +45,7 @@ pub enum Effect {
 /// The answer of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The value, if the key has one.
+    /// The value, if the key has one. An append returns the value after it.
     Value(Option<String>),
     /// True if the key was there, or had the expected value.
     Was(bool),
@@ -82,6 +82,7 @@ impl Operation {
         };
         let fits = match &self.answer {
             None => true,
+            Some(Answer::Value(seen)) if matches!(self.effect, Effect::Append(_)) => *seen == next,
             Some(Answer::Value(seen)) => seen == value,
             Some(Answer::Was(seen)) => *seen == was,
         };
