@@ -4,7 +4,6 @@
 //! one ended.
 
 use crate::Outcome;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Result;
@@ -49,11 +48,6 @@ impl Tree {
     /// Adds the files of another tree, which replace those at the same places.
     pub(crate) fn take_over(&mut self, other: Tree) {
         self.0.extend(other.0);
-    }
-
-    /// The files as text.
-    pub(crate) fn texts(&self) -> impl Iterator<Item = (&Path, Cow<'_, str>)> {
-        self.0.iter().map(|(place, bytes)| (place.as_path(), String::from_utf8_lossy(bytes)))
     }
 
     /// Changes the text of the file at a place.
