@@ -34,6 +34,8 @@ pub(crate) struct Durable {
     /// The term in which the log was last truncated. Writes requested in earlier terms no longer
     /// describe the log, even if a later write restores the same entry.
     cut_in: Term,
+    /// True if a vote replaces any other of its term, and not only one for a lower server number.
+    pub(crate) tracks_every_vote: bool,
 }
 
 impl Durable {
@@ -50,6 +52,7 @@ impl Durable {
             asked_index: last_index,
             unwritten: Entries::None,
             cut_in: Term(0),
+            tracks_every_vote: false,
         }
     }
 
@@ -146,7 +149,10 @@ impl Durable {
         match write {
             WriteId::Vote { term, voted_for } => {
                 let vote = Vote { term, voted_for };
-                if vote <= self.asked_vote {
+                if self.tracks_every_vote && (self.vote.term..=self.asked_vote.term).contains(&term)
+                {
+                    self.vote = vote;
+                } else if vote <= self.asked_vote {
                     self.vote = self.vote.max(vote);
                 }
             }

@@ -88,6 +88,13 @@ impl Node {
         self.repairs_losses = is_on;
     }
 
+    /// Lets a second vote of a term become durable whichever server it is for, until the next crash.
+    /// Only a server with a rule switched off votes twice.
+    #[doc(hidden)]
+    pub const fn track_every_vote(&mut self, is_on: bool) {
+        self.durable.tracks_every_vote = is_on;
+    }
+
     /// Handles `input`, and passes the effects and the fired rules to `out`.
     ///
     /// `now` is what this server's own clock shows; no rule of the paper looks at it.

@@ -42,6 +42,7 @@ mod profile;
 mod progress;
 mod reading;
 mod renamed;
+mod require;
 mod scenario;
 mod setting;
 mod teaching;
@@ -86,3 +87,10 @@ pub use tidy::tidy;
 pub use trace::trace;
 pub use value::span;
 pub use verb::{act, written};
+
+/// Items for the other crates of this workspace. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::parse::requirements;
+    pub use crate::require::{HANDLERS, Requirement};
+}

@@ -9,6 +9,7 @@ use crate::moment::Moment;
 use crate::phrase::phrase;
 use crate::profile::Profile;
 use crate::reading::{add_text, language, one_more, twice};
+use crate::require::{self, Requirement};
 use crate::scenario::Scenario;
 use crate::setting;
 use crate::value;
@@ -63,6 +64,16 @@ impl From<ParseError> for Mistakes {
 /// # Errors
 /// Every mistake, [`Mistakes::MOST`] at most.
 pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
+    read(text)?.finish()
+}
+
+/// The requirements that the text of a scenario makes of the server under test.
+#[must_use]
+pub fn requirements(text: &str) -> Vec<Requirement> {
+    read(text).map(|reader| reader.requirements).unwrap_or_default()
+}
+
+fn read(text: &str) -> Result<Reader, Mistakes> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if MOST_BYTES < text.len() {
         let error = Words::new(1, "").error(None, phrase!("wants-text", most = MOST_BYTES));
@@ -96,7 +107,7 @@ pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
         }
         reader.read(words);
     }
-    reader.finish()
+    Ok(reader)
 }
 
 /// The lines of the scenario, and the program after them.
@@ -140,6 +151,7 @@ enum Head {
     At,
     Note,
     Expect,
+    Require,
     End,
     Lesson(LessonLine),
 }
@@ -153,8 +165,13 @@ pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
 fn headed() -> Vec<(&'static str, Head)> {
     let settings = setting::heads().map(|head| (head, Head::Setting));
     let before = [("title", Head::Title), ("profile", Head::Profile), ("seed", Head::Seed)];
-    let course =
-        [("at", Head::At), ("note", Head::Note), ("expect", Head::Expect), ("end", Head::End)];
+    let course = [
+        ("at", Head::At),
+        ("note", Head::Note),
+        ("expect", Head::Expect),
+        ("end", Head::End),
+        ("require", Head::Require),
+    ];
     let of_lessons = lesson_lines::DESCRIPTION.into_iter().chain(lesson_lines::COURSE);
     let of_lessons = of_lessons.map(|(word, line)| (word, Head::Lesson(line)));
     before.into_iter().chain(settings).chain(course).chain(of_lessons).collect()
@@ -166,6 +183,7 @@ struct Reader {
     heads: Vec<(&'static str, Head)>,
     scenario: Scenario,
     lesson: LessonReader,
+    requirements: Vec<Requirement>,
     /// The settings given so far.
     given: Vec<&'static Setting>,
     seed_given: bool,
@@ -190,6 +208,7 @@ impl Default for Reader {
             heads: headed(),
             scenario,
             lesson: LessonReader::default(),
+            requirements: Vec::new(),
             given: Vec::new(),
             seed_given: false,
             profile_given: false,
@@ -225,6 +244,7 @@ impl Reader {
             Head::At => self.at(words),
             Head::Note => self.note(words),
             Head::Expect => self.expect(words),
+            Head::Require => require::read(words, &mut self.requirements),
             Head::End => self.end(words),
             Head::Lesson(kind) => self.lesson_line(kind, words),
         }

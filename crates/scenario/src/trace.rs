@@ -32,19 +32,28 @@ pub fn trace(scenario: &Scenario) -> String {
     let mut play = Play::new(&scenario.script, MOST_RECORDS);
     let mut notes = scenario.notes.iter().peekable();
     let mut quiet = 0;
-    while let Some(record) = play.step(scenario.end) {
-        let time = record.time;
+    while play.step(scenario.end).is_some() {
+        let record = play.world().record();
+        let (time, printed) = (record.time, sim::internal::printed_in(play.world(), record.number));
         // A reader who goes to a note sees all that happens at its time done, so that comes first.
         while let Some(note) = notes.next_if(|note| note.moment.at < time) {
             tell_quiet(&mut text, &mut quiet);
             tell_note(&mut text, note);
         }
-        if is_quiet(record) {
+        if is_quiet(record) && printed.is_empty() {
             quiet += 1;
         } else {
             tell_quiet(&mut text, &mut quiet);
             // Writing into a String cannot fail.
             let _ = tell(&mut text, record);
+            for line in printed {
+                let _ =
+                    writeln!(text, "{} {}console: {}", clock(time), who(line.server), line.value);
+            }
+            if let Some(fault) = &record.followed.fault {
+                let _ =
+                    writeln!(text, "{:REASONS$}STOPPED in {}: {}", "", fault.handler, fault.says);
+            }
         }
     }
     tell_quiet(&mut text, &mut quiet);

@@ -75,6 +75,11 @@ impl<'a> Words<'a> {
         self.text.chars().map(plain).collect()
     }
 
+    /// The line with spaces in the place of commas.
+    pub(crate) fn without_commas(&self) -> String {
+        self.text.replace(',', " ")
+    }
+
     /// The words of `text`, which has the same line in another spelling, from the same place on.
     pub(crate) fn respelled<'b>(&self, text: &'b str) -> Words<'b> {
         Words { line: self.line, text, read: self.read }

@@ -18,6 +18,8 @@ mod check;
 mod client;
 mod cluster;
 mod draw;
+#[doc(hidden)]
+pub mod internal;
 mod machine;
 mod network;
 pub mod parity;

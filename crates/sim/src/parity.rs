@@ -27,7 +27,7 @@ pub const WRITTEN: u64 = 20;
 const OF_RAFT: u64 = 220;
 /// The last run of Paxos. Those after it are of Raft again, and repair losses.
 const OF_PAXOS: u64 = 240;
-const RUNS: u64 = 250;
+const RUNS: u64 = 255;
 const ACTS: u64 = 100;
 
 /// The digest at [`END`] of the run of this seed.
@@ -96,6 +96,7 @@ fn settings(seed: u64) -> Settings {
         batch_wait: Span::ZERO,
         own: None,
         repairs_losses: false,
+        revision: 0,
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
             eager_commit: nth(&[1, 0], 2) == 1,
@@ -133,6 +134,9 @@ fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Act {
     }
 }
 
+/// The last seed whose run has revision 0.
+const UNREVISED: u64 = 250;
+
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
     let draw = |what| Draws::new(seed).word(Purpose::Act, what, ACTS);
@@ -145,6 +149,7 @@ fn any_settings(seed: u64) -> Settings {
     }
     settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
     settings.repairs_losses = OF_PAXOS < seed;
+    settings.revision = u32::from(UNREVISED < seed);
     settings
 }
 
@@ -199,8 +204,8 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // Two settings never change in a run, and their rows leave the older runs as they are.
-                let later = ["raft paxos", "raft repair-losses"];
+                // Three settings never change in a run, and their rows leave the older runs as they are.
+                let later = ["raft paxos", "raft repair-losses", "revision"];
                 let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))

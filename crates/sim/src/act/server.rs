@@ -110,7 +110,10 @@ impl ServerAct {
             Self::Crash(id) => crash(cluster, *id, followed),
             Self::CrashTorn(id) => {
                 let place = cluster.place(*id).ok_or(Refusal::NoSuchServer(*id))?;
-                cluster.servers.get_mut(place).iter_mut().for_each(|one| one.disk.tear());
+                let own = cluster.settings.own.filter(|own| own.servers.contains(*id));
+                if !own.is_some_and(|own| own.program.needs_atomic_writes()) {
+                    cluster.servers.get_mut(place).iter_mut().for_each(|one| one.disk.tear());
+                }
                 crash(cluster, *id, followed);
             }
             Self::Restart(id) => restart(cluster, *id, followed),
@@ -188,6 +191,9 @@ fn crash(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
     {
         Remembered::keep(&mut server.remembered, &server.node, &running.machine);
     }
+    if let (Some(own), Status::Up(running)) = (cluster.settings.own, &server.status) {
+        server.restarts_with = own.program.after_crash(&running.memory, server.disk.waiting());
+    }
     server.disk.crash();
     server.node.crash(server.disk.durable().clone());
     server.tally.keeps(server.node.log().last_index());
@@ -211,7 +217,8 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, followed: &mut Conseque
         return;
     }
     server.node = Node::new(id, config, server.disk.durable().clone());
-    server.status = Status::Up(Running::default());
+    server.status =
+        Status::Up(Running { memory: server.restarts_with.take(), ..Running::default() });
     cluster.start(id, followed);
     cluster.tell_change(place, &before, followed);
 }
@@ -221,7 +228,7 @@ fn wipe(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
     let Some(server) = cluster.servers.get_mut(place) else { return };
     let before = server.summary();
     server.disk.replace();
-    server.remembered = None;
+    (server.remembered, server.restarts_with) = (None, None);
     server.status = Status::Down;
     server.node.crash(server.disk.durable().clone());
     server.tally.keeps(server.node.log().last_index());

@@ -3,6 +3,7 @@
 use crate::check::properties::{Property, Violation};
 use crate::client::request::Outcome;
 use crate::cluster::consequences::Consequences;
+use crate::cluster::console::Stamped;
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
@@ -18,6 +19,7 @@ use crate::server::disk::{Disk, DiskState};
 use crate::server::standing::{Edge, RoleChange, Standing};
 use crate::server::state::{Countdown, Server, Status, Summary};
 use crate::time::{Span, Time};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Answer, Effect, Index, Input, NodeId, Payload, RequestId, Timer, Write, WriteId};
 
@@ -50,6 +52,7 @@ impl Cluster {
         let now = server.clock.shows(self.now);
         let mut output = core::mem::take(&mut self.output);
         server.node.repair_losses(self.settings.repairs_losses);
+        server.node.track_every_vote(0 < self.settings.revision);
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {
                 let (note, memory) = (results.note.take(), &mut running.memory);
@@ -62,7 +65,7 @@ impl Cluster {
         followed.passed_over = followed.passed_over.or(core::mem::take(&mut output.passed_over));
         followed.counted.append(&mut output.counted);
         if self.settings.own.is_some() {
-            self.hear_program(&mut output, followed);
+            self.hear_program(id, &mut output, followed);
         }
         for effect in output.effects.drain(..) {
             self.carry_out(id, place, &before, effect, results, followed);
@@ -79,7 +82,20 @@ impl Cluster {
     }
 
     /// Takes over what only another program says.
-    fn hear_program(&mut self, output: &mut Said, followed: &mut Consequences) {
+    #[inline(never)]
+    fn hear_program(&mut self, server: NodeId, output: &mut Said, followed: &mut Consequences) {
+        let (record, time) = (self.number, self.now);
+        if !output.printed.is_empty() || output.fault.is_some() {
+            let console = Arc::make_mut(self.console.get_or_insert_default());
+            output
+                .printed
+                .drain(..)
+                .for_each(|value| console.print(Stamped { record, time, server, value }));
+            if let Some(value) = output.fault.clone() {
+                console.faults.push(Stamped { record, time, server, value });
+                self.running_mut(server).into_iter().for_each(|it| it.is_stopped = true);
+            }
+        }
         followed.fault = output.fault.take().or(followed.fault.take());
         followed.deviation = output.deviation.take().or(followed.deviation.take());
         for (message, note) in core::mem::take(&mut output.noted) {

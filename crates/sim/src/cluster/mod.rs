@@ -2,6 +2,7 @@
 //! messages that go out, and clients' requests.
 
 pub(crate) mod consequences;
+pub(crate) mod console;
 pub(crate) mod effects;
 pub(crate) mod faults;
 pub(crate) mod queue;

@@ -13,6 +13,7 @@ pub(crate) struct Said {
     pub(crate) counted: Vec<(Rule, Sums)>,
     /// The messages of another program, with their notes.
     pub(crate) noted: Vec<(Message, Note)>,
+    pub(crate) printed: Vec<Note>,
     pub(crate) fault: Option<Fault>,
     pub(crate) deviation: Option<Deviation>,
 }
@@ -38,6 +39,10 @@ impl Out for Said {
 impl ProgramOut for Said {
     fn send(&mut self, message: Message, note: Note) {
         self.noted.push((message, note));
+    }
+
+    fn print(&mut self, text: Note) {
+        self.printed.push(text);
     }
 
     fn fail(&mut self, fault: Fault) {

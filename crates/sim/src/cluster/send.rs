@@ -1,6 +1,7 @@
 //! Sending messages: their latency, loss, duplication and order.
 
 use crate::cluster::consequences::Consequences;
+use crate::cluster::queue::Queue;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::network::flight::{Flight, MessageKind, bytes_of};
@@ -68,6 +69,9 @@ impl Cluster {
         if self.draws.happens(Purpose::Overtaken, who, count, link.overtaken_ppm) {
             return soonest + self.draws.within(Purpose::HeldBack, who, count, link.held_back());
         }
+        if 0 < self.settings.revision && soonest < way.last_arrival {
+            way.last_arrival = way.last_arrival.min(last_in_flight(&self.queue, id));
+        }
         let arrives_at = if link.in_order { soonest.max(way.last_arrival) } else { soonest };
         way.last_arrival = arrives_at.max(way.last_arrival);
         arrives_at
@@ -120,4 +124,13 @@ impl Cluster {
 /// The number of a link for random draws.
 const fn who(id: MessageId) -> u64 {
     (id.from.number() as u64) << 8 | id.to.number() as u64
+}
+
+/// The last arrival among the messages that are still on the link of this one.
+#[inline(never)]
+fn last_in_flight(queue: &Queue, id: MessageId) -> Time {
+    let ahead = queue
+        .messages()
+        .filter(|it| (it.id.from, it.id.to, it.fate) == (id.from, id.to, Fate::Arrives));
+    ahead.map(|it| it.arrives_at).max().unwrap_or_default()
 }

@@ -7,6 +7,7 @@ use crate::check::properties::{Checks, Property, Violation};
 use crate::client::request::Requests;
 use crate::client::sessions::ClientSessions;
 use crate::cluster::consequences::Consequences;
+use crate::cluster::console::Console;
 use crate::cluster::faults::Trouble;
 use crate::cluster::queue::Queue;
 use crate::cluster::refusal::Refusal;
@@ -21,6 +22,7 @@ use crate::server::standing::Standing;
 use crate::server::state::{Running, Server, Status};
 use crate::settings::values::Settings;
 use crate::time::Time;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Config, Index, Input, NodeId, NodeSet, Timer};
 
@@ -38,6 +40,7 @@ pub(crate) struct Cluster {
     pub(crate) links: Links,
     pub(crate) traffic: Traffic,
     pub(crate) notes: Notes,
+    pub(crate) console: Option<Arc<Console>>,
     pub(crate) requests: Requests,
     pub(crate) sessions: ClientSessions,
     /// The faults that happen by themselves.
@@ -68,6 +71,7 @@ impl Cluster {
             links: Links::default(),
             traffic: Traffic::between(usize::from(settings.servers)),
             notes: Notes::default(),
+            console: None,
             requests: Requests::default(),
             sessions: ClientSessions::default(),
             trouble: None,
@@ -177,7 +181,12 @@ impl Cluster {
                 })
             }
         };
-        followed.violations.extend(broken);
+        // A link that is still held up by an earlier, longer latency is not timely.
+        let is_clear = || {
+            !settings.link.in_order
+                || self.traffic.clear_at() <= self.now + settings.link.latency.most
+        };
+        followed.violations.extend(broken.filter(|_| is_clear()));
     }
 
     /// The network hands a message to the server it is addressed to.

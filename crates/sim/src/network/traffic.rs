@@ -34,6 +34,11 @@ impl Traffic {
         self.ways.get_mut(from * self.servers + to)
     }
 
+    /// The latest arrival time on any link.
+    pub(crate) fn clear_at(&self) -> Time {
+        self.ways.iter().map(|way| way.last_arrival).max().unwrap_or_default()
+    }
+
     /// Adds the links of a new server.
     pub(crate) fn grow(&mut self) {
         let old = self.servers;

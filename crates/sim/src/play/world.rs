@@ -24,7 +24,7 @@ use raft::{Configuration, Fired, Index, NodeId, NodeSet, Rule};
 /// The whole cluster at one moment.
 #[derive(Clone, Debug)]
 pub struct World {
-    cluster: Cluster,
+    pub(crate) cluster: Cluster,
     digest: Digest,
     record: Record,
     /// Every property that broke so far, with its record.

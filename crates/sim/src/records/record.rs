@@ -80,6 +80,7 @@ impl Record {
         if !settled.is_empty()
             || !changes.is_empty()
             || !violations.is_empty()
+            || self.followed.fault.is_some()
             || rules.iter().any(told)
         {
             return true;

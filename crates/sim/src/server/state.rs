@@ -25,6 +25,8 @@ pub struct Server {
     pub(crate) elections_drawn: u64,
     /// The state machine of the stopped server.
     pub(crate) remembered: Option<Remembered>,
+    /// The memory with which a crashed user server restarts.
+    pub(crate) restarts_with: Memory,
 }
 
 /// Up or down.
@@ -54,6 +56,8 @@ pub struct Running {
     pub(crate) frozen: Option<Frozen>,
     /// The memory of another program.
     pub(crate) memory: Memory,
+    /// True if an exception stopped that program.
+    pub(crate) is_stopped: bool,
 }
 
 /// A stopped process that still exists. Messages wait on the network
@@ -126,6 +130,7 @@ impl Server {
             tally: Tally::default(),
             elections_drawn: 0,
             remembered: None,
+            restarts_with: None,
         }
     }
 

@@ -210,6 +210,7 @@ impl Setting {
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
         37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
+        38 "revision" Mechanisms NewRun Number(0, 1) = 0 => revision;
         14 "rules off" Rules Live Rules = RuleSet::NONE => raft.off;
     };
 
@@ -378,6 +379,7 @@ mod tests {
             batch_wait: _,
             clients: ClientSettings { sessions: _, timeout: _, retries: _ },
             repairs_losses: _,
+            revision: _,
             own: _,
             raft:
                 Config {
@@ -403,7 +405,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 36, "seventeen of the world and nineteen of Raft");
+        assert_eq!(Setting::ALL.len(), 37, "eighteen of the world and nineteen of Raft");
         // Each row changes a field of its own, and reads back what it wrote.
         for setting in Setting::ALL {
             let other = match setting.unsaid {

@@ -29,6 +29,9 @@ pub struct Settings {
     pub raft: Config,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub repairs_losses: bool,
+    /// The corrections that apply although they change digests. From 1 on, a dropped message delays no
+    /// later one, and a second vote in a term is sent whichever server it is for.
+    pub revision: u32,
     /// The servers that run another program, if any do. No link holds it.
     pub own: Option<Own>,
 }
@@ -58,6 +61,7 @@ impl Default for Settings {
             clients: ClientSettings::default(),
             raft: Config::new(NodeSet::EMPTY),
             repairs_losses: false,
+            revision: 0,
             own: None,
         }
     }

@@ -31,6 +31,7 @@ fn server(number: u8, terms: &[u64]) -> Server {
         tally: crate::server::tally::Tally::default(),
         elections_drawn: 0,
         remembered: None,
+        restarts_with: None,
     }
 }
 
