@@ -1,6 +1,9 @@
 //! A run whose acts are decided while it plays.
 
-use crate::judge::{Failure, Found, MOST_RECORDS, MOST_WAITING, is_stuck, must_agree, quiet_end};
+use crate::judge::{
+    Failure, Found, MOST_RECORDS, MOST_WAITING, is_limit, is_stuck, must_agree, quiet_end,
+    stall_shown_at,
+};
 use raft::{Rule, RuleSet};
 use sim::{Act, Amount, Cue, Property, Run, Script, Setting, SettingAct, Span, Time, Violation};
 
@@ -16,7 +19,7 @@ pub(crate) struct Attempt {
     property: Option<Property>,
     /// The wanted violation, once it happened.
     broken: Option<(Violation, Time)>,
-    /// The time at which a mistake ended another program.
+    /// The time at which a user server stopped, or its cluster stalled.
     fault: Option<Time>,
     /// The number of records of this run.
     pub(crate) records: u64,
@@ -116,6 +119,17 @@ impl Attempt {
             return Some(Found { script: self.script, failure: Failure::Stuck, at: end });
         }
         self.found()
+    }
+
+    /// Ends the run because the cluster makes no progress.
+    pub(crate) fn stall(&mut self) {
+        self.fault = Some(stall_shown_at(&self.script));
+    }
+
+    /// True if a user server reached a limit of records, steps, time or memory.
+    pub(crate) fn is_at_limit(&self) -> bool {
+        let fault = self.run.world().record().followed.fault.as_ref();
+        self.broken.is_none() && (self.most <= self.records || fault.is_some_and(is_limit))
     }
 
     pub(crate) fn found(self) -> Option<Found> {

@@ -1,5 +1,6 @@
 //! The judgement of a run: what fails, and whether the rules that are off are the reason.
 
+use crate::liveness::{Liveness, LivenessWatch};
 use crate::mix::Mix;
 use raft::RuleSet;
 use sim::{
@@ -36,8 +37,8 @@ pub struct Found {
 pub enum Failure {
     /// A property broke.
     Broken(Violation),
-    /// The servers never agree, although nothing has disturbed them for 25 election timeouts. One that
-    /// ended by a mistake in its program never does; its record has the mistake.
+    /// The servers never agree, although nothing has disturbed them for 25 election timeouts. For a user
+    /// server: the cluster makes no progress, or a server threw an exception or reached a limit.
     Stuck,
 }
 
@@ -105,9 +106,8 @@ impl Played {
     ) -> Option<(Failure, Time)> {
         match failure {
             Failure::Broken(broken) => self.breaks(script, Some(broken.property), end),
-            Failure::Stuck if must_agree(script) || script.settings.own.is_some() => {
-                self.gets_stuck(script)
-            }
+            Failure::Stuck if script.settings.own.is_some() => self.stops_or_stalls(script, end),
+            Failure::Stuck if must_agree(script) => self.gets_stuck(script),
             Failure::Stuck => None,
         }
     }
@@ -115,18 +115,36 @@ impl Played {
     /// The failure to agree, at the time at which all servers must.
     fn gets_stuck(&mut self, script: &Script) -> Option<(Failure, Time)> {
         let (mut run, end, mut records) = (Run::new(script), quiet_end(script), 0);
-        let mut fault = None;
-        while records < self.most + MOST_WAITING
-            && fault.is_none()
-            && let Some(record) = run.step(script, end)
-        {
+        while records < self.most + MOST_WAITING && run.step(script, end).is_some() {
             records += 1;
-            fault = record.followed.fault.as_ref().map(|_| record.time);
         }
         (self.worlds, self.records) = (self.worlds + 1, self.records + records);
-        let is_promised = script.settings.own.is_none() || must_agree(script);
-        let stuck = (is_promised && is_stuck(run.world())).then_some(end);
-        Some((Failure::Stuck, fault.or(stuck)?))
+        is_stuck(run.world()).then_some((Failure::Stuck, end))
+    }
+
+    /// An exception in a user server up to `end`, or the lack of progress after the last action.
+    fn stops_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
+        let (mut run, mut watch, mut liveness) = (Run::new(script), None, None);
+        (self.worlds, self.records) = (self.worlds + 1, self.records + 1);
+        for _ in 0..self.most + MOST_WAITING {
+            if liveness.is_none() && run.acts_done() == script.acts.len() {
+                let world = run.world();
+                liveness =
+                    watch.get_or_insert_with(|| LivenessWatch::new(script, world)).observe(world);
+            }
+            if let Some(Liveness::Stalled(_)) = liveness {
+                return Some((Failure::Stuck, stall_shown_at(script)));
+            }
+            let record = run.step(script, if liveness.is_some() { end } else { Time::NEVER })?;
+            self.records += 1;
+            if let Some(fault) = &record.followed.fault {
+                return (!is_limit(fault)).then_some((Failure::Stuck, record.time));
+            }
+            if !record.followed.violations.is_empty() {
+                break;
+            }
+        }
+        None
     }
 
     /// True if the same run does not fail with all rules on.
@@ -137,15 +155,17 @@ impl Played {
         let (script, end) = (with_rules(&found.script), found.at + Span::ms(100));
         match found.failure {
             Failure::Broken(_) => self.breaks(&script, None, end).is_none(),
-            Failure::Stuck => self.gets_stuck(&script).is_none(),
+            Failure::Stuck => {
+                found.script.settings.own.is_some() || self.gets_stuck(&script).is_none()
+            }
         }
     }
 
     /// True if the rules that are off are the reason, and not luck: with all rules on it does not
     /// fail under other seeds either. A cluster without a leader has many reasons, so there the two
-    /// are compared.
+    /// are compared. The failure of a user server counts even if it needs this very seed.
     pub(crate) fn is_no_luck(&mut self, found: &Found) -> bool {
-        if keeps_all_rules(&found.script) {
+        if keeps_all_rules(&found.script) || found.script.settings.own.is_some() {
             return true;
         }
         let end = found.at + Span::ms(100);
@@ -165,6 +185,17 @@ impl Played {
         let is_liveness = found.failure.property().is_none_or(Property::is_of_time);
         with_all == 0 && !is_liveness || is_liveness && 3 * with_all < count(&found.script)
     }
+}
+
+/// True if the server reached a limit of steps, time, memory or stack. Such a run has no verdict.
+#[must_use]
+pub fn is_limit(fault: &sim::Fault) -> bool {
+    matches!(fault.kind, "loop" | "limit")
+}
+
+/// The end of a run that shows a stall. The check itself plays on for much longer.
+pub(crate) fn stall_shown_at(script: &Script) -> Time {
+    script.acts.last().map_or(Time::ZERO, |cue| cue.at) + Span::ms(600)
 }
 
 /// The time at which all servers must agree.

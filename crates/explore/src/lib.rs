@@ -17,9 +17,12 @@ mod effect;
 pub mod history;
 mod influence;
 mod judge;
+mod liveness;
 mod mix;
+mod probe;
 mod reached;
 mod recipe;
+mod schedule;
 mod search;
 mod shrink;
 mod theme;
@@ -30,3 +33,12 @@ pub use judge::{Failure, Found, MOST_RECORDS, Wanted, never_agrees};
 pub use mix::{Fault, Mix, Share};
 pub use reached::Reached;
 pub use search::{Phase, Progress, Search};
+
+/// Items for the other crates of this workspace. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::judge::is_limit;
+    pub use crate::liveness::{Liveness, LivenessWatch, Stall};
+    pub use crate::search::{half_shortened, is_at_limit};
+    pub use crate::shrink::shrink;
+}

@@ -62,12 +62,17 @@ impl Search {
         Some(search)
     }
 
-    /// Plays at least this many records more.
+    /// Plays at least this many records more, unless a user server reaches a limit.
     pub fn advance(&mut self, records: u64) -> Progress {
         let (end, mut is_shorter) = (self.played.records.saturating_add(records), false);
         while self.played.records < end {
             match &mut self.shrinker {
-                None => is_shorter |= self.look(),
+                None => {
+                    is_shorter |= self.look();
+                    if is_at_limit(self) {
+                        break;
+                    }
+                }
                 Some(shrinker) => {
                     if !shrinker.advance(&mut self.played) {
                         is_shorter |= self.accept();
@@ -109,7 +114,8 @@ impl Search {
         if is_first {
             self.shortest = Some(found.clone());
         }
-        self.shrinker = Some(Shrinker::new(found, self.worlds.past()));
+        // Each replay of a run that reaches a limit can take seconds.
+        self.shrinker = (!is_at_limit(self)).then(|| Shrinker::new(found, self.worlds.past()));
         is_first
     }
 
@@ -125,4 +131,16 @@ impl Search {
         self.shortest = Some(best);
         true
     }
+}
+
+/// True if a user server reached a limit in the last run of this search.
+#[must_use]
+pub const fn is_at_limit(search: &Search) -> bool {
+    search.worlds.is_at_limit
+}
+
+/// The run of a user server that is being shortened. Unlike others, it needs no final check against luck.
+#[must_use]
+pub fn half_shortened(search: &Search) -> Option<&Found> {
+    search.shrinker.as_ref().map(|it| &it.best).filter(|it| it.script.settings.own.is_some())
 }

@@ -1,6 +1,6 @@
 //! Makes a found run shorter, one candidate at a time.
 
-use crate::judge::{Found, Played};
+use crate::judge::{Found, MOST_RECORDS, Played};
 use alloc::vec::Vec;
 use sim::{Amount, Cue, Script, Setting, Span, Time};
 
@@ -158,4 +158,18 @@ pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
 fn without_later(mut script: Script, at: Time) -> Script {
     script.acts.retain(|cue| cue.at <= at);
     script
+}
+
+/// Shortens a failing run within a budget of records. Also returns the numbers of actions on the way,
+/// from the first run's to the last one's.
+#[must_use]
+pub fn shrink(found: Found, records: u64) -> (Found, Vec<u32>) {
+    let mut lengths = alloc::vec![found.script.acts.len() as u32];
+    let mut played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
+    let mut shrinker = Shrinker::new(found, None);
+    while played.records < records && shrinker.advance(&mut played) {
+        lengths.push(shrinker.best.script.acts.len() as u32);
+    }
+    lengths.dedup();
+    (shrinker.best, lengths)
 }

@@ -2,9 +2,12 @@
 
 use crate::attempt::{Attempt, LENGTH};
 use crate::dice::Dice;
-use crate::judge::{Found, Played, Wanted};
+use crate::judge::{Failure, Found, Played, Wanted};
+use crate::mix::{Fault, Share};
+use crate::probe::probe;
 use crate::reached::Reached;
 use crate::recipe::Recipe;
+use crate::schedule::{self, Schedule};
 use crate::shrink::Past;
 use crate::theme::{self, Theme};
 use alloc::vec::Vec;
@@ -28,12 +31,23 @@ pub(crate) struct Worlds {
     pub(crate) reached: Reached,
     /// The last cluster of another program, and the newest term that it had under its faults.
     pub(crate) last: Option<(Script, Term)>,
+    /// True if a user server reached a limit in the last run.
+    pub(crate) is_at_limit: bool,
 }
 
 impl Worlds {
     pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
         let (dice, reached) = (Dice::new(seed), Reached::NONE);
-        Self { wanted, begin: None, dice, moments: Vec::new(), oldest: 0, reached, last: None }
+        Self {
+            wanted,
+            begin: None,
+            dice,
+            moments: Vec::new(),
+            oldest: 0,
+            reached,
+            last: None,
+            is_at_limit: false,
+        }
     }
 
     /// The part that every run has in common; none if each begins anew.
@@ -44,6 +58,9 @@ impl Worlds {
 
     /// Plays a random run until a wanted property breaks, or to its end.
     pub(crate) fn play(&mut self, played: &mut Played) -> Option<Found> {
+        if self.wanted.settings.own.is_some() {
+            return self.play_user_server(played);
+        }
         let goes_on = !self.moments.is_empty() && !self.dice.once_in(4);
         let place = if goes_on { self.dice.below(self.moments.len()) } else { usize::MAX };
         let (mut attempt, theme, waits) = match self.moments.get(place) {
@@ -58,10 +75,6 @@ impl Worlds {
         }
         self.disturb(&mut attempt, theme);
         self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
-        if attempt.script.settings.own.is_some() {
-            let terms = attempt.run.world().servers().iter().map(|it| it.node().current_term());
-            self.last = Some((attempt.script.clone(), terms.max().unwrap_or_default()));
-        }
         if waits {
             mend(&mut attempt);
             // The length of a run is known before it is played, closely enough for a slice of work.
@@ -70,6 +83,48 @@ impl Worlds {
         }
         attempt.play(attempt.end);
         played.records += attempt.records - records;
+        attempt.found()
+    }
+
+    /// Plays a schedule of short terms or random faults, and then checks progress.
+    fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
+        self.wanted.mix = self.wanted.mix.with(Fault::Members, Share::Never);
+        let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
+        let (mut attempt, theme, waits) = self.fresh();
+        let records = attempt.records;
+        if !self.dice.once_in(3) {
+            if varies_settings && self.begin.is_none() {
+                schedule::configure(&mut settings, &mut self.dice);
+                attempt = Attempt::new(Script { settings, ..attempt.script }, property);
+            }
+            Schedule::play(&mut attempt, mix, &mut self.dice);
+        } else {
+            if self.dice.once_in(2) {
+                Recipe { attempt: &mut attempt, mix, dice: &mut self.dice }.follow(theme, false);
+            }
+            self.disturb(&mut attempt, theme);
+        }
+        let terms = attempt.run.world().servers().iter().map(|it| it.node().current_term());
+        let term = terms.max().unwrap_or_default();
+        if attempt.run.world().settings().is_timely() && (property.is_none() || waits) {
+            let mut running = attempt.run.world().all();
+            let is_bare = mix.has(Fault::Crashes) && self.dice.once_in(2);
+            for _ in 0..if is_bare { running.len() - running.majority() } else { 0 } {
+                running.remove(running.iter().nth(self.dice.below(running.len()))?);
+            }
+            probe(&mut attempt, running, self.dice.once_in(4));
+        } else {
+            attempt.play(attempt.end);
+        }
+        self.last = Some((attempt.script.clone(), term));
+        (played.worlds, played.records) =
+            (played.worlds + 1, played.records + attempt.records - records + 1);
+        self.is_at_limit = attempt.is_at_limit();
+        if self.is_at_limit {
+            // One more record takes a replay over the limit.
+            let at = attempt.run.world().next().map_or(attempt.run.world().now(), |(at, _)| at);
+            return Some(Found { script: attempt.script, failure: Failure::Stuck, at });
+        }
         attempt.found()
     }
 

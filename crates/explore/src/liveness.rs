@@ -1,0 +1,183 @@
+//! The progress check for user servers: once faults stop, a majority must elect a leader, keep it, and
+//! commit the entries of its term.
+//!
+//! The bounds are generous, because a correct server may send one entry per heartbeat, and may lose
+//! many elections to a rival with a stale log.
+
+use alloc::vec::Vec;
+use raft::{Index, Node, Term, Timer};
+use sim::{Act, DiskAct, LinkAct, Outcome, Script, Server, ServerAct, Span, Standing, Time, World};
+
+/// The number of election timeouts within which a leader must be stable.
+const TIMEOUTS: u64 = 60;
+/// The number of heartbeats within which a stable leader must commit, and more for each entry.
+const HEARTBEATS: u64 = 100;
+const HEARTBEATS_PER_ENTRY: u64 = 4;
+/// The same bound in records per server, for a leader that retries without waiting for a heartbeat.
+const RECORDS: u64 = 2_000;
+/// The number of records after which the check gives up.
+const MOST_RECORDS: u64 = 40_000;
+/// The largest cluster in which split votes are rare enough to rule out bad luck.
+const MOST_SERVERS: u8 = 9;
+
+/// The way in which a cluster makes no progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stall {
+    /// No server wins an election.
+    NoLeader,
+    /// Leaders are elected, and each is deposed within an election timeout.
+    Unstable,
+    /// A stable leader does not commit its entries, or a follower does not learn of it.
+    NotCommitted,
+}
+
+/// The result of the check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Liveness {
+    /// The cluster made progress.
+    Live,
+    /// The cluster had its time, and made none.
+    Stalled(Stall),
+    /// Raft promises no progress under these faults or this timing.
+    Unknown,
+}
+
+/// Watches a run from its last action on.
+#[derive(Clone, Debug)]
+pub struct LivenessWatch {
+    /// The time from which earlier faults have no effect; none if faults remain.
+    calm_from: Option<Time>,
+    first_record: u64,
+    /// The number of each disk's last sync at the start. That sync may be slower than the settings say.
+    syncs: Vec<u64>,
+    /// The term of the current leader, with the time and the record since which it leads unopposed.
+    stable: Option<(Term, Time, u64)>,
+    /// The last time at which a server led the newest term.
+    led_at: Time,
+    /// The position at which an idle leader failed to append the last command.
+    dropped: Option<(Term, Index)>,
+}
+
+impl LivenessWatch {
+    /// Starts at the record of the script's last action.
+    #[must_use]
+    pub fn new(script: &Script, world: &World) -> Self {
+        let record = world.record();
+        let is_write = matches!(record.act(), Some(Act::Client(sim::ClientAct::Put(..))));
+        let is_refused = record.followed.settled.iter().any(|(_, it)| *it == Outcome::Refused);
+        let idle = leader(world).filter(|it| is_write && is_refused && has_committed(it, world));
+        Self {
+            calm_from: is_calm(script, world).then(|| calm_from(world)),
+            first_record: record.number,
+            syncs: world.servers().iter().map(|it| it.disk().syncs()).collect(),
+            stable: None,
+            led_at: Time::ZERO,
+            dropped: idle.map(|it| (it.current_term(), it.log().last_index().next())),
+        }
+    }
+
+    /// The result, once it is certain. Must see every record.
+    pub fn observe(&mut self, world: &World) -> Option<Liveness> {
+        let (now, record, settings) = (world.now(), world.record().number, world.settings());
+        let mut disks = world.servers().iter().map(Server::disk).zip(&self.syncs);
+        if disks.any(|(disk, first)| disk.is_syncing() && disk.syncs() == *first) {
+            self.calm_from = self.calm_from.map(|from| from.max(now));
+        }
+        let is_in_budget = record - self.first_record < MOST_RECORDS;
+        let Some(calm_from) = self.calm_from.filter(|_| is_in_budget) else {
+            return Some(Liveness::Unknown);
+        };
+        let timeout = settings.election_timeout.most;
+        let Some(leader) = leader(world) else {
+            self.stable = None;
+            let is_over = calm_from + Span(TIMEOUTS * timeout.0) < now || world.next().is_none();
+            let has_leaders = calm_from + Span(TIMEOUTS / 2 * timeout.0) < self.led_at;
+            let stall = if has_leaders { Stall::Unstable } else { Stall::NoLeader };
+            let is_certain = elects_reliably(world) || world.next().is_none();
+            return is_over.then_some(if is_certain {
+                Liveness::Stalled(stall)
+            } else {
+                Liveness::Unknown
+            });
+        };
+        let term = leader.current_term();
+        self.led_at = now;
+        self.stable = self.stable.filter(|(of, ..)| *of == term);
+        let (_, since, from_record) = self.stable.get_or_insert((term, now, record));
+        if now < calm_from {
+            *from_record = record;
+        }
+        let owes =
+            self.dropped.is_some_and(|(of, index)| of == term && leader.commit_index() < index);
+        if has_committed(leader, world) && !owes {
+            return (*since + timeout + settings.heartbeat < now).then_some(Liveness::Live);
+        }
+        let entries = leader.log().last_index().0;
+        let pace = settings.heartbeat.max(round_trip(world));
+        let patience = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
+        let records = u64::from(settings.servers) * (RECORDS + 10 * entries * entries);
+        let waited = now.since(calm_from.max(*since));
+        let is_flooded = records < record - *from_record && patience.0 < 4 * waited.0;
+        (patience < waited || is_flooded).then_some(Liveness::Stalled(Stall::NotCommitted))
+    }
+}
+
+fn running(world: &World) -> impl Iterator<Item = &Server> {
+    world.servers().iter().filter(|it| it.standing() != Standing::Down)
+}
+
+/// The leader, unless a running server is in a newer term.
+fn leader(world: &World) -> Option<&Node> {
+    let leader = world.server(world.leader()?)?.node();
+    running(world).all(|it| it.node().current_term() <= leader.current_term()).then_some(leader)
+}
+
+/// True if the entries of the leader's term are committed, and every running server knows. Entries of
+/// older terms may wait for the next command (§5.4.2).
+fn has_committed(leader: &Node, world: &World) -> bool {
+    let last = leader.log().last_position();
+    (last.index <= leader.commit_index() || last.term < leader.current_term())
+        && running(world).all(|it| leader.commit_index() <= it.node().commit_index())
+}
+
+/// True if a leader is waiting for the next command.
+pub(crate) fn is_idle(world: &World) -> bool {
+    leader(world).is_some_and(|it| has_committed(it, world))
+}
+
+/// True if a majority is up, healthy and connected, under the timing requirement of §5.6.
+fn is_calm(script: &Script, world: &World) -> bool {
+    let is_lasting = |act: &Act| {
+        matches!(act, Act::Member(_) | Act::Trouble(_) | Act::Server(ServerAct::Wipe(_)))
+            || matches!(act, Act::Disk(disk) if !matches!(disk, DiskAct::Becomes(..)))
+    };
+    world.settings().is_timely()
+        && world.allows(&LinkAct::Heal().into()).is_err()
+        && world.all().majority() <= running(world).count()
+        && running(world).all(sim::internal::is_healthy)
+        && !script.acts.iter().any(|cue| is_lasting(&cue.act))
+}
+
+/// The time by which the messages and timers that began under earlier conditions are over.
+fn calm_from(world: &World) -> Time {
+    let arrivals = world.messages().map(|it| it.arrives_at);
+    let timers = running(world).filter_map(|it| it.running()?.runs(Timer::Heartbeat));
+    let ends = arrivals.chain(timers.map(|(_, end)| end));
+    let elections = running(world).filter_map(|it| it.running()?.runs(Timer::Election));
+    let timeout = world.settings().election_timeout.most;
+    let overlong = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
+    ends.chain(overlong).fold(world.now().max(sim::internal::links_clear_at(world)), Time::max)
+}
+
+/// The longest time from a request to its reply, with a disk write on each side.
+pub(crate) fn round_trip(world: &World) -> Span {
+    let settings = world.settings();
+    Span(2 * (settings.link.latency.most.0 + settings.disk_sync.most.0 + settings.group_wait.0))
+}
+
+/// True if election timeouts are spread widely enough that a long series of split votes is no accident.
+fn elects_reliably(world: &World) -> bool {
+    let range = world.settings().election_timeout;
+    world.settings().servers <= MOST_SERVERS
+        && 3 * round_trip(world).0 < range.most.0 - range.least.0
+}
