@@ -183,7 +183,8 @@ pub(crate) struct Find {
     /// Search for so long. The first run is printed at once, and shorter ones as they are found.
     #[arg(long, value_name = "N", default_value_t = 5)]
     pub(crate) seconds: u64,
-    /// Stop each processor after so many records instead: the same result on every machine.
+    /// Stop each processor after so many records instead. With the same --jobs, the result is the
+    /// same on every machine.
     #[arg(long, value_name = "N", conflicts_with = "seconds")]
     pub(crate) records: Option<u64>,
     /// The start of the search.

@@ -17,7 +17,7 @@ pub(crate) fn folder(asked: &Built) -> Outcome<PathBuf> {
     let places =
         beside.flat_map(|folder| [folder.join("share/raft-lab/page"), folder.join("dist")]);
     places.chain([PathBuf::from("dist")]).find(is_page).ok_or_else(|| {
-        "no built page was found: name its folder with --page, or a playground with --playground"
+        "no built page was found: run `cargo xtask build` in a checkout, and pass its dist folder with --page"
             .to_owned()
     })
 }

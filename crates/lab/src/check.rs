@@ -2,10 +2,11 @@
 
 use crate::arguments::Check;
 use crate::input::Source;
-use crate::judge::{Checked, Failed, idle, verdict};
+use crate::judge::{Checked, examine};
+use crate::own::Server;
 use crate::{FAILED, Outcome, UNREADABLE, junit, own, processors, say};
-use scenario::{Claim, Language};
-use sim::Own;
+use scenario::Language;
+use std::collections::BTreeSet;
 use std::io::{IsTerminal, Write, stderr};
 use std::process::ExitCode;
 use std::sync::Mutex;
@@ -15,10 +16,19 @@ use std::time::Instant;
 
 pub(crate) fn check(asked: &Check) -> Outcome<ExitCode> {
     let sources = Source::all(&asked.runs)?;
-    let server = own::given(asked.server.as_deref())?;
     let start = Instant::now();
+    let report = |checked: &[Checked]| {
+        let Some(file) = &asked.junit else { return Ok(()) };
+        std::fs::write(file, junit::report(checked, start.elapsed()))
+            .map_err(|why| format!("{}: {why}", file.display()))
+    };
+    // A file that does not load must not leave the report of an earlier one in place.
+    let server = Server::given(asked.server.as_deref()).or_else(|why| {
+        report(&sources.iter().map(|it| Checked::unreadable(it, why.clone())).collect::<Vec<_>>())?;
+        Err(why)
+    })?;
     let jobs = asked.jobs.map_or_else(processors, usize::from).min(sources.len()).max(1);
-    let checked = in_parallel(&sources, jobs, server);
+    let checked = in_parallel(&sources, jobs, server.as_ref());
     for one in checked.iter().filter(|one| !one.is_good()) {
         match &one.result {
             Err(mistakes) => say(&format!("{mistakes}\n"))?,
@@ -30,19 +40,23 @@ pub(crate) fn check(asked: &Check) -> Outcome<ExitCode> {
         }
     }
     remarks(checked.iter().filter(|one| !one.is_good()))?;
-    if let Some(file) = &asked.junit {
-        let report = junit::report(&checked, start.elapsed());
-        std::fs::write(file, report).map_err(|why| format!("{}: {why}", file.display()))?;
-    }
+    report(&checked)?;
     let failed = checked.iter().filter(|one| !one.is_good()).count();
     let expectations: usize = checked.iter().map(|one| one.expectations).sum();
     let passed = checked.len() - failed;
+    let undecided = match checked.iter().filter(|one| one.has_no_verdict()).count() {
+        0 => String::new(),
+        count => format!(" ({count} without a verdict)"),
+    };
     say(&format!(
-        "{passed} passed, {failed} failed; {expectations} expectation{} in {:.1} s\n",
+        "{passed} passed, {failed} failed{undecided}; {expectations} expectation{} in {:.1} s\n",
         if expectations == 1 { "" } else { "s" },
         start.elapsed().as_secs_f64()
     ))?;
     // After the result, so that whoever reads only that finds it first.
+    let tested: BTreeSet<_> =
+        checked.iter().map(|one| &one.tested).filter(|it| !it.is_empty()).collect();
+    tested.into_iter().try_for_each(|it| say(&format!("tested: {it}\n")))?;
     remarks(checked.iter().filter(|one| one.is_good()))?;
     let is_unreadable = checked.iter().any(|one| one.result.is_err());
     Ok(match (failed, is_unreadable) {
@@ -62,7 +76,7 @@ fn remarks<'a>(all: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
 }
 
 /// Checks all sources on so many threads. The results are in the order of the sources.
-fn in_parallel(sources: &[Source], jobs: usize, server: Option<Own>) -> Vec<Checked> {
+fn in_parallel(sources: &[Source], jobs: usize, server: Option<&Server>) -> Vec<Checked> {
     let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     let is_watched = stderr().is_terminal();
     thread::scope(|scope| {
@@ -91,33 +105,17 @@ fn in_parallel(sources: &[Source], jobs: usize, server: Option<Own>) -> Vec<Chec
     done.into_iter().map(|(_, one)| one).collect()
 }
 
-fn checked(source: &Source, server: Option<Own>) -> Checked {
+fn checked(source: &Source, server: Option<&Server>) -> Checked {
     let start = Instant::now();
-    let scenario = own::scenario(source, server);
-    let expectations = scenario.as_ref().map_or(0, |scenario| scenario.expects.len());
-    let mut remarks = scenario.as_ref().map(|it| idle(it, Language::ENGLISH)).unwrap_or_default();
-    let script = scenario.as_ref().ok().map(|it| (it.script.clone(), it.end));
-    // A search wrote it, with the server that it broke.
-    let only_breaks = |it: &Claim| matches!(it, Claim::Breaks(..));
-    let was_found = scenario.as_ref().is_ok_and(|it| {
-        !it.program.is_empty() && it.expects.iter().all(|expect| only_breaks(&expect.claim))
-    });
-    let mut result =
-        scenario.map(|scenario| verdict(&scenario, &scenario::play(&scenario), Language::ENGLISH));
-    // The answer of our algorithm explains a failure, and is no failure itself.
-    if let (Some((script, end)), Ok(failed)) = (script, &result)
-        && !failed.is_empty()
-    {
-        if let Some(place) = own::limit(&script, end) {
-            let expected = "a run within the limits of memory and depth".to_owned();
-            let found = format!("no verdict: {place}");
-            result = Ok(vec![Failed { line: None, expected, found }]);
-        }
-        if server.is_some() && was_found {
-            remarks
-                .push("this run was found with another server; yours does not break in it".into());
-        }
-        remarks.extend(own::verdict(&script, end, Language::ENGLISH));
+    match examine(source, server, Language::ENGLISH) {
+        Err(why) => Checked::unreadable(source, why),
+        Ok(examined) => Checked {
+            name: source.name.clone(),
+            result: Ok(examined.failures),
+            expectations: examined.scenario.expects.len(),
+            took: start.elapsed(),
+            remarks: examined.remarks,
+            tested: own::tested(examined.server.as_ref()),
+        },
     }
-    Checked { name: source.name.clone(), result, expectations, took: start.elapsed(), remarks }
 }

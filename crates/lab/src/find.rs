@@ -1,6 +1,7 @@
 //! `find`: searches for a short run in which a property breaks.
 
 mod campaign;
+mod finding;
 mod merge;
 mod report;
 
@@ -9,11 +10,12 @@ use crate::input::Source;
 use crate::{FAILED, Outcome, interrupt, own, processors, say};
 use campaign::Campaign;
 use explore::{Mix, Wanted};
+use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
 use sim::{Property, Settings};
 use std::process::ExitCode;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The number of starts of which `--all-rules` prints the median.
 const STARTS: u64 = 3;
@@ -22,12 +24,16 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
     if !asked.merge.is_empty() {
         return merge::merge(&asked.merge);
     }
-    let run = asked.run.as_deref().map(|run| Source::of(run)?.scenario()).transpose()?;
-    let script = run.map(|run| run.script);
-    let server = asked.server.as_deref().map(own::for_search).transpose()?;
-    let (own, code) = server.map_or((None, String::new()), |(own, code)| (Some(own), code));
+    let (mut server, mut script) = (own::Server::given(asked.server.as_deref())?, None);
+    if let Some(source) = asked.run.as_deref().map(Source::of).transpose()? {
+        let scenario = source.scenario()?;
+        server = own::Server::of(&source, &scenario, server.as_ref())?;
+        script = Some(scenario.script);
+    }
+    let session = server.as_ref().map(own::Server::session).transpose()?;
     let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
-    wanted.settings.own = own;
+    wanted.settings.own = session.as_ref().map(|it| it.program());
+    script.iter_mut().for_each(|it| it.settings.own = wanted.settings.own);
     let campaign = Campaign {
         wanted,
         begin: script.zip(asked.at),
@@ -48,25 +54,47 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         return all_rules(&campaign);
     }
     interrupt::hear()?;
-    let result = campaign.run(|found, after| {
+    search(asked, campaign, server.as_ref())
+}
+
+/// Plays the prepared runs and then the campaign, and prints the shortest failure.
+fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
+    let (begin, code) = (Instant::now(), server.map_or("", |it| &it.code));
+    let mut shortest = None;
+    let mut tell = |finding: Finding| {
+        let finding = shortest.insert(finding);
         if asked.json {
-            say(&report::line(found, after, &code))
-        } else {
-            eprintln!("{}", report::news(found, after));
-            Ok(())
+            return say(&report::line(finding, begin.elapsed(), code));
         }
-    })?;
-    match (&result.shortest, asked.json) {
-        (_, true) => say(&report::summary(&result))?,
-        (Some(found), false) => say(&report::scenario(found, &code))?,
+        eprintln!("{}", report::news(finding, begin.elapsed()));
+        Ok(())
+    };
+    let is_open = asked.run.is_none() && asked.faults.is_empty() && asked.property.is_none();
+    let result = match server.filter(|_| is_open).map(Finding::prepared).transpose()?.flatten() {
+        Some(finding) => {
+            let shortest = Some(finding.found.clone());
+            tell(finding)?;
+            campaign::Result { shortest, took: begin.elapsed(), ..Default::default() }
+        }
+        None => {
+            campaign.length = campaign.length.saturating_sub(begin.elapsed());
+            let result = campaign
+                .run(|found| tell(Finding::of(found.clone(), server, campaign.wanted.property)?))?;
+            campaign::Result { took: begin.elapsed(), ..result }
+        }
+    };
+    match (&shortest, asked.json) {
+        (_, true) => say(&report::summary(&result, campaign.jobs))?,
+        (Some(finding), false) => say(&report::scenario(finding, code))?,
         (None, false) => {}
     }
-    if let (Some(found), Some(file)) = (&result.shortest, asked.server.as_deref()) {
-        let mut script = found.script.clone();
-        script.settings.own = own::given(Some(file))?;
-        own::verdict(&script, found.at, Language::ENGLISH).iter().for_each(|it| eprintln!("{it}"));
+    if let Some(blame) = shortest.and_then(|it| it.blame) {
+        eprintln!("{}", own::blame(&blame, Language::ENGLISH));
     }
-    eprintln!("{}", report::tally(&result, !code.is_empty()));
+    if server.is_some() {
+        eprintln!("tested: {}", own::tested(server));
+    }
+    eprintln!("{}", report::tally(&result, campaign.jobs, server.is_some()));
     Ok(if result.shortest.is_some() { ExitCode::from(FAILED) } else { ExitCode::SUCCESS })
 }
 
@@ -107,7 +135,7 @@ fn all_rules(campaign: &Campaign) -> Outcome<ExitCode> {
         let mut results = Vec::new();
         for start in 0..STARTS {
             let seed = campaign.seed.wrapping_add(start * 1_000);
-            results.push(Campaign { wanted, seed, ..campaign.clone() }.run(|_, _| Ok(()))?);
+            results.push(Campaign { wanted, seed, ..campaign.clone() }.run(|_| Ok(()))?);
         }
         say(&report::row(rule, &mut results))?;
     }

@@ -1,5 +1,11 @@
 //! The judgement of one scenario: its failed expectations and broken properties.
 
+use crate::Outcome;
+use crate::input::Source;
+use crate::own::{self, Server};
+use ::own::internal::{Outcome as Judged, unsupported};
+use explore::internal::is_limit;
+use scenario::limits::MOST_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
 use sim::Property;
 use std::time::Duration;
@@ -11,9 +17,31 @@ pub(crate) struct Failed {
     pub(crate) line: Option<u32>,
     pub(crate) expected: String,
     pub(crate) found: String,
+    /// True if the run reached a limit or needs a missing feature, so that it says nothing either way.
+    pub(crate) has_no_verdict: bool,
 }
 
 impl Failed {
+    pub(crate) fn new(line: Option<u32>, expected: &str, found: String) -> Self {
+        Self { line, expected: expected.to_owned(), found, has_no_verdict: false }
+    }
+
+    fn no_verdict(expected: &str, why: &str) -> Self {
+        Self { has_no_verdict: true, ..Self::new(None, expected, format!("no verdict: {why}")) }
+    }
+
+    fn unsupported(feature: &str) -> Self {
+        let why = format!("the scenario uses {feature}, which user servers do not support");
+        Self::no_verdict("only the features of Figure 2", &why)
+    }
+
+    fn stopped(fault: &sim::Fault, told: String) -> Self {
+        if is_limit(fault) {
+            return Self::no_verdict("a run within the limits of time, memory and stack", &told);
+        }
+        Self::new(None, "no exception", told)
+    }
+
     pub(crate) fn told(&self) -> String {
         let place = self.line.map(|line| format!("line {line}: ")).unwrap_or_default();
         format!("{place}expected {}, found {}", self.expected, self.found)
@@ -21,7 +49,7 @@ impl Failed {
 }
 
 /// The acts that did nothing, a line each: they are no failure, but nobody writes them on purpose.
-pub(crate) fn idle(scenario: &Scenario, language: Language) -> Vec<String> {
+fn idle(scenario: &Scenario, language: Language) -> Vec<String> {
     let told = |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
     scenario::idle(scenario, language).into_iter().map(told).collect()
 }
@@ -37,29 +65,140 @@ pub(crate) struct Checked {
     pub(crate) took: Duration,
     /// The acts that did nothing, and what is known of a failure.
     pub(crate) remarks: Vec<String>,
+    /// The implementation that ran; empty if none did.
+    pub(crate) tested: String,
 }
 
 impl Checked {
+    pub(crate) fn unreadable(source: &Source, why: String) -> Self {
+        let (name, took) = (source.name.clone(), Duration::ZERO);
+        Self {
+            name,
+            result: Err(why),
+            expectations: 0,
+            took,
+            remarks: Vec::new(),
+            tested: String::new(),
+        }
+    }
+
+    /// True if the scenario was played, and neither passed nor failed.
+    pub(crate) fn has_no_verdict(&self) -> bool {
+        !self.is_good()
+            && self.result.as_ref().is_ok_and(|all| all.iter().all(|it| it.has_no_verdict))
+    }
+
     pub(crate) fn is_good(&self) -> bool {
         self.result.as_ref().is_ok_and(Vec::is_empty)
     }
 }
 
+/// A scenario that was played and judged.
+pub(crate) struct Examined {
+    pub(crate) scenario: Scenario,
+    pub(crate) server: Option<Server>,
+    pub(crate) played: Played,
+    pub(crate) failures: Vec<Failed>,
+    /// The actions without effect, and the cause of a failure.
+    pub(crate) remarks: Vec<String>,
+}
+
+/// Plays and judges a scenario, for both `run` and `check`.
+pub(crate) fn examine(
+    source: &Source,
+    given: Option<&Server>,
+    language: Language,
+) -> Outcome<Examined> {
+    let scenario = source.scenario()?;
+    let server = Server::of(source, &scenario, given)?;
+    let judged = server.as_ref().map(|it| it.judge(&scenario.script, scenario.end, MOST_RECORDS));
+    let judgement = judged.transpose()?;
+    // A run ends with its first exception: each further server might run into the time limit too.
+    let stop = judgement.as_ref().filter(|it| matches!(it.outcome, Judged::Stopped { .. }));
+    let cut = stop.map(|it| Scenario { end: it.at.0, expects: Vec::new(), ..scenario.clone() });
+    let played = own::play(server.as_ref(), cut.as_ref().unwrap_or(&scenario), scenario::play)?;
+    let mut failures = verdict(&scenario, &played, language);
+    let mut remarks = match cut {
+        None => own::play(server.as_ref(), &scenario, |it| idle(it, language))?,
+        Some(_) => Vec::new(),
+    };
+    if let Some((server, judgement)) = server.as_ref().zip(judgement) {
+        let expects_violation =
+            scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
+        match judgement.outcome {
+            Judged::Stopped { server: id, fault, .. } => {
+                failures =
+                    vec![Failed::stopped(&fault, server.stopped(id, judgement.at.0, &fault))];
+            }
+            Judged::Unsupported(feature) => failures = vec![Failed::unsupported(feature)],
+            Judged::Stalled(stall) => {
+                failures.push(Failed::new(None, "progress", format!("none: {}", own::stall(stall))))
+            }
+            Judged::Violation(_) => {
+                failures.extend(sim::internal::faults(&played.world).first().map(|it| {
+                    Failed::stopped(&it.value, server.stopped(it.server, it.time, &it.value))
+                }))
+            }
+            Judged::TooLong => failures.retain(|it| it.has_no_verdict),
+            Judged::Passed if failures.is_empty() => {}
+            Judged::Passed
+                if given.is_some() && expects_violation && !scenario.program.is_empty() =>
+            {
+                remarks.push(
+                    "this run was found with another server; yours does not break in it".into(),
+                );
+            }
+            Judged::Passed => {
+                failures = unsupported(&scenario.script)
+                    .map_or(failures, |it| vec![Failed::unsupported(it)])
+            }
+        }
+        remarks.extend(judgement.blame.map(|it| own::blame(&it, language)));
+    }
+    failures.splice(..0, unmet(source, server.as_ref()));
+    Ok(Examined { scenario, server, played, failures, remarks })
+}
+
+/// The `require` lines that this server does not meet.
+fn unmet(source: &Source, server: Option<&Server>) -> Vec<Failed> {
+    let text = scenario::decode(&source.bytes).unwrap_or_default();
+    let mut required = scenario::internal::requirements(&text).into_iter();
+    let Some(server) = server else {
+        let found = "the built-in Raft; pass your file with --server FILE";
+        return required
+            .next()
+            .map(|it| Failed::new(Some(it.line), "a user server", found.into()))
+            .into_iter()
+            .collect();
+    };
+    let missing = required.filter_map(|it| {
+        let handler = it.handler.filter(|name| !server.definition.defines(name))?;
+        let found = "that of the reference server; define it inside server({ … })";
+        Some(Failed::new(
+            Some(it.line),
+            &format!("the handler `{handler}` in {}", server.name),
+            found.into(),
+        ))
+    });
+    missing.collect()
+}
+
 /// The failed expectations, and the broken properties of a run in which every rule is on.
-pub(crate) fn verdict(scenario: &Scenario, played: &Played, language: Language) -> Vec<Failed> {
+fn verdict(scenario: &Scenario, played: &Played, language: Language) -> Vec<Failed> {
     let failed = played.verdicts.iter().filter_map(|verdict| {
         let found = verdict.found.clone()?;
         let line = Some(verdict.line).filter(|line| 0 < *line);
-        Some(Failed { line, expected: verdict.expected.clone(), found })
+        Some(Failed::new(line, &verdict.expected, found))
     });
     let mut failed: Vec<Failed> = failed.collect();
     if !played.is_whole {
         let expected = format!("its end, {}", scenario.end);
         let found = format!("{} records before it", played.world.record().number);
-        failed.push(Failed { line: None, expected, found });
+        failed.push(Failed::no_verdict(&expected, &found));
     }
-    // Without all rules a property may break; that is what such a run shows.
-    if !played.world.settings().raft.off.is_empty() {
+    // Without all rules a property may break; that is what such a run shows. A user server has no
+    // rules to switch off.
+    if !played.world.settings().raft.off.is_empty() && played.world.settings().own.is_none() {
         return failed;
     }
     let is_named = |property: Property| {
@@ -79,7 +218,7 @@ pub(crate) fn verdict(scenario: &Scenario, played: &Played, language: Language) 
         }
         told.push(property);
         let found = scenario::explain_violation(violation, language);
-        failed.push(Failed { line: None, expected: format!("always {}", property.id()), found });
+        failed.push(Failed::new(None, &format!("always {}", property.id()), found));
     }
     failed
 }

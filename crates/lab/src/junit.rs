@@ -6,7 +6,7 @@ use std::time::Duration;
 
 /// One test case for each scenario.
 pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
-    let errors = checked.iter().filter(|one| one.result.is_err()).count();
+    let errors = checked.iter().filter(|one| one.result.is_err() || one.has_no_verdict()).count();
     let failures = checked.iter().filter(|one| !one.is_good()).count() - errors;
     let (tests, time) = (checked.len(), took.as_secs_f64());
     let counts = format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"");
@@ -17,12 +17,22 @@ pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
     for one in checked {
         let (name, time) = (escaped(&one.name), one.took.as_secs_f64());
         // Writing into a String cannot fail.
-        let _ = write!(text, "<testcase classname=\"raft-lab\" name=\"{name}\" time=\"{time:.3}\"");
+        let _ =
+            write!(text, "<testcase classname=\"raft-lab\" name=\"{name}\" time=\"{time:.3}\">");
         text += &match &one.result {
-            Ok(failures) if failures.is_empty() => "/>\n".to_owned(),
+            Ok(failures) if failures.is_empty() => String::new(),
+            Ok(failures) if one.has_no_verdict() => element("error", &lines(failures)),
             Ok(failures) => element("failure", &lines(failures)),
             Err(mistakes) => element("error", mistakes),
         };
+        if !one.tested.is_empty() {
+            let output = one
+                .remarks
+                .iter()
+                .fold(format!("tested: {}", one.tested), |all, it| all + "\n" + it);
+            let _ = write!(text, "<system-out>{}</system-out>", escaped(&output));
+        }
+        text += "</testcase>\n";
     }
     text + "</testsuite>\n</testsuites>\n"
 }
@@ -34,7 +44,7 @@ fn lines(failures: &[Failed]) -> String {
 /// A failure inside its test case, with the first line as its message.
 fn element(kind: &str, told: &str) -> String {
     let message = escaped(told.lines().next().unwrap_or_default());
-    format!("><{kind} message=\"{message}\">{}</{kind}></testcase>\n", escaped(told))
+    format!("<{kind} message=\"{message}\">{}</{kind}>", escaped(told))
 }
 
 /// Text for XML, without the characters that XML cannot hold.
@@ -62,7 +72,7 @@ mod tests {
     #[test]
     fn a_report_is_well_formed_whatever_a_name_or_a_message_holds() {
         let odd = "a<b>&\"c\"\u{1b}\u{ffff}";
-        let failed = Failed { line: Some(3), expected: odd.into(), found: "x\ny".into() };
+        let failed = Failed::new(Some(3), odd, "x\ny".into());
         let results = [Ok(vec![]), Ok(vec![failed]), Err(odd.to_owned())];
         let checked = results.map(|result| Checked {
             name: odd.into(),
@@ -70,6 +80,7 @@ mod tests {
             expectations: 1,
             took: Duration::ZERO,
             remarks: Vec::new(),
+            tested: odd.into(),
         });
         let text = report(&checked, Duration::from_millis(1_500));
         let document =

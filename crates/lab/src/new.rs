@@ -11,6 +11,7 @@ use std::process::ExitCode;
 pub(crate) fn new(asked: &New) -> Outcome<ExitCode> {
     let exercise = EXERCISES.iter().find(|it| Some(it.name) == asked.server.as_deref());
     let text = match exercise {
+        Some(exercise) if exercise.code == own::SERVER => own::internal::standalone_server(),
         Some(exercise) => exercise.code.to_owned(),
         None => scenario::template(asked.language.of),
     };

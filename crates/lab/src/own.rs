@@ -1,116 +1,146 @@
-//! Somebody's own server in the place of ours: `--server FILE`.
+//! A user's server in the place of the built-in Raft, and the judge's findings in words.
 
 use crate::Outcome;
 use crate::input::Source;
-use own::OwnServer;
-use raft::{NodeId, NodeSet};
+use explore::internal::Stall;
+use own::internal::{Blame, Definition, Judgement, Mistake, Part, Session};
+use raft::NodeId;
+use scenario::internal::HANDLERS;
 use scenario::{Language, Scenario};
-use sim::{Deviation, Own, Run, Script, Time};
+use sim::{Fault, Time};
 use std::fs;
 use std::path::Path;
 
-/// Reads a server, which all servers of a cluster run.
-fn load(code: &str, name: &str, is_blind: bool) -> Outcome<Own> {
-    let read = if is_blind { OwnServer::load_blind } else { OwnServer::load };
-    let server = read(code).map_err(|why| format!("{name}: {why}"))?;
-    Ok(server.on(NodeSet::first(NodeId::MAX)))
+/// A file that loads as a server.
+#[derive(Clone, Debug)]
+pub(crate) struct Server {
+    pub(crate) name: String,
+    pub(crate) code: String,
+    pub(crate) definition: Definition,
 }
 
-/// The text of a server's file.
-pub(crate) fn read(file: &Path) -> Outcome<String> {
-    let bytes = fs::read(file).map_err(|why| format!("{}: {why}", file.display()))?;
-    let text = scenario::decode(&bytes).map_err(|why| format!("{}: {why}", file.display()))?;
-    Ok(text.into_owned())
+impl Server {
+    fn new(name: String, code: String) -> Outcome<Self> {
+        let session = Session::new(&code).map_err(|why| format!("{name}: {}", why.error))?;
+        Ok(Self { name, code, definition: session.definition() })
+    }
+
+    /// The server of `--server`, if it is given.
+    pub(crate) fn given(file: Option<&Path>) -> Outcome<Option<Self>> {
+        let Some(file) = file else { return Ok(None) };
+        let name = file.display().to_string();
+        let bytes = fs::read(file).map_err(|why| format!("{name}: {why}"))?;
+        let code = scenario::decode(&bytes).map_err(|why| format!("{name}: {why}"))?;
+        Self::new(name, code.into_owned()).map(Some)
+    }
+
+    /// The server that runs a scenario: the given one, or its own `program`.
+    pub(crate) fn of(
+        source: &Source,
+        scenario: &Scenario,
+        given: Option<&Self>,
+    ) -> Outcome<Option<Self>> {
+        if given.is_some() || scenario.program.is_empty() {
+            return Ok(given.cloned());
+        }
+        Self::new(format!("the program in {}", source.name), scenario.program.clone()).map(Some)
+    }
+
+    pub(crate) fn refusal(&self, why: &Mistake) -> String {
+        format!("{}: {}", self.name, why.error)
+    }
+
+    pub(crate) fn session(&self) -> Outcome<Session> {
+        Session::new(&self.code).map_err(|why| self.refusal(&why))
+    }
+
+    pub(crate) fn judge(
+        &self,
+        script: &sim::Script,
+        end: Time,
+        most_records: u64,
+    ) -> Outcome<Judgement> {
+        own::internal::judge(&self.code, script, end, most_records)
+            .map_err(|why| self.refusal(&why))
+    }
+
+    /// `line 4, requestVote`.
+    fn place(&self, line: u32, handler: &str) -> String {
+        match line {
+            0 if self.definition.defines(handler) => handler.to_owned(),
+            0 => format!("{handler} (from the reference server)"),
+            line => format!("line {line}, {handler}"),
+        }
+    }
+
+    /// `S1 stopped at 120ms in line 4, requestVote: …`.
+    pub(crate) fn stopped(&self, server: NodeId, time: Time, fault: &Fault) -> String {
+        format!(
+            "{server} stopped at {time} in {}: {}",
+            self.place(fault.line, &fault.handler),
+            fault.says
+        )
+    }
 }
 
-/// A server that a search plays many times: it does not ask what ours would have done.
-pub(crate) fn for_search(file: &Path) -> Outcome<(Own, String)> {
-    let code = read(file)?;
-    Ok((load(&code, &file.display().to_string(), true)?, code))
+/// Plays a scenario in a fresh engine, or with the built-in Raft.
+pub(crate) fn play<T>(
+    server: Option<&Server>,
+    scenario: &Scenario,
+    play: impl FnOnce(&Scenario) -> T,
+) -> Outcome<T> {
+    let Some(session) = server.map(Server::session).transpose()? else { return Ok(play(scenario)) };
+    Ok(play(&Scenario { script: session.script(&scenario.script), ..scenario.clone() }))
 }
 
-/// The scenario with its program: that of `--server`, or its own.
-pub(crate) fn scenario(source: &Source, server: Option<Own>) -> Outcome<Scenario> {
-    let mut scenario = source.scenario()?;
-    scenario.script.settings.own = match server {
-        Some(own) => Some(own),
-        None if scenario.program.is_empty() => None,
-        None => Some(load(&scenario.program, &source.name, false)?),
+/// The implementation under test, with the origin of its handlers.
+pub(crate) fn tested(server: Option<&Server>) -> String {
+    let Some(Server { name, definition, .. }) = server else { return "the built-in Raft".into() };
+    let (own, others): (Vec<_>, Vec<_>) =
+        HANDLERS.into_iter().partition(|it| definition.defines(it));
+    if others.is_empty() {
+        return format!("{name} (all {} handlers)", own.len());
+    }
+    let own = if own.is_empty() { "no handler".to_owned() } else { own.join(", ") };
+    format!("{name} ({own}); from the reference server: {}", others.join(", "))
+}
+
+pub(crate) const fn stall(stall: Stall) -> &'static str {
+    match stall {
+        Stall::NoLeader => "no leader is elected, although a majority is up and connected",
+        Stall::Unstable => "every leader is deposed, although a majority is up and connected",
+        Stall::NotCommitted => {
+            "a new entry is not committed on all running servers, although the leader reaches them"
+        }
+    }
+}
+
+/// `120ms  S3, line 30, requestVote: the reply differs from Raft's: …`.
+pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> String {
+    let found = suspect.difference;
+    let explained = found.fired.map(|fired| scenario::explain(&fired, language));
+    let says = explained.map_or(found.rule.sentence().to_owned(), |it| {
+        format!("{} -> {}", it.reason, it.consequence)
+    });
+    let what = match found.part {
+        Part::Disk(field) => {
+            format!("`{field}` is lost in a crash; move it from `memory` to `disk`")
+        }
+        Part::Answer => "the reply differs from Raft's".to_owned(),
+        Part::Timer => "the election timer is not restarted".to_owned(),
+        Part::Request => "the request does not match the sender's log or commit index".to_owned(),
+        Part::Term
+        | Part::Vote
+        | Part::Votes
+        | Part::Role
+        | Part::Log
+        | Part::NextIndex
+        | Part::MatchIndex
+        | Part::Commit => {
+            format!("`{}` differs from Raft's", found.part.name())
+        }
     };
-    Ok(scenario)
-}
-
-/// The server of `--server`, if it is given.
-pub(crate) fn given(file: Option<&Path>) -> Outcome<Option<Own>> {
-    let loaded = file.map(|file| load(&read(file)?, &file.display().to_string(), false));
-    loaded.transpose()
-}
-
-/// The number of different rules that are named.
-const MOST_RULES: usize = 3;
-
-/// The answers of somebody's server in which ours differs, the first for each rule, and the mistake that
-/// ended it. The first need not be the one that broke the run.
-pub(crate) fn verdict(script: &Script, until: Time, language: Language) -> Vec<String> {
-    if script.settings.own.is_none() {
-        return Vec::new();
-    }
-    let (mut run, mut rules, mut told) = (Run::new(script), Vec::new(), Vec::new());
-    while let Some(record) = run.step(script, until) {
-        let server = record.followed.server.map(|id| id.to_string()).unwrap_or_default();
-        if let Some(fault) = &record.followed.fault {
-            let place = place(fault.line, &fault.handler);
-            told.insert(0, format!("{}  {server} stopped at {place}: {}", record.time, fault.says));
-            return told;
-        }
-        if let Some(found) = &record.followed.deviation
-            && !rules.contains(&found.rule)
-            && rules.len() < MOST_RULES
-        {
-            rules.push(found.rule);
-            told.push(format!("{}  {server}, {}", record.time, differs(found, language)));
-        }
-        if scenario::limits::MOST_RECORDS <= record.number {
-            break;
-        }
-    }
-    told
-}
-
-/// The place where a server reached a limit of memory or depth. Such a run has no verdict: another machine
-/// may come further.
-pub(crate) fn limit(script: &Script, until: Time) -> Option<String> {
-    script.settings.own?;
-    let mut run = Run::new(script);
-    while let Some(record) = run.step(script, until) {
-        if let Some(fault) = &record.followed.fault {
-            let place = place(fault.line, &fault.handler);
-            return (fault.kind == "limit")
-                .then(|| format!("{}  {place}: {}", record.time, fault.says));
-        }
-    }
-    None
-}
-
-fn place(line: u32, handler: &str) -> String {
-    if line == 0 { format!("{handler} (given)") } else { format!("line {line}, {handler}") }
-}
-
-/// `line 30, requestVote: Raft answers otherwise: …`.
-fn differs(found: &Deviation, language: Language) -> String {
-    let says = match &found.fired {
-        Some(fired) => {
-            let told = scenario::explain(fired, language);
-            format!("{} -> {}", told.reason, told.consequence)
-        }
-        None => found.rule.sentence().to_owned(),
-    };
-    let place = place(found.line, &found.handler);
+    let (time, server, handler) = (suspect.time, found.server, found.handler);
     let (rule, section) = (found.rule.id(), found.rule.section());
-    let what = match found.what {
-        "disk" => "a crash now would lose what it promised; `currentTerm`, `votedFor` and `log` belong into `disk`".to_owned(),
-        "answer" => "Raft answers otherwise".to_owned(),
-        what => format!("Raft has another {what}"),
-    };
-    format!("{place}: {what}: {says} (`{rule}`, {section})")
+    format!("{time}  {server}, line {line}, {handler}: {what}: {says} (`{rule}`, {section})")
 }

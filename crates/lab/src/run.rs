@@ -2,7 +2,7 @@
 
 use crate::arguments::Run;
 use crate::input::Source;
-use crate::judge::{idle, verdict};
+use crate::judge::{Examined, examine};
 use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
 use report::{ClusterState, ServerState};
@@ -13,29 +13,32 @@ use std::fmt::Write;
 use std::process::ExitCode;
 
 pub(crate) fn run(asked: &Run) -> Outcome<ExitCode> {
-    let server = own::given(asked.server.as_deref())?;
-    let scenario = own::scenario(&Source::of(&asked.run)?, server)?;
-    let (played, language) = (scenario::play(&scenario), asked.language.of);
+    let (given, language) = (own::Server::given(asked.server.as_deref())?, asked.language.of);
+    let Examined { scenario, server, played, failures, remarks } =
+        examine(&Source::of(&asked.run)?, given.as_ref(), language)?;
     let state = described::state(&played.world, language);
-    let failure = verdict(&scenario, &played, language);
     if asked.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         say(&format!("{json}\n"))?;
+        failures.iter().for_each(|failed| eprintln!("{}", failed.told()));
     } else {
         let title = scenario.title.read(language);
         let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
         say(&(title + &summary(&state, &played.world, language)))?;
-        for idle in idle(&scenario, language) {
-            say(&format!("\n{idle}\n"))?;
+        if server.is_some() {
+            say(&format!("{:<14} {}\n", "tested", own::tested(server.as_ref())))?;
         }
-        for said in own::verdict(&scenario.script, scenario.end, language) {
-            say(&format!("\n{said}\n"))?;
+        if !sim::internal::console(&played.world).is_empty() {
+            say(&format!("{:<14} `raft-lab trace` shows the output\n", "console"))?;
         }
-        for failed in &failure {
+        for remark in remarks {
+            say(&format!("\n{remark}\n"))?;
+        }
+        for failed in &failures {
             say(&format!("\n{}\n", failed.told()))?;
         }
     }
-    Ok(if failure.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
+    Ok(if failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }
 
 fn summary(state: &ClusterState, world: &World, language: Language) -> String {

@@ -28,18 +28,32 @@ struct Header {
     scenario: String,
 }
 
+/// A record, with the console output and the exception of a user server.
+#[derive(Debug, Serialize)]
+struct Line<'a> {
+    #[serde(flatten)]
+    record: RunRecord,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    console: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    exception: Option<&'a str>,
+}
+
 pub(crate) fn trace(asked: &Trace) -> Outcome<ExitCode> {
-    let server = own::given(asked.server.as_deref())?;
-    let scenario = own::scenario(&Source::of(&asked.run)?, server)?;
-    if asked.shiviz {
-        say(&shiviz::log(&scenario))?;
-    } else if asked.tla {
-        say(&tla::behaviour(&scenario)?)?;
-    } else if asked.json {
-        json(&scenario, asked)?;
-    } else {
-        say(&scenario::trace(&scenario))?;
-    }
+    let (source, given) = (Source::of(&asked.run)?, own::Server::given(asked.server.as_deref())?);
+    let scenario = source.scenario()?;
+    let server = own::Server::of(&source, &scenario, given.as_ref())?;
+    own::play(server.as_ref(), &scenario, |scenario| {
+        if asked.shiviz {
+            say(&shiviz::log(scenario))
+        } else if asked.tla {
+            say(&tla::behaviour(scenario)?)
+        } else if asked.json {
+            json(scenario, asked)
+        } else {
+            say(&scenario::trace(scenario))
+        }
+    })??;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -66,7 +80,12 @@ fn json(scenario: &Scenario, asked: &Trace) -> Outcome {
             before.clone_from(server.node().log());
             Some(change)
         });
-        say(&line(&RunRecord { log, ..described::last_record(world, language) })?)?;
+        let printed = sim::internal::printed_in(world, world.record().number);
+        say(&line(&Line {
+            record: RunRecord { log, ..described::last_record(world, language) },
+            console: printed.iter().map(|it| &*it.value).collect(),
+            exception: world.record().followed.fault.as_ref().map(|it| it.says.as_str()),
+        })?)?;
         if scenario::limits::MOST_RECORDS <= run.world().record().number {
             return Err(format!(
                 "the run has more than {} records",

@@ -1,9 +1,14 @@
 //! Somebody's own server, from `new` to the run that breaks it and the server that holds.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+#[path = "../../own/tests/bugs/mod.rs"]
+mod bugs;
+
 use std::fs;
-use std::path::Path;
-use std::process::Command;
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use workshop::{Kept, Msg, Request, Sheet, Workshop};
 
 /// The exit code, the output and the errors of a command in this folder.
 fn lab(folder: &Path, words: &[&str]) -> (i32, String, String) {
@@ -21,14 +26,12 @@ fn an_exercise_is_begun_broken_found_and_solved() {
     let lab = |words: &[&str]| lab(&folder, words);
 
     let (code, told, _) = lab(&["new", "my.js", "--server", "vote"]);
-    assert!(
-        code == 0 && told.contains("raft-lab check my.raft my-2.raft my-3.raft --server my.js")
-    );
+    assert!(code == 0 && told.contains("raft-lab check my.raft my-2.raft my-3.raft"));
     let (code, _, why) = lab(&["new", "my.js", "--server", "log"]);
     assert!(code != 0 && why.contains("is there already"), "{why}");
     let (code, told, _) = lab(&["check", "my.raft", "--server", "my.js"]);
     assert!(code == 1 && told.contains("both lead term 1"), "{told}");
-    assert!(told.contains("`waits-for-disk`") && told.contains("line 7, requestVote"), "{told}");
+    assert!(told.contains("`one-vote-per-term`") && told.contains("line 7, requestVote"), "{told}");
     let (_, told, why) = lab(&["check", "my.js"]);
     assert!((told + &why).contains("`--server my.js` runs it"));
 
@@ -55,19 +58,137 @@ fn a_server_that_reaches_a_limit_gets_no_verdict() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("limits");
     drop(fs::remove_dir_all(&folder));
     fs::create_dir_all(&folder).unwrap();
-    let run = "raft-scenario 1\nservers 3\nat 500ms put x 1\nexpect finally S1 has x = 1\nend 1s\n";
+    let run = "raft-scenario 1\nservers 3\nat 500ms put x 1\nend 1s\n";
     fs::write(folder.join("a.raft"), run).unwrap();
     let place = "    const mine = this.lastEntry()\n";
     for more in [
         "const deep = n => deep(n + 1) + 1; deep(0)",
         "const all = []; for (;;) all.push(new Array(1000).fill(1))",
+        "for (;;) this.log.push({ term: 1 })",
+        "const all = []; while (!all.includes(9)) all.push(1)",
     ] {
         fs::write(folder.join("s.js"), own::SERVER.replacen(place, &format!("{more}\n{place}"), 1))
             .unwrap();
         let (code, told, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
         assert!(
-            code == 1 && told.contains("found no verdict: ") && told.contains("line 2"),
+            code == 1 && told.contains("found no verdict: ") && told.contains("requestVote: "),
             "{told}"
+        );
+    }
+}
+
+/// A folder with `s.js`, and with `a.raft`, which has three servers and these lines.
+fn prepared(name: &str, code: &str, lines: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    drop(fs::remove_dir_all(&folder));
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("s.js"), code).unwrap();
+    fs::write(folder.join("a.raft"), format!("raft-scenario 1\nservers 3\n{lines}\n")).unwrap();
+    folder
+}
+
+#[test]
+fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
+    let throws = "server({\nheartbeat() { throw new Error('todo') } })";
+    for (code, lines, exit, element, says) in [
+        (throws, "end 1ms", 1, "<failure", "todo"),
+        ("", "", 2, "<error", "never calls `server`"),
+        (throws, "", 1, "<failure", "line 2, requestVoteReply: todo"),
+        ("server({ heartbeat() { for (;;); } })", "", 1, "<error", "no verdict"),
+        (
+            throws,
+            "Require heartbeat, requestvote\nend 1ms",
+            1,
+            "<failure",
+            "the handler `requestVote`",
+        ),
+        (own::SERVER, "at 500ms add S4", 1, "<error", "membership changes"),
+    ] {
+        let folder = prepared("absent", code, lines);
+        let (code, told, why) =
+            lab(&folder, &["check", "a.raft", "--server", "s.js", "--junit", "r.xml"]);
+        let report = fs::read_to_string(folder.join("r.xml")).unwrap();
+        assert!(code == exit && report.contains(element) && report.contains(says), "{report}");
+        assert!((told + &why).contains(says));
+        assert_eq!(lab(&folder, &["run", "a.raft", "--server", "s.js"]).0, exit);
+    }
+}
+
+#[test]
+fn a_pass_names_the_handlers_and_a_required_server_must_be_given() {
+    let folder = prepared("tested", own::EXERCISES[2].code, "require server");
+    let (code, told, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
+    assert!(
+        code == 0
+            && told.contains("tested: s.js (appendEntries); from the reference server: every"),
+        "{told}"
+    );
+    let (code, told, _) = lab(&folder, &["check", "a.raft"]);
+    assert!(code == 1 && told.contains("line 3: expected a user server"), "{told}");
+}
+
+#[test]
+fn a_failure_that_is_found_after_the_deadline_is_reported() {
+    let folder = prepared("deadline", "server({ electionTimeout() { throw 1 } })", "");
+    let (code, found, told) =
+        lab(&folder, &["find", "a.raft", "--server", "s.js", "--seconds", "0"]);
+    assert!(code == 1 && found.contains("# exception"), "{told}");
+}
+
+#[test]
+fn a_trace_has_the_console_output_by_server_and_time() {
+    let code =
+        "server({ electionTimeout() { console.log('%s has', this.id, new Map([[1, [2]]])) } })";
+    let folder = prepared("console", code, "at 5ms timeout S2\nend 6ms");
+    let (_, text, _) = lab(&folder, &["trace", "a.raft", "--server", "s.js"]);
+    assert!(text.contains("5ms] S2  console: S2 has Map {1 => [2]}"), "{text}");
+    let (_, json, _) = lab(&folder, &["trace", "a.raft", "--server", "s.js", "--json"]);
+    assert!(json.contains(r#""console":["S2 has Map {1 => [2]}"]"#), "{json}");
+}
+
+/// The violated property, the line and the rule that a search in the page shows.
+fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
+    let (mut page, _) =
+        Workshop::open("own/all", 1, |_| Kept { code: Some(code.into()), is_done: false });
+    let Some(Request::Work(jobs)) = page.update(Msg::Search).pop() else { panic!("no job") };
+    jobs[0].run(&mut |news| {
+        page.update(Msg::Hear(news)).iter().all(|it| !matches!(it, Request::Work(_)))
+    });
+    while page.is_moving() {
+        page.update(Msg::Tick(1_000.0));
+    }
+    let (rule, _) =
+        Sheet::of(&page, scenario::Language::ENGLISH).proof.unwrap().rule.unwrap_or_default();
+    let Some(Request::Lab(run)) = page.update(Msg::Lab).pop() else { panic!("no run") };
+    let violation = run.0.timeline().world().record().followed.violations.first();
+    (violation.map(|it| it.property.id()), page.blamed_line().unwrap(), rule)
+}
+
+#[test]
+fn the_page_and_the_terminal_blame_the_same_line_and_rule_for_each_planted_bug() {
+    for bugs::Bug { name, code, blame } in bugs::all() {
+        let Some((rule, text)) = blame else { continue };
+        let mut find = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
+        find.args(["find", "--server", "s.js", "--json", "--jobs", "1", "--records", "2000000"]);
+        find.current_dir(prepared("planted", &code, ""))
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null());
+        let mut find = find.spawn().unwrap();
+        let first = BufReader::new(find.stdout.take().unwrap()).lines().next().unwrap().unwrap();
+        find.kill().and_then(|()| find.wait()).unwrap();
+        let found: serde_json::Value = serde_json::from_str(&first).unwrap();
+        assert_eq!(found["rule"], rule, "{name}");
+
+        let (property, line, cited) = verdict_of_the_page(&code);
+        assert_eq!(
+            (property, Some(line.into())),
+            (found["property"].as_str(), found["line"].as_u64()),
+            "{name}"
+        );
+        assert!(cited.contains(&format!(" {rule} (")), "{name}: {cited}");
+        assert!(
+            code.lines().nth(line as usize - 1).unwrap().contains(&text),
+            "{name}: line {line}"
         );
     }
 }

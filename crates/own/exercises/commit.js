@@ -1,26 +1,31 @@
-// Exercise 3: when is it safe? A follower has taken over entries, and this function decides what is
-// committed. It counts copies. The rest of the server is given.
 server({
-  heartbeat() {
-    for (const peer of this.others) {
-      const prevLogIndex = this.nextIndex[peer] - 1
-      send(peer, "appendEntries", {
-        prevLogIndex,
-        prevLogTerm: this.log[prevLogIndex].term,
-        entries: this.log.slice(prevLogIndex + 1, prevLogIndex + 2), // one at a time
-        leaderCommit: this.commitIndex,
-      })
+  appendEntriesReply({ success }, asked, peer) {
+    if (this.role !== "leader") return
+    if (asked.term !== this.currentTerm) return
+    this.notePeer(success, asked, peer)
+    for (let n = this.commitIndex + 1; this.log[n]; n++) {
+      const has = other => this.matchIndex[other] >= n
+      const copies = 1 + this.others.filter(has).length
+      if (copies > this.servers / 2) this.commitIndex = n
     }
   },
 
-  appendEntriesReply({ success }, asked, peer) {
-    if (this.role !== "leader" || asked.term !== this.currentTerm) return
-    const match = asked.prevLogIndex + asked.entries.length
-    if (success) this.matchIndex[peer] = Math.max(this.matchIndex[peer], match)
-    this.nextIndex[peer] = success ? this.matchIndex[peer] + 1 : Math.max(1, asked.prevLogIndex)
-    for (let n = this.log.length - 1; n > this.commitIndex; n--) {
-      const copies = 1 + this.others.filter(other => this.matchIndex[other] >= n).length
-      if (copies > this.servers / 2) this.commitIndex = n
+  notePeer(success, { prevLogIndex, entries }, peer) {
+    const match = success ? prevLogIndex + entries.length : 0
+    const known = Math.max(this.matchIndex[peer], match)
+    this.matchIndex[peer] = known
+    this.nextIndex[peer] = Math.max(known + 1, prevLogIndex)
+  },
+
+  heartbeat() {
+    for (const peer of this.others) {
+      const next = this.nextIndex[peer]
+      send(peer, "appendEntries", {
+        prevLogIndex: next - 1,
+        prevLogTerm: this.log[next - 1].term,
+        entries: this.log.slice(next, next + 1),
+        leaderCommit: this.commitIndex,
+      })
     }
   },
 })

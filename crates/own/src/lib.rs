@@ -6,57 +6,31 @@
 //!
 //! Invariant: no file makes it panic, and nothing fails in silence: a mistake is part of the record.
 
-#[cfg(target_arch = "wasm32")]
-mod browser;
-mod compare;
-mod engine;
-mod event;
-mod interpreter;
-mod memory;
-#[cfg(not(target_arch = "wasm32"))]
-mod native;
-mod program;
+mod exercises;
+mod host;
+mod js;
+mod judge;
+mod prepared;
 mod refused;
 pub mod tokens;
-mod trail;
-mod wire;
 
-pub use engine::SERVER;
-pub use program::OwnServer;
+pub use exercises::{EXERCISES, Exercise};
+pub use host::program::OwnServer;
+pub use js::engine::SERVER;
+pub use judge::trail::Trail;
 pub use refused::Refused;
-pub use trail::Trail;
 
-/// The beginning of a server, and the scenarios that test it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Exercise {
-    /// The name.
-    pub name: &'static str,
-    /// The text to start from. What it lacks is given.
-    pub code: &'static str,
-    /// The scenarios by which it is tested, the easiest first; none for the whole server.
-    pub tests: &'static [&'static str],
+/// Items for the other crates of this workspace. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::exercises::{COURSE, Task, standalone_server};
+    pub use crate::host::difference::{Difference, Part};
+    pub use crate::host::session::Session;
+    pub use crate::js::engine::Definition;
+    pub use crate::js::mistake::Mistake;
+    pub use crate::js::source::normalized;
+    pub use crate::judge::blame::{Blame, trail};
+    pub use crate::judge::evidence::{Ballot, Suspect};
+    pub use crate::judge::verdict::{Judgement, Outcome, judge, unsupported};
+    pub use crate::prepared::{FailedRun, first_failure};
 }
-
-/// The whole server, then the exercises in their order.
-pub const EXERCISES: [Exercise; 4] = [
-    Exercise { name: "whole", code: SERVER, tests: &[] },
-    Exercise {
-        name: "vote",
-        code: include_str!("../exercises/vote.js"),
-        tests: &[
-            include_str!("../exercises/vote.raft"),
-            include_str!("../exercises/vote-2.raft"),
-            include_str!("../exercises/vote-3.raft"),
-        ],
-    },
-    Exercise {
-        name: "log",
-        code: include_str!("../exercises/log.js"),
-        tests: &[include_str!("../exercises/log.raft")],
-    },
-    Exercise {
-        name: "commit",
-        code: include_str!("../exercises/commit.js"),
-        tests: &[include_str!("../exercises/commit.raft")],
-    },
-];

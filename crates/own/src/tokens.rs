@@ -1,11 +1,11 @@
-//! The tokens of JavaScript, as far as colours and the beginnings of statements need them.
+//! The tokens of JavaScript, as far as finding statements and module syntax needs them.
 
 /// The kind of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Token {
     /// A name or a keyword.
     Word,
-    /// A number or a string.
+    /// A number, a string or a regular expression.
     Value,
     /// A comment.
     Comment,
@@ -17,6 +17,8 @@ pub enum Token {
 
 /// The tokens of a text. Joined, they are the text.
 pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
+    // A slash after an operand divides; elsewhere it begins a regular expression.
+    let mut follows_operand = false;
     std::iter::from_fn(move || {
         let first = text.chars().next()?;
         let is_letter = |sign: char| sign.is_alphanumeric() || sign == '_' || sign == '$';
@@ -25,7 +27,12 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
             '/' if text.starts_with("/*") => {
                 (Token::Comment, text[2..].find("*/").map(|at| at + 4))
             }
-            '"' | '\'' | '`' => (Token::Value, end_of_string(text, first)),
+            '/' if !follows_operand && end_of_pattern(text).is_some() => {
+                (Token::Value, end_of_pattern(text))
+            }
+            '"' | '\'' | '`' => (Token::Value, end_of_string(text, &[first])),
+            '“' | '”' => (Token::Value, end_of_string(text, &['“', '”', '"'])),
+            '‘' | '’' => (Token::Value, end_of_string(text, &['‘', '’', '\''])),
             '0'..='9' => (Token::Value, text.find(|sign| !is_letter(sign))),
             _ if is_letter(first) => (Token::Word, text.find(|sign| !is_letter(sign))),
             _ if first.is_whitespace() => (Token::Space, Some(first.len_utf8())),
@@ -33,16 +40,38 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
         };
         let (piece, rest) = text.split_at(end.unwrap_or(text.len()));
         text = rest;
+        follows_operand = match token {
+            Token::Space | Token::Comment => follows_operand,
+            Token::Word | Token::Value => !["return", "typeof", "case"].contains(&piece),
+            Token::Sign => ")]}+-".contains(piece),
+        };
         Some((token, piece))
     })
 }
 
-fn end_of_string(text: &str, quote: char) -> Option<usize> {
-    let mut is_escaped = true;
-    let end = text.find(|sign| {
-        let ends = !is_escaped && (sign == quote || sign == '\n' && quote != '`');
-        is_escaped = !is_escaped && sign == '\\';
-        ends
+fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
+    // The open braces of a template's `${…}`, in which a backtick belongs to another template.
+    let (is_template, mut depth) = (quotes == ['`'], 0);
+    let (mut is_escaped, mut last) = (true, ' ');
+    let end = text.char_indices().find(|&(_, sign)| {
+        let sign = if is_escaped { ' ' } else { sign };
+        match sign {
+            '{' if is_template && (last == '$' || 0 < depth) => depth += 1,
+            '}' if 0 < depth => depth -= 1,
+            _ => {}
+        }
+        (is_escaped, last) = (sign == '\\', sign);
+        depth == 0 && quotes.contains(&sign) || sign == '\n' && !is_template
+    });
+    end.map(|(at, sign)| at + sign.len_utf8())
+}
+
+fn end_of_pattern(text: &str) -> Option<usize> {
+    let (mut is_escaped, mut is_in_class) = (true, false);
+    let end = text.lines().next()?.find(|sign| {
+        let sign = if is_escaped { ' ' } else { sign };
+        (is_escaped, is_in_class) = (sign == '\\', sign == '[' || is_in_class && sign != ']');
+        sign == '/' && !is_in_class
     });
     end.map(|at| at + 1)
 }

@@ -1,7 +1,7 @@
 //! A right server, mistakes that people make, and the same run everywhere.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use own::{EXERCISES, OwnServer, SERVER};
+use own::{OwnServer, SERVER};
 use raft::{NodeId, NodeSet};
 use scenario::Scenario;
 use sim::{Fault, Own, Run, Script, Settings, Time};
@@ -95,7 +95,8 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
         ("this.commitIndex = Math.max", "this.commitindex = Math.max", "field", "`commitIndex`"),
         ("this.role = \"candidate\"", "this.role = \"Candidate\"", "type", "\"candidate\""),
         ("this.commitIndex = n", "this.commitIndex = \"n\"", "type", "a whole number"),
-        ("this.votes = [this.id]", "this.votes = new Set([this.id])", "type", "an array"),
+        ("this.votedFor === null", "this.voteFor === null", "field", "`votedFor`"),
+        ("this.currentTerm, command }", "this.currentTerm, cmd: command }", "type", "unchanged"),
         ("return { success: true }", "return { ok: true }", "reply", "success: true"),
         ("    return { success: true }\n", "", "reply", "found no answer"),
         ("appendEntriesReply(", "appendEntryReply(", "handler", "`appendEntriesReply`"),
@@ -141,52 +142,6 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
 fn a_text_that_does_not_parse_is_refused_with_its_line() {
     let why = OwnServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
     assert!(0 < why.line, "{why}");
-}
-
-#[test]
-fn each_test_of_an_exercise_fails_until_its_fault_is_mended() {
-    let passes = |code: &str, test: &str| {
-        let mut scenario = scenario::parse(test).unwrap();
-        scenario.script.settings.own = Some(own(code));
-        scenario::check(&scenario).is_empty()
-    };
-    for exercise in EXERCISES {
-        for test in exercise.tests {
-            assert!(passes(SERVER, test), "{}: {test}", exercise.name);
-        }
-        assert!(exercise.tests.first().is_none_or(|test| !passes(exercise.code, test)));
-    }
-    // The steps of the first exercise: remember the vote, keep it, and compare the logs.
-    let [_, vote, ..] = EXERCISES;
-    let remembers = vote.code.replace(
-        "    if (term < this.currentTerm) return",
-        "    if (term < this.currentTerm || ![null, candidate].includes(this.votedFor)) return",
-    );
-    let remembers = remembers.replace(
-        "    return { voteGranted: true }",
-        "    this.votedFor = candidate\n    return { voteGranted: true }",
-    );
-    let keeps = remembers
-        .replace(", votedFor: null }", " }")
-        .replace("{ currentTerm: 0,", "{ currentTerm: 0, votedFor: null,");
-    let results =
-        |code: &str| -> Vec<bool> { vote.tests.iter().map(|test| passes(code, test)).collect() };
-    assert!(!results(vote.code)[0]);
-    assert_eq!(results(&remembers)[..2], [true, false]);
-    assert_eq!(results(&keeps), [true, true, false]);
-}
-
-#[test]
-fn a_field_that_is_only_read_must_be_there_too() {
-    let why = OwnServer::load(&SERVER.replace("this.votedFor === null", "this.voteFor === null"));
-    let why = why.unwrap_err();
-    assert!(
-        why.says.contains("`voteFor`") && why.says.contains("`votedFor`") && 0 < why.line,
-        "{why}"
-    );
-    // A field of another object is its own business.
-    let other = SERVER.replace("server({", "class Box { constructor() { this.logs = [] } size() { return this.logs.length } }\nserver({");
-    OwnServer::load(&other).unwrap();
 }
 
 #[test]

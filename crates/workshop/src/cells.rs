@@ -13,7 +13,7 @@ pub(crate) struct Cell {
     pub(crate) is_open: bool,
 }
 
-/// The cells of a file. Their borders stay where they are while somebody types.
+/// The cells of a file.
 #[derive(Debug, Default)]
 pub(crate) struct Cells(Vec<Cell>);
 
@@ -38,6 +38,15 @@ impl Cells {
         if !self.0.iter().any(|it| it.is_open) {
             self.open(1, true);
         }
+    }
+
+    /// The same after typing, which opens every cell that it changes.
+    pub(crate) fn retype(&mut self, code: &str, is_whole: bool) {
+        let old = self.0.clone();
+        self.follow(code, is_whole);
+        self.0
+            .iter_mut()
+            .for_each(|cell| cell.is_open |= old.iter().all(|it| it.text != cell.text));
     }
 
     pub(crate) fn code(&self) -> String {

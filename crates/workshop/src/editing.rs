@@ -2,11 +2,72 @@
 
 use crate::dots::Dots;
 use crate::state::{Phase, Request, Workshop};
+use own::internal::normalized;
 use own::tokens::tokens;
+
+/// The place in `Msg::Type` that stands for all cells.
+pub const WHOLE_FILE: usize = usize::MAX;
+/// The number of earlier versions that are kept.
+const MOST_EARLIER: usize = 10;
+/// The number of bytes from which one deletion or paste counts as replacing the code.
+const LARGE_EDIT: usize = 200;
+
+/// Adds a version to those that `Msg::Undo` brings back.
+pub fn archive(workshop: &mut Workshop, code: &str) {
+    if !code.trim().is_empty() && code != workshop.exercise.template {
+        workshop.earlier.retain(|it| it != code);
+        workshop.earlier.push(code.to_owned());
+        workshop.earlier.drain(..workshop.earlier.len().saturating_sub(MOST_EARLIER));
+    }
+}
+
+/// The earlier versions of the code, oldest first.
+#[must_use]
+pub fn earlier(workshop: &Workshop) -> &[String] {
+    &workshop.earlier
+}
+
+/// Takes over the code that another tab has stored. The code of a link stays in view.
+pub fn follow(workshop: &mut Workshop, code: String) -> Vec<Request> {
+    let mut requests = Vec::new();
+    let is_new = workshop.kept.code.replace(code.clone()).as_ref() != Some(&code);
+    if is_new && !workshop.is_borrowed {
+        // The other tab archives what it replaces, unless it never saw this tab's code.
+        if workshop.is_unsaved {
+            archive(workshop, &workshop.code.clone());
+        }
+        workshop.edit(&code, &mut requests);
+        workshop.edition += 1;
+        // Writing it back would overwrite that tab's next keystroke.
+        requests.retain(|it| !matches!(it, Request::Keep(_)));
+    }
+    requests
+}
+
+/// Notes whether the browser could store the code.
+pub const fn set_saved(workshop: &mut Workshop, is_saved: bool) {
+    workshop.is_unsaved = !is_saved;
+}
+
+/// The length of the part of `old` that an edit has replaced.
+fn replaced(old: &str, new: &str) -> usize {
+    let head = old.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
+    let tail = old.bytes().rev().zip(new.bytes().rev()).take_while(|(a, b)| a == b).count();
+    old.len().saturating_sub(head + tail)
+}
 
 impl Workshop {
     pub(crate) fn type_into(&mut self, place: usize, text: &str, out: &mut Vec<Request>) {
-        let text = plain(text);
+        if place == WHOLE_FILE {
+            // Indenting a block is a large edit too, but loses no line.
+            let lost = self.code.lines().filter(|line| !text.contains(line.trim()));
+            if LARGE_EDIT <= replaced(&self.code, text) && 0 < lost.count() {
+                archive(self, &self.code.clone());
+            }
+            self.cells.retype(text, self.exercise.is_whole());
+            return self.edit(text, out);
+        }
+        let text = normalized(text);
         if self.cells.is_file(&text) {
             self.replace(&text, out);
             self.written.clear();
@@ -29,7 +90,7 @@ impl Workshop {
     }
 
     pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
-        self.code = plain(code);
+        (self.code, self.keeps_vote) = (code.to_owned(), false);
         self.cells.follow(&self.code, self.exercise.is_whole());
         // The dots are about the code as it was.
         (self.typo, self.link, self.hunt.dots) = (None, None, Dots::default());
@@ -54,28 +115,40 @@ impl Workshop {
     pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
         // A text that a button wrote never takes the place of one that a person wrote.
         if code != self.code && self.code != self.written {
-            self.undo = Some(self.code.clone());
+            archive(self, &self.code.clone());
         }
-        self.edit(code, out);
+        self.edit(&normalized(code), out);
         self.written.clone_from(&self.code);
         self.edition += 1;
     }
 
-    /// Brings the earlier code back, and keeps this one if a person wrote it.
+    /// Brings the last earlier version back. This one becomes the oldest if a person wrote it, so that
+    /// repeating the step visits all of them.
     pub(crate) fn swap(&mut self, out: &mut Vec<Request>) {
-        if let Some(code) = self.undo.take() {
+        self.earlier.retain(|it| *it != self.code);
+        if let Some(code) = self.earlier.pop() {
+            let before = self.earlier.len();
             self.replace(&code, out);
+            self.earlier.rotate_left(before);
             self.written.clear();
         }
     }
 
     /// The code with the word that is meant in the place of the misspelt one.
-    pub(crate) fn corrected(&self) -> Option<String> {
+    pub(crate) fn corrected<'a>(&'a self) -> Option<String> {
         let (wrong, right) = self.failure()?.correction()?;
         // `this.server` is misspelt, and `server({` is not.
         let (is_field, mut last) = (self.code.contains(&format!(".{wrong}")), "");
-        let correct = |(_, piece)| {
-            let is_in_place = core::mem::replace(&mut last, piece) == "." || !is_field;
+        let (blamed, mut line) = (self.blamed_line()? as usize, 1);
+        let correct = |(_, piece): (_, &'a str)| {
+            line += piece.matches('\n').count();
+            let follows_dot = core::mem::replace(&mut last, piece) == ".";
+            // A name without its `this.` may be a key or a local variable in other lines.
+            let is_in_place = if right.starts_with("this.") {
+                line == blamed && !follows_dot
+            } else {
+                follows_dot || !is_field
+            };
             if is_in_place && piece.trim_matches(['"', '\'']) == wrong {
                 piece.replace(wrong, right)
             } else {
@@ -84,10 +157,4 @@ impl Workshop {
         };
         Some(tokens(&self.code).map(correct).collect()).filter(|code| *code != self.code)
     }
-}
-
-/// The text with the line ends and the quotes that JavaScript has here.
-fn plain(text: &str) -> String {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    text.replace(['“', '”'], "\"").replace(['‘', '’'], "'")
 }

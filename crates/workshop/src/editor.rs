@@ -1,11 +1,16 @@
 //! The editor as plain values: its cells, and the lines that matter now.
 
 use crate::dots::Dots;
-use crate::listing::{Line, listing};
 use crate::report::{Outcome, Report};
 use crate::state::{Phase, Workshop};
 use crate::texts::{say, text};
 use scenario::Language;
+
+/// The reference of the server API. The editor completes the names that begin its indented lines.
+pub const API: &str = include_str!("api.txt");
+
+/// A line, as pieces with their classes. The editor highlights by itself, so there is one plain piece.
+pub type Line = Vec<(&'static str, String)>;
 
 /// A cell of the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,9 +23,9 @@ pub struct CellView<'a> {
     pub text: &'a str,
     /// The number of its first line in the file.
     pub first: u32,
-    /// The coloured lines, each with true if the template has it.
+    /// The lines, each with true if the template has it.
     pub lines: Vec<(Line, bool)>,
-    /// A number that grows when a button changes the code: the field's own undo no longer fits then.
+    /// A number that grows when something other than typing changes the code.
     pub edition: u32,
     /// True if the code is shown.
     pub is_open: bool,
@@ -48,25 +53,24 @@ pub enum Tone {
     Wrong,
 }
 
-pub(crate) fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
+/// The sections of the code.
+#[must_use]
+pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
     let exercise = workshop.exercise;
     let is_given =
         |line: &str| !exercise.is_whole() && exercise.template.lines().any(|it| it == line);
-    let keeps_vote = |line: &str| {
-        let (fields, _) = line.split_once("//").unwrap_or((line, ""));
-        fields.starts_with("  disk:") && fields.contains("votedFor:") && !fields.contains("memory")
-    };
     let cells = workshop.cells.numbered().map(|(first, cell)| {
         let name = if cell.name.is_empty() { exercise.name } else { cell.name };
-        let is_saved = name == "disk" && cell.text.lines().any(keeps_vote);
+        let is_saved = name == "disk" && workshop.keeps_vote;
         CellView {
             title: text(language, &format!("cell-{name}")),
             note: if is_saved { text(language, "on-disk") } else { String::new() },
             text: &cell.text,
             first,
-            lines: listing(&cell.text)
-                .into_iter()
-                .zip(cell.text.split('\n').map(is_given))
+            lines: cell
+                .text
+                .split('\n')
+                .map(|line| (vec![("", line.to_owned())], is_given(line)))
                 .collect(),
             edition: workshop.edition,
             is_open: cell.is_open,
@@ -75,7 +79,21 @@ pub(crate) fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>
     cells.collect()
 }
 
-pub(crate) fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
+/// The last lines of console output up to the moment that is shown, each with its time and server.
+#[must_use]
+pub fn console(workshop: &Workshop) -> String {
+    const MOST: usize = 200;
+    let lines = workshop
+        .reel
+        .as_ref()
+        .map_or(&[][..], |it| sim::internal::console(it.play.timeline().world()));
+    let recent = lines.iter().skip(lines.len().saturating_sub(MOST));
+    recent.map(|it| format!("{} {} › {}\n", it.time, it.server, it.value)).collect()
+}
+
+/// The lines that matter now.
+#[must_use]
+pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
     if let Some((line, says)) = &workshop.typo {
         return vec![Mark { line: *line, says: says.clone(), tone: Tone::Wrong }];
     }
@@ -121,15 +139,9 @@ fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mar
     marks
 }
 
-/// The lines of the vote that keep a rule, each by what only it says.
 fn corrections(workshop: &Workshop, language: Language) -> Vec<Mark> {
-    let mark = |(words, key)| {
-        let is_it = |(line, _): &(&str, u32)| line.trim_start().starts_with(words);
-        let (_, line) = workshop.code.lines().zip(1..).find(is_it)?;
-        Some(Mark { line, says: text(language, key), tone: Tone::Right })
-    };
-    let rules = [("this.votedFor = candidate", "keeps-vote"), (": lastLogTerm <", "keeps-saved")];
-    rules.into_iter().filter_map(mark).collect()
+    let mark = |&(line, key)| Mark { line, says: text(language, key), tone: Tone::Right };
+    workshop.hunt.proven.iter().map(mark).collect()
 }
 
 fn vote(candidate: u8, is_yes: bool, language: Language) -> String {

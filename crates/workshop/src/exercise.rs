@@ -1,5 +1,6 @@
 //! The exercises: a text to start from, the runs that try it first, and the steps to a right server.
 
+use own::internal::{COURSE, Task};
 use scenario::Scenario;
 use sim::Time;
 
@@ -14,52 +15,17 @@ pub struct Exercise {
     pub(crate) stands: Time,
     /// The number of the server that has to answer then; 0 if it is no single one.
     pub(crate) asked: u8,
-    /// The runs that a search plays before its random ones. The first is that of the button.
+    /// The staged runs. The first is that of the button.
     runs: &'static [&'static str],
     steps: &'static str,
 }
 
-const BOTH_ASK: &str = include_str!("../exercises/both-ask.raft");
-const VOTER_CRASHES: &str = include_str!("../exercises/voter-crashes.raft");
-const SHORT_LOG: &str = include_str!("../exercises/short-log.raft");
-const LATE_MESSAGE: &str = include_str!("../exercises/late-message.raft");
-const FIGURE_8: &str = include_str!("../exercises/figure-8.raft");
-const LEADER_CRASHES: &str = include_str!("../exercises/leader-crashes.raft");
-
 /// All exercises, in their order.
 pub static EXERCISES: [Exercise; 4] = [
-    Exercise {
-        name: "1",
-        template: include_str!("../exercises/vote.js"),
-        stands: Time::ms(109),
-        asked: 3,
-        runs: &[BOTH_ASK, VOTER_CRASHES, SHORT_LOG],
-        steps: include_str!("../exercises/vote.txt"),
-    },
-    Exercise {
-        name: "2",
-        template: include_str!("../exercises/log.js"),
-        stands: Time::ms(158),
-        asked: 3,
-        runs: &[LATE_MESSAGE],
-        steps: include_str!("../exercises/log.txt"),
-    },
-    Exercise {
-        name: "3",
-        template: include_str!("../exercises/commit.js"),
-        stands: Time::ms(688),
-        asked: 1,
-        runs: &[FIGURE_8],
-        steps: include_str!("../exercises/commit.txt"),
-    },
-    Exercise {
-        name: "all",
-        template: own::SERVER,
-        stands: Time::ms(95),
-        asked: 0,
-        runs: &[LEADER_CRASHES, BOTH_ASK, VOTER_CRASHES, SHORT_LOG, LATE_MESSAGE, FIGURE_8],
-        steps: "",
-    },
+    Exercise::staged(&COURSE[0], Time::ms(109), 3),
+    Exercise::staged(&COURSE[1], Time::ms(158), 3),
+    Exercise::staged(&COURSE[2], Time::ms(688), 1),
+    Exercise::staged(&COURSE[3], Time::ms(95), 0),
 ];
 
 /// The correction of one mistake.
@@ -76,6 +42,17 @@ pub(crate) struct Step {
 }
 
 impl Exercise {
+    const fn staged(task: &Task, stands: Time, asked: u8) -> Self {
+        Self {
+            name: task.alias,
+            template: task.template,
+            stands,
+            asked,
+            runs: task.staged,
+            steps: task.steps,
+        }
+    }
+
     /// The exercise of this name.
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
         EXERCISES.iter().find(|it| it.name.eq_ignore_ascii_case(name))

@@ -1,10 +1,10 @@
 //! The work of a thread that can be ended: it reads the code, plays one run, or searches.
 
-use crate::exercise::Exercise;
 use crate::report::{Outcome, Report};
-use crate::trial::{printed, to_the_end, trial, with_server};
+use crate::trial::{printed, report, to_the_end, trial};
+use explore::internal::{is_at_limit, shrink};
 use explore::{Mix, Phase, Search, Wanted};
-use own::{OwnServer, Refused};
+use own::internal::{Mistake, Session, first_failure};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Span};
@@ -12,7 +12,6 @@ use sim::{Script, Span};
 /// The task of one thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Job {
-    pub(crate) exercise: String,
     pub(crate) code: String,
     /// The work.
     pub work: Work,
@@ -27,7 +26,7 @@ pub enum Work {
     Play(String),
     /// Play it to its end without a verdict: the laboratory shows any moment of it.
     PlayAll(String),
-    /// Play the runs of the exercise, then random clusters from this seed on.
+    /// Play the prepared runs, then random clusters from this seed on.
     Search(u32),
 }
 
@@ -50,37 +49,35 @@ const MOST_SHORTENING: u64 = 60_000;
 impl Job {
     /// Carries out the work, as long as `tell` returns true.
     pub fn run(&self, tell: &mut dyn FnMut(News) -> bool) {
-        let refused = |Refused { kind, line, says }| Some(Report::error(kind, says, line));
+        let refused = |Mistake { error, correction, .. }| {
+            Some(Report { correction, ..Report::error(error.kind, error.says, error.line) })
+        };
         if let Some(report) = self.result(tell).unwrap_or_else(refused) {
-            tell(News::Done(Box::new(report)));
+            let keeps_vote = !matches!(report.outcome, Outcome::Error(..))
+                && Session::new(&self.code).is_ok_and(|it| it.definition().keeps_vote());
+            tell(News::Done(Box::new(Report { keeps_vote, ..report })));
         }
     }
 
-    fn result(&self, tell: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Refused> {
-        let server = OwnServer::load(&self.code)?;
-        let prepared: Vec<Scenario> =
-            Exercise::named(&self.exercise).into_iter().flat_map(Exercise::runs).collect();
-        let play = |Scenario { script, end, .. }: &Scenario| {
-            let must_commit = prepared.iter().any(|it| (&it.script, it.end) == (script, *end));
-            // Each run has an engine of its own, as in the page: a file may have variables of its own.
-            let fresh = OwnServer::load(&self.code).unwrap_or(server);
-            trial(&self.code, &with_server(script, fresh), *end, must_commit)
-        };
-        Ok(match &self.work {
-            Work::Read => Some(Report::default()),
-            Work::Play(run) | Work::PlayAll(run) => Some(match scenario::parse(run) {
-                Ok(run) if matches!(self.work, Work::Play(_)) => play(&run),
-                Ok(run) => to_the_end(&with_server(&run.script, server), run.end),
+    fn result(&self, tell: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Mistake> {
+        let code = &self.code;
+        Ok(Some(match &self.work {
+            Work::Read => Session::new(code).map(|_| Report::default())?,
+            Work::Play(run) | Work::PlayAll(run) => match scenario::parse(run) {
+                Ok(run) if matches!(self.work, Work::Play(_)) => trial(code, &run)?,
+                Ok(run) => to_the_end(code, run)?,
                 Err(why) => Report::error("error", why.to_string(), 0),
-            }),
-            Work::Search(seed) => {
-                match prepared.iter().map(play).find(|it| it.outcome != Outcome::Holds) {
-                    Some(report) => Some(report),
-                    None => search(OwnServer::load_blind(&self.code)?, *seed, tell)
-                        .map(|(run, lengths)| repeated(Report { lengths, ..play(&run) })),
+            },
+            Work::Search(seed) => match first_failure(code)? {
+                Some(it) => Report { lengths: it.lengths, ..report(&it.run, it.judgement) },
+                None => {
+                    let Some((run, lengths)) = search(&Session::new(code)?, *seed, tell) else {
+                        return Ok(None);
+                    };
+                    repeated(Report { lengths, ..trial(code, &run)? })
                 }
-            }
-        })
+            },
+        }))
     }
 }
 
@@ -95,11 +92,11 @@ fn repeated(report: Report) -> Report {
 
 /// The first run that fails, shortened, and the number of acts in each run on the way there.
 fn search(
-    server: &'static OwnServer,
+    session: &Session,
     seed: u32,
     tell: &mut dyn FnMut(News) -> bool,
 ) -> Option<(Scenario, Vec<u32>)> {
-    let settings = with_server(&Script::default(), server).settings;
+    let settings = session.script(&Script::default()).settings;
     let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
     let (mut search, mut held) = (Search::new(wanted, u64::from(seed)), Vec::new());
     let mut progress = search.advance(1);
@@ -115,20 +112,8 @@ fn search(
         }
         progress = search.advance(1);
     }
-    let mut lengths = vec![search.shortest()?.script.acts.len() as u32];
-    tell(News::Shortens(lengths[0]));
-    let most = progress.records + MOST_SHORTENING;
-    while progress.phase != Phase::Searches && progress.records < most {
-        progress = search.advance(1);
-        if let Phase::Shortens { acts } = progress.phase {
-            lengths.push(acts as u32);
-        }
-    }
-    let found = search.shortest()?;
-    // A shortening that was given up or refused is not shown.
-    let last = found.script.acts.len() as u32;
-    lengths.retain(|acts| last < *acts);
-    lengths.dedup();
-    lengths.push(last);
-    Some((Scenario { script: found.script.clone(), end: found.at, ..Scenario::default() }, lengths))
+    let found = search.shortest()?.clone();
+    tell(News::Shortens(found.script.acts.len() as u32));
+    let (found, lengths) = shrink(found, if is_at_limit(&search) { 0 } else { MOST_SHORTENING });
+    Some((Scenario { script: found.script, end: found.at, ..Scenario::default() }, lengths))
 }

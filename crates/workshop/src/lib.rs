@@ -7,14 +7,12 @@
 
 #![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
 
-mod blame;
 mod cells;
 mod dots;
 mod editing;
 mod editor;
 mod exercise;
 mod job;
-mod listing;
 mod proof;
 mod reel;
 mod report;
@@ -27,11 +25,17 @@ mod trial;
 mod update;
 
 pub use dots::Dots;
-pub use editor::{CellView, Mark, Tone};
+pub use editor::{CellView, Line, Mark, Tone};
 pub use exercise::{EXERCISES, Exercise};
 pub use job::{Job, News, Work};
-pub use listing::Line;
 pub use proof::Proof;
 pub use sheet::{Choice, Sheet};
 pub use state::{Kept, Msg, Request, Workshop};
 pub use texts::text;
+
+/// Items for the other crates of this workspace. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
+    pub use crate::editor::{API, cells, console, marks};
+}

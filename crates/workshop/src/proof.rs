@@ -5,6 +5,7 @@ use crate::state::Workshop;
 use crate::texts::{say, text};
 use raft::Rule;
 use scenario::Language;
+use scenario::internal::HANDLERS;
 
 /// The evidence for a failure. Parts that it does not have are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,13 +24,12 @@ pub struct Proof {
     pub longer: Vec<u32>,
     /// The rule with its section, and its sentence in English.
     pub rule: Option<(String, &'static str)>,
-    /// The functions of the whole server, each with its line if it answered otherwise than Raft.
+    /// The blamed handler of the whole server, with the line.
     pub handlers: Vec<(&'static str, Option<u32>)>,
 }
 
 /// The most longer runs that are drawn.
 const MOST_LONGER: usize = 3;
-const HANDLERS: &str = "electionTimeout requestVote requestVoteReply command heartbeat appendEntries appendEntriesReply";
 
 impl Proof {
     pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
@@ -54,7 +54,6 @@ impl Proof {
             (title, acts.iter().map(|cue| scenario::mark(&cue.act, language)).collect())
         });
         let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
-        let differs = |name| (name, report.differs.iter().find(|it| it.0 == name).map(|it| it.1));
         let named = |rule: Rule| {
             format!(
                 "{} {} ({})",
@@ -70,9 +69,9 @@ impl Proof {
             faults,
             rule: Rule::from_id(&blame.rule).map(|rule| (named(rule), rule.sentence())),
             handlers: HANDLERS
-                .split(' ')
-                .filter(|_| workshop.exercise.is_whole())
-                .map(differs)
+                .into_iter()
+                .filter(|it| workshop.exercise.is_whole() && *it == blame.handler)
+                .map(|it| (it, Some(blame.line)))
                 .collect(),
             ..Self::default()
         }

@@ -13,8 +13,10 @@ pub struct Report {
     pub(crate) blame: Blame,
     /// The answers that decided an election: voter, candidate, term, and true for yes.
     pub(crate) answers: Vec<(u8, u8, u64, bool)>,
-    /// The functions that answered otherwise than Raft, each with its line.
-    pub(crate) differs: Vec<(String, u32)>,
+    /// A misspelt word and the intended one.
+    pub(crate) correction: Option<(String, String)>,
+    /// True if `votedFor` is in `disk`.
+    pub(crate) keeps_vote: bool,
     /// The lines that answered two candidates.
     pub(crate) replies: Vec<Reply>,
     /// The number of acts in each run on the way from the one that failed to this one.
@@ -38,8 +40,8 @@ pub(crate) enum Outcome {
     Holds,
     /// A property broke in the last record.
     Broken,
-    /// Nobody leads, or the leader commits nothing.
-    Stuck,
+    /// The cluster makes no progress: the key of the text that says how.
+    Stuck(String),
     /// A mistake ended a server: its kind, and the engine's words.
     Error(String, String),
 }
@@ -50,6 +52,7 @@ pub(crate) struct Blame {
     /// The key of a mistake that has a story of its own; may be empty.
     pub(crate) key: String,
     pub(crate) server: u8,
+    pub(crate) handler: String,
     pub(crate) line: u32,
     /// The rule that Raft follows there; may be empty.
     pub(crate) rule: String,
@@ -66,8 +69,6 @@ impl Report {
 
     /// The misspelt word and the one that is meant.
     pub(crate) fn correction(&self) -> Option<(&str, &str)> {
-        let Outcome::Error(_, says) = &self.outcome else { return None };
-        let (before, after) = says.split_once("Did you mean `")?;
-        before.split(['`', '"']).nth(1).zip(after.split('`').next())
+        self.correction.as_ref().map(|(wrong, right)| (wrong.as_str(), right.as_str()))
     }
 }

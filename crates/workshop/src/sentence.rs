@@ -33,7 +33,7 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
     let (blame, reel) = (&report.blame, workshop.reel.as_ref());
     let (leader, broken) = reel.map_or((None, None), |reel| reel.result);
-    let bracket = missing_bracket(&workshop.tried);
+    let (bracket_key, bracket) = unmatched_bracket(&workshop.tried).unwrap_or(("error", ""));
     let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
     let key = match &report.outcome {
         Outcome::Holds
@@ -48,15 +48,15 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
         }
         Outcome::Holds => "works".into(),
         Outcome::Error(kind, _)
-            if ["loop", "limit", "flood", "silence", "unsteady"].contains(&kind.as_str()) =>
+            if ["loop", "limit", "flood", "silence", "unsteady", "unsupported"]
+                .contains(&kind.as_str()) =>
         {
             kind.clone()
         }
         Outcome::Error(..) if report.correction().is_some() => "misspelt".into(),
-        Outcome::Error(..) if blame.server == 0 && bracket.is_some() => "bracket".into(),
+        Outcome::Error(..) if blame.server == 0 => bracket_key.into(),
         Outcome::Error(..) => "error".into(),
-        Outcome::Stuck if leader.is_none() => "no-leader".into(),
-        Outcome::Stuck => "no-progress".into(),
+        Outcome::Stuck(key) => key.clone(),
         Outcome::Broken if blame.key.is_empty() || blame.line == 0 => "broken".into(),
         Outcome::Broken => blame.key.clone(),
     };
@@ -71,12 +71,11 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
     };
     let differs = match Rule::from_id(&blame.rule) {
         None => "differs-nowhere",
-        Some(_) if blame.line == 0 => "differs-given",
         Some(_) => "differs",
     };
     let has_two = broken.is_some_and(|it| it.property == Property::ElectionSafety);
     let values: [(&str, &dyn Display); 13] = [
-        ("bracket", &bracket.unwrap_or_default()),
+        ("bracket", &bracket),
         ("voter", &name(report.answers.first().map_or(0, |it| it.0))),
         ("leader", &name(leader.map_or(0, raft::NodeId::number))),
         ("first", &candidate(0)),
@@ -96,14 +95,12 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
     say(language, &key, &[&values[..], &place].concat())
 }
 
-/// A bracket of which the code has fewer than of its partner.
-fn missing_bracket(code: &str) -> Option<&'static str> {
+/// The key of the text for a closing bracket that is missing or surplus, and that bracket.
+fn unmatched_bracket(code: &str) -> Option<(&'static str, &'static str)> {
     let count = |sign: &str| own::tokens::tokens(code).filter(|(_, it)| *it == sign).count();
     let mut pairs = [["(", ")"], ["{", "}"], ["[", "]"]].into_iter();
-    pairs
-        .find(|[opens, closes]| count(opens) != count(closes))?
-        .into_iter()
-        .min_by_key(|it| count(it))
+    let [opens, closes] = pairs.find(|[opens, closes]| count(opens) != count(closes))?;
+    Some((if count(closes) < count(opens) { "bracket" } else { "surplus-bracket" }, closes))
 }
 
 /// `3,412`.

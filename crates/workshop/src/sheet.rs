@@ -105,6 +105,7 @@ impl<'a> Sheet<'a> {
             buttons,
             tools: tools(workshop, language),
             notice: match &workshop.notice {
+                None if workshop.is_unsaved => text(language, "unsaved"),
                 Some(Notice::Text(key)) => text(language, key),
                 Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
                 None if workshop.is_borrowed => text(language, "borrowed"),
@@ -129,7 +130,8 @@ fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)
 
 fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
     let reel = workshop.reel.as_ref()?;
-    let has_indexes = workshop.exercise.name != "1" || workshop.hunt.faults.is_some();
+    let has_indexes = workshop.exercise.name != "1"
+        || matches!(&workshop.phase, Phase::Shows(report) if !report.lengths.is_empty());
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&reel.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
     let Some(report) = workshop.report().filter(|_| reel.is_at_stop()) else { return Some(scene) };
@@ -226,7 +228,7 @@ fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
         (true, "share", Msg::Share),
         (workshop.code != workshop.exercise.template, "start-over", Msg::StartOver),
         (workshop.is_borrowed, "adopt", Msg::Adopt),
-        (workshop.undo.is_some(), "undo", Msg::Undo),
+        (workshop.earlier.iter().any(|it| *it != workshop.code), "undo", Msg::Undo),
     ];
     all.into_iter().filter(|it| it.0).map(|(_, key, msg)| (text(language, key), msg)).collect()
 }

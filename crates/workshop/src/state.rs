@@ -25,8 +25,12 @@ pub struct Workshop {
     /// The code that a button wrote last.
     pub(crate) written: String,
     pub(crate) kept: Kept,
-    /// The code before a button replaced it.
-    pub(crate) undo: Option<String>,
+    /// The versions of the code that were replaced, oldest first.
+    pub(crate) earlier: Vec<String>,
+    /// True if the browser could not store the code.
+    pub(crate) is_unsaved: bool,
+    /// True if the code was seen to keep `votedFor` on disk.
+    pub(crate) keeps_vote: bool,
     /// True if the code came with a link, and is not the one that this browser keeps.
     pub(crate) is_borrowed: bool,
     /// The link whose run is being tried, and true if it asks for the laboratory.
@@ -71,6 +75,8 @@ pub(crate) struct Hunt {
     /// True if there was one: from then on the code is tried by a search.
     pub(crate) has_begun: bool,
     pub(crate) dots: Dots,
+    /// The lines that were seen to keep a rule, with the keys of their labels.
+    pub(crate) proven: Vec<(u32, &'static str)>,
     /// The number of the cluster that is watched.
     pub(crate) watched: usize,
     /// The number of faults in the cluster that failed, before it was shortened.

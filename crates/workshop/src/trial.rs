@@ -1,14 +1,12 @@
-//! One run with somebody's code, up to its first failure.
+//! The judge's findings as a report for the page.
 
-use crate::blame::Evidence;
-use crate::report::{Outcome, Report};
+use crate::report::{Blame, Outcome, Reply, Report};
+use explore::internal::Stall;
 use own::OwnServer;
-use raft::{NodeId, NodeSet};
+use own::internal::{self, Ballot, Judgement, Mistake, Outcome as Judged, Part, Session};
+use raft::{Body, NodeId, NodeSet, Rule};
 use scenario::Scenario;
-use sim::{Property, Run, Script, Span, Time, World};
-
-/// The time after a second vote within which it may crown a second leader, which is the better picture.
-const GRACE: Span = Span::ms(60);
+use sim::{Run, Script, Time};
 
 /// The script with this program on all servers.
 pub(crate) fn with_server(script: &Script, server: &'static OwnServer) -> Script {
@@ -23,82 +21,101 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
     scenario::print(&Scenario { script, end, ..Scenario::default() })
 }
 
-/// Plays a script that has the code's server. With `must_commit`, Raft has committed everything by its end.
-pub(crate) fn trial(code: &str, script: &Script, end: Time, must_commit: bool) -> Report {
-    let (mut run, mut evidence) = (Run::new(script), Evidence::default());
-    let (mut until, mut broken) = (end, None);
-    while let Some(record) = run.step(script, until) {
-        let at = (record.time.0, record.number);
-        if explore::MOST_RECORDS < record.number {
-            return Report::error("flood", String::new(), 0);
-        }
-        if let Some(fault) = &record.followed.fault {
-            let mut report = Report::error(fault.kind, fault.says.clone(), fault.line);
-            report.blame.server = record.followed.server.map_or(0, NodeId::number);
-            // The page must not play the event itself: it may be an endless loop.
-            return Report { run: printed(script.clone(), end), stops: (at.0, at.1 - 1), ..report };
-        }
-        evidence.add(record);
-        let Some(violation) = record.followed.violations.first() else { continue };
-        if broken.is_none() || violation.property == Property::ElectionSafety {
-            broken = Some((*violation, at, evidence.clone()));
-            until = record.time + GRACE;
-        }
-        if violation.property != Property::OneVotePerTerm {
-            break;
-        }
-    }
-    let world = run.world();
-    let (outcome, stops, evidence, violation) = match broken {
-        Some((violation, at, evidence)) => (Outcome::Broken, at, evidence, Some(violation)),
-        None => {
-            let is_late = must_commit
-                && !has_committed(world)
-                && evidence.has_other_answer()
-                && (world.leader().is_some() || ours_elects(script, end));
-            let is_stuck = is_late || explore::never_agrees(script, world);
-            let outcome = if is_stuck { Outcome::Stuck } else { Outcome::Holds };
-            (outcome, (end.0, world.record().number), evidence, None)
-        }
+/// Judges one run.
+pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
+    let judgement = internal::judge(code, &run.script, run.end, explore::MOST_RECORDS)?;
+    let reply = |Ballot { record, candidate, answer, .. }| {
+        let line = *internal::trail(code, &run.script, record, "answer")?.0.lines.last()?;
+        Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
     };
-    let run = printed(script.clone(), end.max(Time(stops.0)));
-    let mut report = Report { run, stops, outcome, ..Report::default() };
-    if report.outcome == Outcome::Holds {
-        report.answers = evidence.deciding_answers();
-    } else {
-        report.differs = evidence.differs().collect();
-        (report.blame, report.answers) = evidence.blame(violation, code, script);
-    }
-    if must_commit {
-        report.replies = evidence.replies(code, script);
-    }
-    report
+    let replies = judgement.contest.into_iter().flatten().filter_map(reply).collect();
+    Ok(Report { replies, ..report(run, judgement) })
 }
 
-/// Plays a script to its end, whatever fails in it.
-pub(crate) fn to_the_end(script: &Script, end: Time) -> Report {
-    let mut run = Run::new(script);
-    while run.step(script, end).is_some() {}
+pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
+    let Judgement { outcome, at: (time, record), blame, mut ballots, contest } = judgement;
+    let run = printed(run.script.clone(), run.end.max(time));
+    let outcome = match outcome {
+        Judged::Passed => {
+            ballots.extend(contest.into_iter().flatten());
+            Outcome::Holds
+        }
+        Judged::Violation(_) => Outcome::Broken,
+        Judged::Stalled(Stall::NoLeader) => Outcome::Stuck("no-leader".into()),
+        Judged::Stalled(Stall::Unstable) => Outcome::Stuck("unstable".into()),
+        Judged::Stalled(Stall::NotCommitted) => Outcome::Stuck("no-progress".into()),
+        Judged::TooLong => return Report::error("flood", String::new(), 0),
+        Judged::Unsupported(_) => return Report::error("unsupported", String::new(), 0),
+        Judged::Stopped { server, fault, correction } => {
+            // The page must not play an event that reached a limit. Others show their console output.
+            let stops = (time.0, record - u64::from(explore::internal::is_limit(&fault)));
+            let mut report = Report::error(fault.kind, fault.says, fault.line);
+            report.blame.server = server.number();
+            return Report { run, stops, correction, ..report };
+        }
+    };
+    let answer = |it: &Ballot| {
+        (it.voter.number(), it.candidate.number(), it.term.0, it.answer == Some(true))
+    };
     Report {
-        run: printed(script.clone(), end),
-        stops: (end.0, run.world().record().number),
+        run,
+        stops: (time.0, record),
+        outcome,
+        blame: blame.map(|it| story(it, ballots.len())).unwrap_or_default(),
+        answers: ballots.iter().map(answer).collect(),
         ..Report::default()
     }
 }
 
-/// True if our algorithm has a leader at the end of the same script.
-fn ours_elects(script: &Script, end: Time) -> bool {
-    let mut script = script.clone();
-    script.settings.own = None;
-    let mut run = Run::new(&script);
-    while run.step(&script, end).is_some() {}
-    run.world().leader().is_some()
+/// The blame with the key of its text, if the exercises have one for this mistake and number of votes.
+fn story(internal::Blame { suspect, line, knew }: internal::Blame, votes: usize) -> Blame {
+    let found = suspect.difference;
+    let key = match (found.part, found.rule, votes) {
+        (Part::Answer, Rule::VotedForAnother, 2) => "twice",
+        (Part::Disk("votedFor"), _, 2) => "forgot",
+        (Part::Answer, Rule::LogNotUpToDate, 1) => "lacks",
+        (Part::Log, Rule::HasEntries, _) => "cuts",
+        (Part::Answer, Rule::RefusesEntries, _) => "unchecked",
+        (Part::Commit, Rule::OldTermNotCounted, _) => "old-term",
+        _ => "",
+    };
+    let (handler, rule) = (found.handler.into(), found.rule.id().into());
+    Blame { key: key.into(), server: found.server.number(), handler, line, rule, knew }
 }
 
-/// True if somebody leads, and has committed all entries of its term.
-fn has_committed(world: &World) -> bool {
-    world.leader().and_then(|id| world.server(id)).is_some_and(|leader| {
-        let (node, last) = (leader.node(), leader.node().log().last_position());
-        last.index <= node.commit_index() || last.term < node.current_term()
-    })
+/// Plays a run to its end, whatever fails in it.
+pub(crate) fn to_the_end(
+    code: &str,
+    Scenario { script, end, .. }: Scenario,
+) -> Result<Report, Mistake> {
+    let session = Session::new(code)?;
+    let script = session.script(&script);
+    let mut run = Run::new(&script);
+    while run.step(&script, end).is_some() {}
+    let stops = (end.0, run.world().record().number);
+    Ok(Report { run: printed(script, end), stops, ..Report::default() })
+}
+
+/// The lines that record a vote and that refuse a stale log, with the keys of their labels. They are
+/// taken from the staged runs of the first exercise, which the code must have passed.
+pub(crate) fn proven_lines(code: &str) -> Vec<(u32, &'static str)> {
+    let vote = |run: Option<&&str>, candidate: u8| {
+        let (run, session) = (scenario::parse(run?).ok()?, Session::new(code).ok()?);
+        let script = session.script(&run.script);
+        let mut play = Run::new(&script);
+        loop {
+            let record = play.step(&script, run.end)?;
+            let message =
+                record.followed.message.as_ref().filter(|_| record.followed.server.is_some());
+            if message.is_some_and(|it| {
+                it.from.number() == candidate && matches!(it.body, Body::RequestVoteRequest { .. })
+            }) {
+                return Some(internal::trail(code, &script, record.number, "votedFor")?.0);
+            }
+        }
+    };
+    let runs = internal::COURSE[0].staged;
+    let records = vote(runs.first(), 1).and_then(|it| Some((it.changed?, "keeps-vote")));
+    let refuses = vote(runs.last(), 2).and_then(|it| Some((*it.lines.last()?, "keeps-saved")));
+    records.into_iter().chain(refuses).collect()
 }

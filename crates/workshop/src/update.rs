@@ -2,13 +2,14 @@
 
 use crate::cells::Cells;
 use crate::dots::Dots;
+use crate::editing::archive;
 use crate::exercise::{EXERCISES, Exercise};
 use crate::job::{Job, News, Work};
 use crate::reel::Reel;
 use crate::report::{Outcome, Report};
 use crate::share::{LONGEST_CODE, changed};
 use crate::state::{Help, Hunt, Kept, Msg, Notice, Phase, Request, Workshop};
-use crate::trial::printed;
+use crate::trial::{printed, proven_lines};
 use scenario::link::{LinkError, Replay};
 use scenario::{OpenError, OpenedRun, Run};
 use sim::Time;
@@ -39,7 +40,9 @@ impl Workshop {
             tried: String::new(),
             written: exercise.template.to_owned(),
             kept,
-            undo: None,
+            earlier: Vec::new(),
+            is_unsaved: false,
+            keeps_vote: false,
             is_borrowed: false,
             link: None,
             phase: Phase::Write,
@@ -69,7 +72,9 @@ impl Workshop {
         };
         let reading = link.lesson.as_ref().ok_or(LinkError::Typo)?;
         let code = changed(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
-        self.is_borrowed = core::mem::replace(&mut self.code, code) != self.code;
+        self.is_borrowed =
+            core::mem::replace(&mut self.code, code.replace("\r\n", "\n").replace('\r', "\n"))
+                != self.code;
         let end = Time::ms(u64::from(reading.note)).max(link.moment.time);
         let is_for_lab =
             !shown.is_empty() || Plan::MOST_COLUMNS < usize::from(link.script.settings.servers);
@@ -126,7 +131,8 @@ impl Workshop {
             Msg::StartOver => self.start_over(out),
             Msg::Undo => self.swap(out),
             Msg::Adopt => {
-                (self.undo, self.is_borrowed) = (self.kept.code.clone(), false);
+                archive(self, &self.kept.code.clone().unwrap_or_default());
+                self.is_borrowed = false;
                 self.edit(&self.code.clone(), out);
             }
             Msg::NoThread => {
@@ -150,7 +156,7 @@ impl Workshop {
     }
 
     fn job(&self, work: Work) -> Job {
-        Job { exercise: self.exercise.name.to_owned(), code: self.code.clone(), work }
+        Job { code: self.code.clone(), work }
     }
 
     fn start(
@@ -172,8 +178,12 @@ impl Workshop {
         if self.hunt.has_begun {
             return self.search(out);
         }
-        let first = self.exercise.runs().next();
-        self.start(Phase::Tries, first.map(|run| Work::Play(printed(run.script, run.end))), out);
+        // A failure from a link or the lab is tried again until it is fixed.
+        let is_other = self.reel.as_ref().is_some_and(|it| !it.is_first);
+        let failed =
+            self.failure().map(|it| it.run.clone()).filter(|it| is_other && !it.is_empty());
+        let first = || self.exercise.runs().next().map(|run| printed(run.script, run.end));
+        self.start(Phase::Tries, failed.or_else(first).map(Work::Play), out);
     }
 
     fn search(&mut self, out: &mut Vec<Request>) {
@@ -212,6 +222,9 @@ impl Workshop {
     }
 
     fn hear(&mut self, news: News, out: &mut Vec<Request>) {
+        if let News::Done(report) = &news {
+            self.keeps_vote = report.keeps_vote;
+        }
         match news {
             News::Done(report) if matches!(self.phase, Phase::Tries | Phase::Searches) => {
                 self.show(*report, out)
@@ -225,6 +238,10 @@ impl Workshop {
             News::Shortens(faults) => self.hunt.faults = self.hunt.faults.max(Some(faults)),
             News::Held(..) if self.hunt.faults.is_some() => {}
             News::Held(clusters) => {
+                if self.hunt.dots.count == 0 {
+                    // The prepared runs have passed, and a voter crashes in one of them.
+                    (self.keeps_vote, self.hunt.proven) = (true, proven_lines(&self.code));
+                }
                 clusters
                     .into_iter()
                     .for_each(|(elections, run)| self.hunt.dots.add(elections, run));
@@ -252,7 +269,7 @@ impl Workshop {
                 Outcome::Error(..) => stops.0,
                 _ if is_first => self.exercise.stands.min(stops.0),
                 Outcome::Holds => Time::ZERO,
-                Outcome::Broken | Outcome::Stuck => Time::ZERO + stops.0.since(BEFORE_FAILURE),
+                Outcome::Broken | Outcome::Stuck(_) => Time::ZERO + stops.0.since(BEFORE_FAILURE),
             };
             let mut reel = Reel::new(&self.code, &run, from, stops)?;
             reel.is_first = is_first;

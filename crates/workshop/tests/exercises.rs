@@ -185,6 +185,8 @@ fn a_mistake_in_the_code_is_marked_at_its_line() {
         ("while (!this.votedFor) {}", "S3 stopped at your line 4. A loop never ends."),
         ("this.requestVote({ term })", "no verdict"),
         ("if (this.votedFor) { // }", "A “}” is missing."),
+        ("if (this.votedFor)) return", "one “)” too many"),
+        ("if (votedFor) return", "line 4. There is no “votedFor”. Did you mean “this.votedFor”?"),
         ("if (term", "cannot start"),
         ("this.votedfor = candidate", "line 4. There is no “votedfor”. Did you mean “votedFor”?"),
     ] {
@@ -302,10 +304,10 @@ fn a_correction_changes_only_the_field_and_a_loop_that_ends_is_not_blamed() {
 }
 
 #[test]
-fn a_variable_outside_of_the_server_does_not_reach_from_one_run_into_the_next() {
+fn a_top_level_variable_is_lost_in_a_crash() {
     let line = "if (voted[this.id + term] || this.votedFor) return { voteGranted: false }; voted[this.id + term] = this.votedFor = candidate";
     let mut page = Page::open("own", Some(&format!("const voted = {{}}\n{}", with_line(line))));
-    page.says(Msg::Search, "S2 leads, but it lacks");
+    page.says(Msg::Search, "S3 crashed, and forgot its vote.");
 }
 
 #[test]
@@ -391,4 +393,28 @@ fn a_stopped_search_goes_on_with_other_clusters() {
     page.tell(Msg::Stop);
     page.says(page.sheet().buttons[0].1.clone(), "40 clusters");
     assert_ne!(format!("{:?}", page.requests.pop()), first);
+}
+
+#[test]
+fn a_tick_comes_from_behaviour_and_not_from_a_comment() {
+    for (field, is_ticked) in [("/* votedFor: null, */", false), ("\n    votedFor: null,", true)] {
+        let code = EXERCISES[0].template.replace("disk: {", &format!("disk: {{ {field}"));
+        let mut page = Page::open("own", Some(&code));
+        page.tell(Msg::Rest);
+        assert_eq!(!page.sheet().cells[1].note.is_empty(), is_ticked, "{field}");
+    }
+}
+
+#[test]
+fn every_version_that_was_started_over_can_be_brought_back() {
+    let versions = ["// one", "// two", "// three"].map(with_line);
+    let mut page = Page::open("own", None);
+    for code in &versions {
+        page.tell(Msg::Type(workshop::internal::WHOLE_FILE, code.clone()));
+        page.tell(Msg::StartOver);
+    }
+    for code in versions.iter().rev().cycle().take(4) {
+        page.tell(Msg::Undo);
+        assert_eq!(page.workshop.code(), code);
+    }
 }

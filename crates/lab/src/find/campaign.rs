@@ -1,6 +1,7 @@
 //! A search on several processors.
 
 use crate::{Outcome, interrupt};
+use explore::internal::{half_shortened, is_at_limit};
 use explore::{Found, Reached, Search, Wanted};
 use sim::{Script, Time};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -9,10 +10,10 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The number of records after which a thread looks whether it should stop.
-const SLICE: u64 = 50_000;
+const SLICE: u64 = 1_000;
 
 /// The time after which it looks whether a person wants it to end.
-const GLANCE: Duration = Duration::from_millis(100);
+const GLANCE: Duration = Duration::from_millis(20);
 
 /// A search on several processors, and perhaps on several machines.
 #[derive(Clone, Debug)]
@@ -31,7 +32,7 @@ pub(crate) struct Campaign {
 }
 
 /// The result of a search.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Result {
     pub(crate) shortest: Option<Found>,
     /// The time until the first run was found.
@@ -43,14 +44,15 @@ pub(crate) struct Result {
     pub(crate) reached: Reached,
 }
 
-/// A shorter run has fewer acts, then fewer servers, then ends earlier.
-fn length(found: &Found) -> (usize, u8, u64) {
-    (found.script.acts.len(), found.script.settings.servers, found.at.0)
+/// A shorter run has fewer acts, then fewer servers, then ends earlier. The seed decides a tie, so that
+/// the order in which threads report does not.
+fn length(found: &Found) -> (usize, u8, u64, u64) {
+    (found.script.acts.len(), found.script.settings.servers, found.at.0, found.script.seed)
 }
 
 impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
-    pub(crate) fn run(&self, mut tell: impl FnMut(&Found, Duration) -> Outcome) -> Outcome<Result> {
+    pub(crate) fn run(&self, mut tell: impl FnMut(&Found) -> Outcome) -> Outcome<Result> {
         let begin = Instant::now();
         let (stops, worlds, records) =
             (AtomicBool::new(false), AtomicU64::new(0), AtomicU64::new(0));
@@ -63,15 +65,21 @@ impl Campaign {
                 let (stops, worlds, records, reached) = (&stops, &worlds, &records, &reached);
                 scope.spawn(move || {
                     let (Some(mut search), mut last) = (self.search(seed), (0, 0)) else { return };
-                    while !stops.load(Ordering::Relaxed) && last.1 < self.records {
+                    while (last.1 == 0 || !stops.load(Ordering::Relaxed))
+                        && last.1 < self.records
+                        && !is_at_limit(&search)
+                    {
                         let progress = search.advance(SLICE.min(self.records - last.1));
                         worlds.fetch_add(progress.worlds - last.0, Ordering::Relaxed);
                         records.fetch_add(progress.records - last.1, Ordering::Relaxed);
                         last = (progress.worlds, progress.records);
                         if let Some(found) = search.shortest().filter(|_| progress.is_shorter) {
-                            // Nobody listens once the time is over.
+                            // The receiver is gone only after an output error.
                             drop(sender.send(found.clone()));
                         }
+                    }
+                    if let Some(found) = half_shortened(&search) {
+                        drop(sender.send(found.clone()));
                     }
                     let mut all = reached.lock().unwrap_or_else(PoisonError::into_inner);
                     *all = all.or(search.reached());
@@ -80,15 +88,19 @@ impl Campaign {
             // Once the last thread has ended, there is nothing to wait for.
             drop(sender);
             let mut told = Ok(());
-            while let Some(rest) = self.length.checked_sub(begin.elapsed()) {
-                let found = match finds.recv_timeout(rest.min(GLANCE)) {
+            // A thread may find a run in its last slice, so the loop ends only when all threads have.
+            loop {
+                if self.length <= begin.elapsed() || interrupt::is_asked() {
+                    stops.store(true, Ordering::Relaxed);
+                }
+                let found = match finds.recv_timeout(GLANCE) {
                     Ok(found) => found,
-                    Err(mpsc::RecvTimeoutError::Timeout) if !interrupt::is_asked() => continue,
-                    Err(_) => break,
+                    Err(mpsc::RecvTimeoutError::Timeout) => continue,
+                    Err(mpsc::RecvTimeoutError::Disconnected) => break,
                 };
                 if shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
-                    let after = *first.get_or_insert_with(|| begin.elapsed());
-                    told = tell(&found, after.max(begin.elapsed()));
+                    first.get_or_insert_with(|| begin.elapsed());
+                    told = tell(&found);
                     shortest = Some(found);
                 }
                 if told.is_err() {

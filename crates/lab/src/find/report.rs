@@ -1,10 +1,14 @@
 //! The output of a search.
 
 use super::campaign::Result;
+use super::finding::Finding;
 use explore::{Failure, Found};
+use own::internal::Session;
 use raft::Rule;
-use scenario::Language;
+use scenario::{Claim, Expect, Language, SourceLine};
 use serde::Serialize;
+use sim::Run;
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 /// A found run, as one line of JSON.
@@ -18,6 +22,13 @@ struct Line<'a> {
     /// The seconds until it was found.
     seconds: f64,
     scenario: &'a str,
+    /// The property, or `agreement`, `no progress`, `exception` or `no verdict`.
+    kind: &'static str,
+    /// The blamed line of a user server, and the rule that it misses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    line: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    rule: Option<&'static str>,
 }
 
 /// The last line of JSON.
@@ -26,29 +37,43 @@ struct Summary {
     found: bool,
     worlds: u64,
     records: u64,
+    jobs: usize,
     seconds: f64,
 }
 
 /// The run as a scenario that expects its failure.
-pub(super) fn scenario(found: &Found, code: &str) -> String {
+pub(super) fn scenario(Finding { found, kind, says, .. }: &Finding, code: &str) -> String {
     let remark = match found.failure {
-        Failure::Broken(_) => "",
-        Failure::Stuck => "# The servers never agree.\n",
+        Failure::Broken(_) => String::new(),
+        Failure::Stuck => format!("# {kind}: {says}\n"),
     };
     let mut told = view::finder::as_scenario(found);
     // The notes of our rules say nothing about another program.
-    if found.script.settings.own.is_none() {
+    if code.is_empty() {
         told = view::found::with_notes(told, Language::ENGLISH);
+    } else {
+        told.expects = violations(found, code);
     }
-    let text = scenario::print(&told) + remark;
+    let text = scenario::print(&told) + &remark;
     if code.is_empty() { text } else { format!("{text}\nprogram\n{code}") }
 }
 
-fn failure(found: &Found) -> String {
-    match &found.failure {
-        Failure::Broken(violation) => scenario::explain_violation(violation, Language::ENGLISH),
-        Failure::Stuck => "The servers never agree, although nothing disturbs them.".to_owned(),
+/// An expectation for each property that a user server violates in the run: `check` fails on any other.
+fn violations(found: &Found, code: &str) -> Vec<Expect> {
+    let session = found.failure.property().and_then(|_| Session::new(code).ok());
+    let Some(script) = session.as_ref().map(|it| it.script(&found.script)) else {
+        return Vec::new();
+    };
+    let (mut run, mut first) = (Run::new(&script), BTreeMap::new());
+    while let Some(record) = run.step(&script, found.at) {
+        for violation in &record.followed.violations {
+            first.entry(violation.property).or_insert(record.time);
+        }
     }
+    first
+        .into_iter()
+        .map(|(property, at)| Expect { line: SourceLine(0), claim: Claim::Breaks(at, property) })
+        .collect()
 }
 
 fn property(found: &Found) -> &'static str {
@@ -56,28 +81,32 @@ fn property(found: &Found) -> &'static str {
 }
 
 /// `0.3 s  5 acts  leader-completeness: …`.
-pub(super) fn news(found: &Found, after: Duration) -> String {
-    let (acts, property) = (found.script.acts.len(), property(found));
-    format!("{:.1} s  {acts} acts  {property}: {}", after.as_secs_f64(), failure(found))
+pub(super) fn news(Finding { found, kind, says, .. }: &Finding, after: Duration) -> String {
+    format!("{:.1} s  {} acts  {kind}: {says}", after.as_secs_f64(), found.script.acts.len())
 }
 
-pub(super) fn line(found: &Found, after: Duration, code: &str) -> String {
+pub(super) fn line(finding: &Finding, after: Duration, code: &str) -> String {
+    let Finding { found, kind, blame, .. } = finding;
     let off = found.script.settings.raft.off;
     let line = Line {
         off: Rule::ALL.iter().filter(|rule| off.contains(**rule)).map(|rule| rule.id()).collect(),
         property: found.failure.property().map(|property| property.id()),
         acts: found.script.acts.len(),
         seconds: after.as_secs_f64(),
-        scenario: &scenario(found, code),
+        scenario: &scenario(finding, code),
+        kind,
+        line: blame.as_ref().map(|it| it.line),
+        rule: blame.as_ref().map(|it| it.suspect.difference.rule.id()),
     };
     json(&line)
 }
 
-pub(super) fn summary(result: &Result) -> String {
+pub(super) fn summary(result: &Result, jobs: usize) -> String {
     json(&Summary {
         found: result.shortest.is_some(),
         worlds: result.worlds,
         records: result.records,
+        jobs,
         seconds: result.took.as_secs_f64(),
     })
 }
@@ -88,9 +117,12 @@ fn json(value: &impl Serialize) -> String {
 }
 
 /// The end of a search. Which rules decided says nothing about another program.
-pub(super) fn tally(result: &Result, is_own: bool) -> String {
+pub(super) fn tally(result: &Result, jobs: usize, is_own: bool) -> String {
+    if result.worlds == 0 && result.shortest.is_some() {
+        return "a prepared run did not pass, so no random clusters were played".to_owned();
+    }
     let rate = u128::from(result.worlds) * 1_000 / result.took.as_millis().max(1);
-    let clusters = format!("{} clusters, {rate} per second", result.worlds);
+    let clusters = format!("{} clusters, {rate} per second with --jobs {jobs}", result.worlds);
     if result.shortest.is_some() {
         return clusters;
     }

@@ -1,0 +1,95 @@
+//! A found run, replayed in a fresh engine and put into words.
+
+use crate::Outcome;
+use crate::own::{self, Server};
+use ::own::internal::{Blame, FailedRun, Judgement, Outcome as Judged, first_failure};
+use explore::internal::is_limit;
+use explore::{Failure, Found, MOST_RECORDS};
+use scenario::Language;
+use sim::Property;
+
+/// A run that does not pass.
+#[derive(Debug)]
+pub(super) struct Finding {
+    pub(super) found: Found,
+    /// The property, or a word for the kind of failure.
+    pub(super) kind: &'static str,
+    pub(super) says: String,
+    pub(super) blame: Option<Blame>,
+}
+
+impl Finding {
+    /// Describes a run of the search. `wanted` is the only property that counts, if there is one.
+    pub(super) fn of(
+        found: Found,
+        server: Option<&Server>,
+        wanted: Option<Property>,
+    ) -> Outcome<Self> {
+        let Some(server) = server else { return Ok(Self::unexplained(found)) };
+        let judgement = server.judge(&found.script, found.at, MOST_RECORDS)?;
+        if matches!(judgement.outcome, Judged::Violation(first) if wanted.is_some_and(|it| it != first.property))
+        {
+            return Ok(Self::unexplained(found));
+        }
+        Self::judged(found, server, judgement)
+    }
+
+    /// The first prepared run that the server does not pass.
+    pub(super) fn prepared(server: &Server) -> Outcome<Option<Self>> {
+        let failed = first_failure(&server.code).map_err(|why| server.refusal(&why))?;
+        let describe = |FailedRun { run, judgement, .. }| {
+            Self::judged(
+                Found { script: run.script, failure: Failure::Stuck, at: run.end },
+                server,
+                judgement,
+            )
+        };
+        failed.map(describe).transpose()
+    }
+
+    fn unexplained(found: Found) -> Self {
+        let (kind, says) = match &found.failure {
+            Failure::Broken(it) => {
+                (it.property.id(), scenario::explain_violation(it, Language::ENGLISH))
+            }
+            Failure::Stuck => {
+                ("agreement", "The servers never agree, although nothing disturbs them.".to_owned())
+            }
+        };
+        Self { found, kind, says, blame: None }
+    }
+
+    fn judged(mut found: Found, server: &Server, judgement: Judgement) -> Outcome<Self> {
+        let Judgement { outcome, at: (at, _), blame, .. } = judgement;
+        found.script.acts.retain(|cue| cue.at <= at);
+        (found.at, found.failure) = (at, Failure::Stuck);
+        let (kind, says) = match outcome {
+            Judged::Violation(violation) => {
+                found.failure = Failure::Broken(violation);
+                return Ok(Self { blame, ..Self::unexplained(found) });
+            }
+            Judged::Stalled(stall) => ("no progress", own::stall(stall).to_owned()),
+            Judged::Stopped { server: id, fault, .. } => (
+                if is_limit(&fault) { "no verdict" } else { "exception" },
+                server.stopped(id, at, &fault),
+            ),
+            Judged::TooLong => (
+                "no verdict",
+                format!(
+                    "the run has more than {MOST_RECORDS} records; check that not every reply causes a new request"
+                ),
+            ),
+            Judged::Unsupported(feature) => {
+                ("no verdict", format!("user servers do not support {feature}"))
+            }
+            Judged::Passed => {
+                let fix = "Keep all state in the server or in top-level variables, not on built-in objects";
+                return Err(format!(
+                    "{}: no verdict: a run failed in the search and passed when replayed. {fix}.",
+                    server.name
+                ));
+            }
+        };
+        Ok(Self { found, kind, says, blame })
+    }
+}

@@ -1,0 +1,60 @@
+//! The persistent state that the simulated disk does not model: the user's own fields, in `disk` and in
+//! log entries.
+//!
+//! Such a field needs no write of its own. A value is durable once all writes up to its event are, and
+//! the messages of that event wait for the same writes.
+
+use super::wire::{Commands, name};
+use raft::{Index, Node, Term};
+use sim::Note;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Extras {
+    durable: Option<Note>,
+    /// Later values of the fields, each with the number of writes that it waits for.
+    pending: VecDeque<(u64, Note)>,
+    /// The entries that have fields of their own, ascending.
+    entries: Arc<Vec<((Index, Term), Note)>>,
+}
+
+impl Extras {
+    pub(crate) fn write(&mut self, fields: Note, after: u64) {
+        self.pending.push_back((after, fields));
+    }
+
+    pub(crate) fn write_entry(&mut self, at: (Index, Term), entry: &str) {
+        let entries = Arc::make_mut(&mut self.entries);
+        match entries.binary_search_by_key(&at, |it| it.0) {
+            Ok(place) => entries[place].1 = entry.into(),
+            Err(place) => entries.insert(place, (at, entry.into())),
+        }
+    }
+
+    /// Notes that so many writes are complete.
+    pub(crate) fn sync(&mut self, done: u64) {
+        while let Some((_, fields)) = self.pending.pop_front_if(|(after, _)| *after <= done) {
+            self.durable = Some(fields);
+        }
+    }
+
+    /// The state that survives a crash after so many complete writes.
+    pub(crate) fn after_crash(&self, done: u64) -> Self {
+        let mut left = self.clone();
+        left.sync(done);
+        Self { pending: VecDeque::new(), ..left }
+    }
+
+    /// The contents of the disk as JSON, for a server that starts in the state of this node.
+    pub(crate) fn image(&self, node: &Node, commands: &Commands) -> String {
+        let entries = node.log().iter_from(Index(1)).map(|(index, entry)| {
+            let own = self.entries.binary_search_by_key(&(index, entry.term), |it| it.0);
+            own.map_or_else(|_| commands.entry(entry), |place| self.entries[place].1.to_string())
+        });
+        let log = entries.collect::<Vec<_>>().join(",");
+        let vote = node.voted_for().map_or("null".to_owned(), |id| format!("\"{}\"", name(id)));
+        let (term, extras) = (node.current_term().0, self.durable.as_deref().unwrap_or("null"));
+        format!(r#"{{"currentTerm":{term},"votedFor":{vote},"log":[{log}],"extras":{extras}}}"#)
+    }
+}

@@ -1,0 +1,234 @@
+//! The host's state for one user server, and the effects of that server's reports.
+
+use super::compare::Received;
+use super::disk::Extras;
+use super::event::{Event, THEN_REQUEST};
+use super::wire::{Commands, quoted};
+use crate::js::process::{Process, Step};
+use crate::js::report::{self, NewEntry, Report};
+use raft::{
+    Acting, Answer, Body, Conflict, Effect, Entries, Entry, Index, Input, Message, Mirror, Node,
+    NodeId, Payload, RequestId, Role, Round, Term, Timer, Verdict, Write, WriteId,
+};
+use sim::{Note, ProgramOut};
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// The memory of such a server, besides what its node shows.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Memory {
+    /// The program's state; none before its first event.
+    pub(crate) process: Option<Process>,
+    /// The last event.
+    pub(crate) last: Option<Arc<Step>>,
+    pub(crate) extras: Extras,
+    pub(crate) received: Received,
+    /// True if a mistake ended the process.
+    pub(crate) is_over: bool,
+    /// The messages that wait until so many writes are done: they rely on what is written.
+    pub(crate) outbox: VecDeque<(u64, Message, Note)>,
+    /// The numbers of the writes that were asked for, and that are done.
+    pub(crate) writes: (u64, u64),
+    /// The term and the vote that the disk was last asked to hold.
+    pub(crate) vote: Option<(Term, Option<NodeId>)>,
+    /// The last entry on disk.
+    pub(crate) durable: Index,
+    /// The clients' requests in the log, each with the index and the term of its entry.
+    pub(crate) waiting: VecDeque<(Index, Term, RequestId)>,
+    /// The leader that it heard last in this term.
+    pub(crate) leader: Option<NodeId>,
+}
+
+impl Memory {
+    /// Notes the leader whose request was accepted; a new term has none yet.
+    pub(crate) fn hear(&mut self, input: &Input, before: Term, now: Term) {
+        if let Input::Receive(Message {
+            from, body: Body::AppendEntriesRequest { .. }, term, ..
+        }) = input
+            && *term == now
+        {
+            self.leader = Some(*from);
+        } else if before < now {
+            self.leader = None;
+        }
+    }
+
+    /// Requests the disk writes for an event, and returns the change of the log.
+    pub(crate) fn persist(
+        &mut self,
+        report: &Report,
+        [has_term, has_vote, has_log]: [bool; 3],
+        commands: &Commands,
+        out: &mut dyn ProgramOut,
+    ) -> Option<(Index, Entries)> {
+        let vote =
+            (if has_term { report.term } else { Term(0) }, report.voted_for.filter(|_| has_vote));
+        if self.vote.replace(vote) != Some(vote) {
+            self.writes.0 += 1;
+            let (term, voted_for) = vote;
+            out.effect(Effect::Persist(
+                WriteId::Vote { term, voted_for },
+                Write::Vote { term, voted_for },
+            ));
+        }
+        let log = report.log.as_ref().map(|(previous, entries)| {
+            self.durable = self.durable.min(*previous);
+            let entries = entries.iter().zip(previous.0 + 1..);
+            let entries: Vec<Entry> =
+                entries.map(|(it, at)| self.entry(it, Index(at), commands)).collect();
+            (*previous, Entries::from(entries))
+        });
+        if let Some((previous, entries)) = log.clone().filter(|_| has_log) {
+            self.writes.0 += 1;
+            let id =
+                WriteId::Log { term: report.term, index: Index(previous.0 + entries.len() as u64) };
+            out.effect(Effect::Persist(id, Write::Entries { previous, entries }));
+        }
+        if let Some(fields) = &report.extras {
+            self.extras.write(Arc::clone(fields), self.writes.0);
+            self.extras.sync(self.writes.1);
+        }
+        log
+    }
+
+    /// The entry for the node. One without a client's command is a no-op.
+    fn entry(&mut self, new: &NewEntry, index: Index, commands: &Commands) -> Entry {
+        let (term, bytes) = (new.term, commands.bytes(&new.command));
+        if !new.encoded.is_empty() {
+            self.extras.write_entry((index, term), &new.encoded);
+        } else if bytes.is_none() && !new.command.is_empty() {
+            let json = format!(r#"{{"term":{},"command":{}}}"#, term.0, quoted(&new.command));
+            self.extras.write_entry((index, term), &json);
+        }
+        Entry { term, payload: bytes.map_or(Payload::Noop, Payload::Command) }
+    }
+
+    /// Shows the reported state in the node, switches its timers, and answers clients.
+    pub(crate) fn mirror(
+        &mut self,
+        node: &mut Node,
+        report: &Report,
+        log: Option<(Index, Entries)>,
+        out: &mut dyn ProgramOut,
+    ) {
+        let end = |(previous, entries): &(Index, Entries)| Index(previous.0 + entries.len() as u64);
+        let last = log.as_ref().map_or(node.log().last_index(), end);
+        let (led, leads) =
+            (matches!(node.role(), Role::Leader(_)), report.role == report::Role::Leader);
+        let acting = match report.role {
+            report::Role::Follower => Acting::Follower(self.leader),
+            report::Role::Candidate => Acting::Candidate(report.votes),
+            report::Role::Leader => {
+                let others = node.config().voters.iter().filter(|id| *id != node.id());
+                let peers = others.zip(&report.next_index).zip(&report.match_index);
+                let peers = peers.map(|((id, next), matched)| {
+                    (id, next.unwrap_or(last.next()), matched.unwrap_or_default())
+                });
+                Acting::Leader(peers.collect())
+            }
+        };
+        let Report { term, voted_for, mut commit_index, .. } = *report;
+        // A handler may assume that its writes are durable. Without followers, no message waits for them.
+        if node.config().voters.len() == 1 && self.writes.1 < self.writes.0 {
+            commit_index = commit_index.min(self.durable);
+        }
+        let (applied, durable) = (node.last_applied(), self.durable);
+        let last_applied = applied.max(commit_index.min(last));
+        node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
+        if led != leads {
+            let (stops, begins) = if leads {
+                (Timer::Election, Timer::Heartbeat)
+            } else {
+                (Timer::Heartbeat, Timer::Election)
+            };
+            out.effect(Effect::Stop(stops));
+            out.effect(Effect::Reset(begins));
+        }
+        if led && !leads {
+            self.waiting.drain(..).for_each(|(.., id)| {
+                out.effect(Effect::Reply(id, Answer::Unknown));
+            });
+        }
+        if applied < last_applied {
+            out.effect(Effect::Apply { first: applied.next(), last: last_applied });
+            while let Some((index, term, id)) =
+                self.waiting.pop_front_if(|(index, ..)| *index <= last_applied)
+            {
+                let is_it = node.log().term_at(index) == Some(term);
+                let answer = if is_it { Answer::Applied { index } } else { Answer::Unknown };
+                out.effect(Effect::Reply(id, answer));
+            }
+        }
+    }
+
+    /// Handles a completed write: the messages that relied on it go out.
+    pub(crate) fn persisted(&mut self, node: &mut Node, write: WriteId, out: &mut dyn ProgramOut) {
+        self.writes.1 += 1;
+        if let WriteId::Log { index, .. } = write {
+            self.durable = self.durable.max(index.min(node.log().last_index()));
+        }
+        let done = self.writes.1;
+        self.extras.sync(done);
+        while let Some((_, message, note)) = self.outbox.pop_front_if(|(after, ..)| *after <= done)
+        {
+            out.send(message, note);
+        }
+        if let Some(Ok(report)) = self.last.clone().as_ref().map(|it| &it.result)
+            && node.commit_index() < report.commit_index
+        {
+            self.mirror(node, report, None, out);
+        }
+    }
+
+    /// Restarts the election timer if asked to, and sends the event's requests and its reply.
+    pub(crate) fn send_all(
+        &mut self,
+        node: &Node,
+        event: &Event,
+        report: &Report,
+        out: &mut dyn ProgramOut,
+    ) {
+        if report.restarts_timer && report.role != report::Role::Leader {
+            out.effect(Effect::Reset(Timer::Election));
+        }
+        let from = node.id();
+        for &report::Request { to, term, position, append, ref json } in &report.requests {
+            let body = match append {
+                None => Body::RequestVoteRequest { last: position, disrupt: false },
+                Some((count, leader_commit)) => {
+                    let entries = node.log().entries_from(position.index.next(), count);
+                    Body::AppendEntriesRequest {
+                        previous: position,
+                        entries,
+                        leader_commit,
+                        round: Round::NONE,
+                    }
+                }
+            };
+            self.send(Message { from, to, term, body }, Arc::clone(json), out);
+        }
+        let (Some((is_yes, json)), Some(asked)) = (&report.reply, &event.asked) else { return };
+        let body = if event.handler == "requestVote" {
+            Body::RequestVoteResponse { granted: *is_yes }
+        } else {
+            let conflict = Conflict { term: None, first: Index(asked.before.max(1)) };
+            let refused = Verdict::Refused { previous: Index(asked.before), conflict };
+            let agreed = Verdict::Success { match_index: Index(asked.last) };
+            Body::AppendEntriesResponse {
+                verdict: if *is_yes { agreed } else { refused },
+                round: asked.round,
+            }
+        };
+        let note = [json, THEN_REQUEST, &asked.text].concat().into();
+        self.send(Message { from, to: asked.from, term: report.term, body }, note, out);
+    }
+
+    /// Sends a message once all writes so far are durable.
+    fn send(&mut self, message: Message, note: Note, out: &mut dyn ProgramOut) {
+        if self.writes.1 == self.writes.0 {
+            out.send(message, note);
+        } else {
+            self.outbox.push_back((self.writes.0, message, note));
+        }
+    }
+}

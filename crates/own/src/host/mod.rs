@@ -1,0 +1,10 @@
+//! The simulator's side: a user server as a [`sim::Program`].
+
+mod compare;
+pub(crate) mod difference;
+mod disk;
+mod event;
+mod memory;
+pub(crate) mod program;
+pub(crate) mod session;
+mod wire;

@@ -1,0 +1,286 @@
+//! The host: it hands events to somebody's server, and shows what became of it.
+
+use super::compare::Comparison;
+use super::difference::Difference;
+use super::event::Event;
+use super::memory::Memory;
+use super::wire::Commands;
+use crate::js::engine::Definition;
+use crate::js::mistake::Mistake;
+use crate::js::process::{Machine, Process};
+use crate::js::source::{line_with, normalized};
+use crate::refused::Refused;
+use raft::{Answer, Effect, Input, Node, NodeSet, Request, Role, Timer};
+use sim::{Deviation, Fault, Own, Program, ProgramOut};
+use std::cell::RefCell;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// Somebody's own server.
+#[derive(Debug)]
+pub struct OwnServer {
+    code: Mutex<String>,
+    pub(crate) definition: Definition,
+    commands: Commands,
+    mode: Mode,
+    findings: Mutex<Findings>,
+}
+
+/// The work that the host does besides running a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Plain,
+    /// Compares each event with Raft, and puts the first difference into the record.
+    Compared,
+    /// Collects all [`Findings`] for the judge.
+    Judged,
+}
+
+/// The details that a record has no room for.
+#[derive(Debug, Default)]
+pub(crate) struct Findings {
+    pub(crate) differences: Vec<Difference>,
+    pub(crate) mistake: Option<Mistake>,
+}
+
+thread_local! {
+    /// The engines of this thread. A program is never freed, so its address identifies it.
+    static MACHINES: RefCell<Vec<(*const OwnServer, Machine)>> = const { RefCell::new(Vec::new()) };
+}
+
+fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl OwnServer {
+    /// Reads a server. It is kept as long as the process runs, so that settings stay plain values.
+    ///
+    /// # Errors
+    /// The first mistake, with its line.
+    pub fn load(code: &str) -> Result<&'static Self, Refused> {
+        Self::read(code, Mode::Compared).map_err(|it| it.error)
+    }
+
+    /// The same, without asking our algorithm what it would have done: a search needs only the result.
+    ///
+    /// # Errors
+    /// The first mistake, with its line.
+    pub fn load_blind(code: &str) -> Result<&'static Self, Refused> {
+        Self::read(code, Mode::Plain).map_err(|it| it.error)
+    }
+
+    pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, Mistake> {
+        let code = normalized(code);
+        let machine = Machine::load(&code)?;
+        let (definition, commands) = (machine.engine.definition, Commands::default());
+        let server =
+            Self { code: code.into(), definition, commands, mode, findings: Mutex::default() };
+        let server = &*Box::leak(Box::new(server));
+        MACHINES.with_borrow_mut(|all| all.push((server, machine)));
+        Ok(server)
+    }
+
+    /// The setting by which these servers run it.
+    #[must_use]
+    pub const fn on(&'static self, servers: NodeSet) -> Own {
+        Own { program: self, servers }
+    }
+
+    /// Frees its engine in this thread. A run that goes on loads it again.
+    pub fn unload(&self) {
+        MACHINES.with_borrow_mut(|all| all.retain(|(server, _)| !std::ptr::eq(*server, self)));
+    }
+
+    /// Frees all but the struct itself. No run can go on.
+    pub(crate) fn close(&self) {
+        self.unload();
+        self.commands.clear();
+        *locked(&self.code) = String::new();
+    }
+
+    pub(crate) fn with<T>(&self, work: impl FnOnce(&mut Machine) -> T) -> Result<T, Mistake> {
+        MACHINES.with_borrow_mut(|all| {
+            let place = all
+                .iter()
+                .rposition(|(server, _)| std::ptr::eq(*server, self))
+                .unwrap_or(all.len());
+            if place == all.len() {
+                all.push((self, Machine::load(&locked(&self.code))?));
+            }
+            Ok(work(&mut all[place].1))
+        })
+    }
+
+    /// The findings since the last call.
+    pub(crate) fn take_findings(&self) -> Findings {
+        std::mem::take(&mut locked(&self.findings))
+    }
+}
+
+impl Program for OwnServer {
+    fn step(
+        &self,
+        memory: &mut sim::Memory,
+        node: &mut Node,
+        input: Input,
+        note: Option<&str>,
+        out: &mut dyn ProgramOut,
+    ) {
+        // Taken out, so that it is changed in place unless a keyframe shares it.
+        let kept = memory.take().and_then(|it| it.downcast::<Memory>().ok());
+        let mut kept = kept.unwrap_or_default();
+        let own = Arc::make_mut(&mut kept);
+        if own.vote.is_none() {
+            own.vote = Some((node.current_term(), node.voted_for()));
+            own.durable = node.log().last_index();
+        }
+        self.take(own, node, input, note, out);
+        *memory = Some(kept);
+    }
+
+    fn after_crash(&self, memory: &sim::Memory, lost_writes: usize) -> sim::Memory {
+        let own = memory.as_ref()?.downcast_ref::<Memory>()?;
+        let extras = own.extras.after_crash(own.writes.0.saturating_sub(lost_writes as u64));
+        Some(Arc::new(Memory { extras, ..Memory::default() }))
+    }
+
+    fn needs_atomic_writes(&self) -> bool {
+        self.definition.has_extras
+    }
+}
+
+impl OwnServer {
+    fn take(
+        &self,
+        own: &mut Memory,
+        node: &mut Node,
+        input: Input,
+        note: Option<&str>,
+        out: &mut dyn ProgramOut,
+    ) {
+        if own.is_over {
+            return;
+        }
+        let leads = matches!(node.role(), Role::Leader(_));
+        match input {
+            Input::Persisted(write) => own.persisted(node, write, out),
+            Input::Timeout(Timer::Election) => {
+                if !leads {
+                    let event = Event::of("electionTimeout", String::new());
+                    self.handle(own, node, &input, event, out);
+                }
+            }
+            Input::Timeout(Timer::Heartbeat) => {
+                if leads {
+                    out.effect(Effect::Reset(Timer::Heartbeat));
+                    let event = Event::of("heartbeat", String::new());
+                    self.handle(own, node, &input, event, out);
+                }
+            }
+            Input::Receive(ref message) => {
+                let text = self.commands.message(message, note);
+                if let Some(event) = text.and_then(|text| Event::received(message, text)) {
+                    self.handle(own, node, &input, event, out);
+                }
+            }
+            Input::Client(request) => self.serve(own, node, request, out),
+            Input::Clients(requests) => {
+                requests.into_iter().for_each(|one| self.serve(own, node, one, out));
+            }
+            Input::Read(id, _) | Input::Change(id, _) => {
+                out.effect(Effect::Reply(id, Answer::Refused));
+            }
+            Input::Transfer(_) | Input::Compact | Input::Settings(_) | Input::SnapshotTaken(..) => {
+            }
+        }
+    }
+
+    /// Hands a client's command to the server, if that leads.
+    fn serve(&self, own: &mut Memory, node: &mut Node, request: Request, out: &mut dyn ProgramOut) {
+        if !matches!(node.role(), Role::Leader(_)) {
+            let leader = own.leader.filter(|_| matches!(node.role(), Role::Follower(_)));
+            return out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
+        }
+        let arguments = self.commands.quoted(&request.command);
+        let (id, before) = (request.id, node.log().last_index());
+        own.waiting.push_back((before.next(), node.current_term(), id));
+        self.handle(own, node, &Input::Client(request), Event::of("command", arguments), out);
+        let is_last = own.waiting.back().is_some_and(|(.., last)| *last == id);
+        if node.log().last_index() <= before && is_last {
+            own.waiting.pop_back();
+            out.effect(Effect::Reply(id, Answer::Refused));
+        }
+    }
+
+    fn handle(
+        &self,
+        own: &mut Memory,
+        node: &mut Node,
+        input: &Input,
+        mut event: Event,
+        out: &mut dyn ProgramOut,
+    ) {
+        let (handler, on_disk) = (event.handler, self.definition.on_disk);
+        let before = (self.mode != Mode::Plain).then(|| (node.clone(), event.asked_in()));
+        let process = own.process.get_or_insert_with(|| {
+            let disk = own.extras.image(node, &self.commands);
+            Process::start(node.id(), node.config().voters.len(), &disk)
+        });
+        let step =
+            match self.with(|it| process.step(it, handler, std::mem::take(&mut event.arguments))) {
+                Ok(step) => step,
+                Err(mistake) => return self.stop(own, handler, &mistake, out),
+            };
+        let printed = step.result.as_ref().map_or_else(|(_, printed)| printed, |it| &it.printed);
+        printed.iter().for_each(|line| out.print(Arc::clone(line)));
+        let report = match &step.result {
+            Ok(report) => report,
+            Err((mistake, _)) => return self.stop(own, handler, mistake, out),
+        };
+        let is_first = own.last.replace(Arc::clone(&step)).is_none();
+        own.hear(input, node.current_term(), report.term);
+        let log = own.persist(report, on_disk, &self.commands, out);
+        own.mirror(node, report, log, out);
+        own.send_all(node, &event, report, out);
+
+        let Some((before, asked_in)) = &before else { return };
+        own.received.note(node, input, *asked_in);
+        let is_restored = is_first && self.definition.has_extras;
+        let received = &own.received;
+        let comparison = Comparison {
+            handler,
+            input,
+            before,
+            after: node,
+            report,
+            received,
+            on_disk,
+            is_restored,
+        };
+        let differences = comparison.differences();
+        if self.mode == Mode::Judged {
+            locked(&self.findings).differences.extend(differences);
+        } else if let Some(&Difference { part, rule, fired, .. }) = differences.first() {
+            let line = line_with(&locked(&self.code), &format!("{handler}(")).unwrap_or(0);
+            out.deviate(Deviation {
+                what: part.name(),
+                rule,
+                fired,
+                handler: handler.to_owned(),
+                line,
+            });
+        }
+    }
+
+    /// Stops a server after an exception.
+    fn stop(&self, own: &mut Memory, handler: &str, mistake: &Mistake, out: &mut dyn ProgramOut) {
+        own.is_over = true;
+        out.effect(Effect::Stop(Timer::Election));
+        out.effect(Effect::Stop(Timer::Heartbeat));
+        let Refused { kind, line, says } = mistake.error.clone();
+        let says = says.replace(char::is_control, " ");
+        out.fail(Fault { handler: handler.to_owned(), line, kind, says });
+        if self.mode == Mode::Judged {
+            locked(&self.findings).mistake = Some(mistake.clone());
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! Messages and entries as a server in JavaScript reads them.
+
+use raft::{Body, Entry, Message, NodeId, Payload, Verdict};
+use sim::{Asked, Command};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// A command as text: `x = 1`. The bytes of a text are those that a client sent.
+#[derive(Debug, Default)]
+pub(crate) struct Commands(Mutex<BTreeMap<String, Arc<[u8]>>>);
+
+impl Commands {
+    /// The text of a command, which leads back to its bytes.
+    pub(crate) fn text(&self, bytes: &Arc<[u8]>) -> String {
+        let text = match Asked::decode(bytes) {
+            Some(Asked::Command(command)) => told(&command),
+            Some(Asked::InSession(serial, command)) => format!("{} {serial:?}", told(&command)),
+            Some(Asked::Session(most)) => format!("session of {most}"),
+            None => format!("{bytes:?}"),
+        };
+        // A report has one value in each line.
+        let text = text.replace(char::is_control, " ");
+        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        all.entry(text.clone()).or_insert_with(|| Arc::clone(bytes));
+        text
+    }
+
+    /// The bytes of a text that [`Commands::text`] gave.
+    pub(crate) fn bytes(&self, text: &str) -> Option<Arc<[u8]>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).get(text).cloned()
+    }
+
+    pub(crate) fn clear(&self) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+
+    /// The text of a command as JSON.
+    pub(crate) fn quoted(&self, bytes: &Arc<[u8]>) -> String {
+        quoted(&self.text(bytes))
+    }
+
+    pub(crate) fn entry(&self, entry: &Entry) -> String {
+        let term = entry.term.0;
+        match &entry.payload {
+            Payload::Command(bytes) => {
+                format!(r#"{{"command":{},"term":{term}}}"#, self.quoted(bytes))
+            }
+            Payload::Noop | Payload::Configuration(_) => format!(r#"{{"term":{term}}}"#),
+        }
+    }
+
+    /// The text of a message. One of our own program says the same without a note.
+    pub(crate) fn message(&self, message: &Message, note: Option<&str>) -> Option<String> {
+        if let Some(note) = note {
+            return Some(note.to_owned());
+        }
+        let term = message.term.0;
+        let said = match &message.body {
+            Body::RequestVoteRequest { last, .. } => {
+                let (index, of) = (last.index.0, last.term.0);
+                format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{of}}}"#)
+            }
+            Body::AppendEntriesRequest { previous, entries, leader_commit, .. } => {
+                let entries: Vec<String> =
+                    entries.as_slice().iter().map(|entry| self.entry(entry)).collect();
+                let (index, of, entries, commit) =
+                    (previous.index.0, previous.term.0, entries.join(","), leader_commit.0);
+                format!(
+                    r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{of},"entries":[{entries}],"leaderCommit":{commit}}}"#
+                )
+            }
+            Body::RequestVoteResponse { granted } => {
+                format!(r#"{{"term":{term},"voteGranted":{granted}}},{{"term":{term}}}"#)
+            }
+            Body::AppendEntriesResponse { verdict, .. } => {
+                let (success, index) = match verdict {
+                    Verdict::Success { match_index } => (true, match_index.0),
+                    Verdict::Refused { previous, .. } => (false, previous.0),
+                };
+                let asked = format!(r#"{{"term":{term},"prevLogIndex":{index},"entries":[]}}"#);
+                format!(r#"{{"term":{term},"success":{success}}},{asked}"#)
+            }
+            Body::PreVoteRequest { .. }
+            | Body::PreVoteResponse { .. }
+            | Body::InstallSnapshotRequest { .. }
+            | Body::InstallSnapshotResponse { .. }
+            | Body::ReadIndexRequest { .. }
+            | Body::ReadIndexResponse { .. }
+            | Body::TimeoutNow
+            | Body::PaxosVoteRequest { .. }
+            | Body::PaxosVoteResponse { .. } => return None,
+        };
+        Some(said)
+    }
+}
+
+fn told(command: &Command) -> String {
+    if let Command::Put { key, value } = command {
+        return format!("{key} = {value}");
+    }
+    command.to_string()
+}
+
+/// `S3`.
+pub(crate) fn name(id: NodeId) -> String {
+    format!("S{}", id.number())
+}
+
+/// A text as JSON.
+pub(crate) fn quoted(text: &str) -> String {
+    let text = text.replace(char::is_control, " ");
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}

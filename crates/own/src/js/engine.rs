@@ -1,0 +1,113 @@
+//! An interpreter with the runtime, the reference server and the user's file in it.
+
+#[cfg(target_arch = "wasm32")]
+use super::browser::QuickJs;
+use super::interpreter::{Interpreter, Thrown};
+use super::mistake::{Mistake, OWN};
+#[cfg(not(target_arch = "wasm32"))]
+use super::native::QuickJs;
+use super::source::script;
+use scenario::internal::HANDLERS;
+
+/// A right server, to start from.
+pub const SERVER: &str = include_str!("../server.js");
+
+/// The modules of the runtime, each after those that it imports.
+const RUNTIME: [&str; 6] = [
+    include_str!("../runtime/errors.js"),
+    include_str!("../runtime/disk.js"),
+    include_str!("../runtime/builtins.js"),
+    include_str!("../runtime/definition.js"),
+    include_str!("../runtime/trail.js"),
+    include_str!("../runtime/events.js"),
+];
+
+/// The fields that Figure 2 keeps on stable storage.
+pub(crate) const PERSISTENT: [&str; 3] = ["currentTerm", "votedFor", "log"];
+
+/// The parts that a file defines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Definition {
+    /// True for each of [`HANDLERS`] that the user wrote.
+    handlers: [bool; HANDLERS.len()],
+    /// True for each of [`PERSISTENT`] that is in `disk`.
+    pub(crate) on_disk: [bool; 3],
+    /// True if `disk` has further fields.
+    pub(crate) has_extras: bool,
+}
+
+impl Definition {
+    /// True if `votedFor` is in `disk`.
+    #[must_use]
+    pub const fn keeps_vote(&self) -> bool {
+        self.on_disk[1]
+    }
+
+    /// True if the user wrote this handler; otherwise that of the reference server runs.
+    #[must_use]
+    pub fn defines(&self, handler: &str) -> bool {
+        HANDLERS.iter().zip(self.handlers).any(|(name, is_own)| is_own && *name == handler)
+    }
+}
+
+/// An engine with one file in it.
+pub(crate) struct Engine {
+    interpreter: QuickJs,
+    pub(crate) definition: Definition,
+    /// The server's fields and functions.
+    members: Vec<String>,
+    code: String,
+}
+
+impl Engine {
+    pub(crate) fn load(code: &str) -> Result<Self, Mistake> {
+        let script = script(code)?;
+        let load = || {
+            let interpreter = QuickJs::new()?;
+            interpreter.run("runtime.js", &runtime())?;
+            interpreter.run("given.js", SERVER)?;
+            let file = format!(
+                "__load(module => function () {{{script}\n;return __name => eval(__name)}})"
+            );
+            interpreter
+                .run(OWN, &file)
+                .map_err(|why| syntax_error(&interpreter, &script).unwrap_or(why))?;
+            let described = interpreter.call("__describe", &HANDLERS.join(" "))?;
+            Ok((interpreter, described))
+        };
+        let (interpreter, described) = load().map_err(|it| Mistake::of(it, code, "", &[]))?;
+        let names = |line| described.lines().nth(line).unwrap_or_default().split_whitespace();
+        let definition = Definition {
+            handlers: HANDLERS.map(|name| names(0).any(|it| it == name)),
+            on_disk: PERSISTENT.map(|name| names(1).any(|it| it == name)),
+            has_extras: names(1).any(|it| it != "role" && !PERSISTENT.contains(&it)),
+        };
+        let members = names(2).map(str::to_owned).collect();
+        Ok(Self { interpreter, definition, members, code: code.to_owned() })
+    }
+
+    /// Calls a function of the runtime on behalf of a handler, which may be empty.
+    pub(crate) fn call(
+        &self,
+        function: &str,
+        text: &str,
+        handler: &str,
+    ) -> Result<String, Mistake> {
+        let result = self.interpreter.call(function, text);
+        result.map_err(|it| Mistake::of(it, &self.code, handler, &self.members))
+    }
+}
+
+/// The runtime's modules, joined in one scope.
+fn runtime() -> String {
+    let lines = RUNTIME.iter().flat_map(|it| it.split_inclusive('\n'));
+    let lines =
+        lines.filter(|it| !it.starts_with("import ")).map(|it| it.trim_start_matches("export "));
+    format!("(() => {{{}}})()", lines.collect::<String>())
+}
+
+/// The syntax error of the bare file: inside a function, an unmatched bracket shows up elsewhere.
+fn syntax_error(interpreter: &QuickJs, script: &str) -> Option<Thrown> {
+    let thrown = interpreter.run(OWN, &format!("throw Error();{script}")).err();
+    thrown.filter(|it| !it.message.is_empty())
+}

@@ -1,0 +1,28 @@
+//! The contract of both builds of QuickJS: the native one, and the one that a page loads.
+
+/// The number of interrupts after which a call has run too long: ten million steps.
+pub(crate) const PATIENCE: u32 = 1_000;
+/// The memory of one program, in bytes.
+pub(crate) const MEMORY: usize = 16 << 20;
+
+/// An exception. Parts that it does not have are empty.
+#[derive(Debug, Default)]
+pub(crate) struct Thrown {
+    pub(crate) message: String,
+    pub(crate) stack: String,
+    /// A word in the line of the mistake.
+    pub(crate) near: String,
+    /// The kind of the mistake.
+    pub(crate) kind: String,
+    /// A misspelt word and the intended one, with a space between them.
+    pub(crate) correction: String,
+}
+
+/// JavaScript that reaches neither files nor network.
+pub(crate) trait Interpreter: Sized {
+    fn new() -> Result<Self, Thrown>;
+    /// Runs a file.
+    fn run(&self, name: &str, text: &str) -> Result<(), Thrown>;
+    /// Calls a global function from a text to a text.
+    fn call(&self, function: &str, text: &str) -> Result<String, Thrown>;
+}

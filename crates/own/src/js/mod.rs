@@ -1,0 +1,12 @@
+//! The JavaScript side: QuickJS, the user's file in it, and the servers that it runs.
+
+#[cfg(target_arch = "wasm32")]
+mod browser;
+pub(crate) mod engine;
+mod interpreter;
+pub(crate) mod mistake;
+#[cfg(not(target_arch = "wasm32"))]
+mod native;
+pub(crate) mod process;
+pub(crate) mod report;
+pub(crate) mod source;

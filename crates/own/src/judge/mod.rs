@@ -1,0 +1,7 @@
+//! The one judge of user servers. The page and `raft-lab` only put its findings into words.
+
+pub(crate) mod blame;
+pub(crate) mod evidence;
+mod marks;
+pub(crate) mod trail;
+pub(crate) mod verdict;

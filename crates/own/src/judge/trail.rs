@@ -1,0 +1,64 @@
+//! The lines that ran in one event, and the values that they could have used.
+
+use super::marks::marked;
+use crate::host::session::Session;
+use crate::js::source::normalized;
+use sim::{Run, Script, Time};
+
+/// The course of one event through somebody's file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Trail {
+    /// The lines at which a statement began, in their order.
+    pub lines: Vec<u32>,
+    /// The last line that changed the watched field.
+    pub changed: Option<u32>,
+    /// The arguments and the fields before the event: `this.votedFor`, `null`. The sender is `from`.
+    pub knew: Vec<(String, String)>,
+}
+
+impl Trail {
+    /// Plays a script again with a mark before each statement, and watches a field in this record. None
+    /// if the marks change the run, which is compared with the script's own.
+    #[must_use]
+    pub fn of(code: &str, script: &Script, record: u64, field: &str) -> Option<Self> {
+        Self::with_exception(code, script, record, field).map(|(trail, _)| trail)
+    }
+
+    /// The same, with the line of that record's exception, or 0. QuickJS records positions mostly at
+    /// calls, so the marks make its stack traces exact.
+    pub(crate) fn with_exception(
+        code: &str,
+        script: &Script,
+        record: u64,
+        field: &str,
+    ) -> Option<(Self, u32)> {
+        let session = Session::new(&marked(&normalized(code))).ok()?;
+        let ask =
+            |function, text| session.0.with(|it| it.engine.call(function, text, "")).ok()?.ok();
+        let watched = session.script(script);
+        let (mut run, mut plain) = (Run::new(&watched), Run::new(script));
+        let mut thrown_at = 0;
+        for number in 1..=record {
+            if number == record {
+                ask("__watch", field)?;
+            }
+            let faults = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
+            if let [Some(fault), Some(_)] = faults.map(|it| it.followed.fault.as_ref()) {
+                thrown_at = fault.line;
+            } else if run.world().digest() != plain.world().digest() {
+                return None;
+            }
+        }
+        let report = ask("__trail", "")?;
+        let mut parts = report.lines();
+        let trail = Self {
+            changed: parts.next()?.parse().ok().filter(|line| 0 < *line),
+            lines: parts.next()?.split(' ').filter_map(|line| line.parse().ok()).collect(),
+            knew: parts
+                .filter_map(|it| it.split_once(' '))
+                .map(|(name, value)| (name.into(), value.into()))
+                .collect(),
+        };
+        Some((trail, thrown_at))
+    }
+}

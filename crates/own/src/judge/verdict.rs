@@ -1,0 +1,238 @@
+//! Plays one run with a user's server, up to its first failure.
+
+use super::blame::{Blame, exception_line};
+use super::evidence::{Ballot, Evidence};
+use crate::host::program::{Mode, OwnServer};
+use crate::host::session::Session;
+use crate::js::mistake::Mistake;
+use crate::js::source::normalized;
+use explore::internal::{Liveness, LivenessWatch, Stall, is_limit};
+use raft::NodeId;
+use sim::{Act, ClientAct, Fault, Property, ReadBy, Run, Script, ServerAct, Span, Time, Violation};
+
+/// The time for which a run goes on after a second vote: two leaders show the consequence better.
+const GRACE: Span = Span::ms(60);
+
+/// The result of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// No property was violated, and the cluster made progress where Raft promises it.
+    Passed,
+    /// A safety property was violated.
+    Violation(Violation),
+    /// The cluster makes no progress after the last action.
+    Stalled(Stall),
+    /// A server threw an exception or [reached a limit](is_limit).
+    Stopped {
+        /// The server.
+        server: NodeId,
+        /// The exception, with its exact line.
+        fault: Fault,
+        /// A misspelt word and the intended one.
+        correction: Option<(String, String)>,
+    },
+    /// No verdict: the run has too many records.
+    TooLong,
+    /// No verdict: the run needs this feature, which user servers lack.
+    Unsupported(&'static str),
+}
+
+/// The findings about a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Judgement {
+    /// The result.
+    pub outcome: Outcome,
+    /// The time and the record of the violation or exception, or of the end of the run.
+    pub at: (Time, u64),
+    /// The cause of a violation or a stall, if it is certain enough.
+    pub blame: Option<Blame>,
+    /// The votes that show that cause.
+    pub ballots: Vec<Ballot>,
+    /// The answers of the first voter that had two candidates to choose from.
+    pub contest: Option<[Ballot; 2]>,
+}
+
+/// The first feature that a script uses and user servers lack.
+#[must_use]
+pub fn unsupported(script: &Script) -> Option<&'static str> {
+    let raft = script.settings.raft;
+    let has = |is_it: fn(&Act) -> bool| script.acts.iter().any(|cue| is_it(&cue.act));
+    let features = [
+        (has(|it| matches!(it, Act::Member(_))), "membership changes"),
+        (has(|it| matches!(it, Act::Server(ServerAct::Wipe(_)))), "replaced disks"),
+        (has(|it| matches!(it, Act::Server(ServerAct::Transfer(_)))), "leadership transfer"),
+        (
+            has(|it| matches!(it, Act::Server(ServerAct::Compact(_)))) || 0 < raft.snapshot_every,
+            "snapshots",
+        ),
+        (
+            has(|it| {
+                matches!(it, Act::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
+            }),
+            "reads that bypass the log",
+        ),
+        (raft.pre_vote, "pre-vote"),
+        (raft.check_quorum, "check-quorum"),
+        (raft.stickiness, "leader stickiness"),
+        (raft.paxos, "Paxos mode"),
+    ];
+    features.into_iter().find_map(|(is_used, feature)| is_used.then_some(feature))
+}
+
+/// Plays a script in a fresh engine until `end`, and further if progress is still undecided then.
+///
+/// # Errors
+/// The reason why the file cannot be loaded.
+pub fn judge(
+    code: &str,
+    script: &Script,
+    end: Time,
+    most_records: u64,
+) -> Result<Judgement, Mistake> {
+    let code = &normalized(code);
+    let session = Session(OwnServer::read(code, Mode::Judged)?);
+    let mut script = session.script(script);
+    script.acts.retain(|cue| cue.at <= end);
+    let mut trial = Trial {
+        session: &session,
+        script: &script,
+        run: Run::new(&script),
+        evidence: Evidence::default(),
+        mistake: None,
+        watch: None,
+        liveness: None,
+    };
+    let (mut outcome, at) = trial.play(end, most_records);
+    let Trial { evidence, mistake, watch, run, .. } = trial;
+    // A new server has no configuration, and one with a new disk has forgotten its votes.
+    let voids = |act: &Act| matches!(act, Act::Member(_) | Act::Server(ServerAct::Wipe(_)));
+    if outcome != Outcome::Passed && script.acts.iter().any(|cue| cue.at <= at.0 && voids(&cue.act))
+    {
+        outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
+    }
+    let cause = match &mut outcome {
+        Outcome::Violation(violation) => evidence.of_violation(violation, at.1),
+        Outcome::Stalled(stall) => {
+            let watched = (watch.map_or(0, |(first, _)| first), run.world().record().number);
+            evidence.of_stall(*stall, watched).map(|it| (it, Vec::new()))
+        }
+        Outcome::Stopped { fault, correction, .. } => {
+            if let Some(mistake) = mistake.filter(|_| !is_limit(fault)) {
+                fault.line = exception_line(&mistake, code, &script, at.1).unwrap_or(fault.line);
+                *correction = mistake.correction;
+            }
+            None
+        }
+        Outcome::Passed | Outcome::TooLong | Outcome::Unsupported(_) => None,
+    };
+    let (suspect, ballots) = cause.unzip();
+    Ok(Judgement {
+        outcome,
+        at,
+        blame: suspect.and_then(|it| Blame::of(it, code, &script)),
+        ballots: ballots.unwrap_or_default(),
+        contest: evidence.pair(|it| it.answer.is_some() && it.record <= at.1),
+    })
+}
+
+/// A run under observation.
+struct Trial<'a> {
+    session: &'a Session,
+    script: &'a Script,
+    run: Run,
+    evidence: Evidence,
+    mistake: Option<Mistake>,
+    /// The progress check and its first record, once all actions are done.
+    watch: Option<(u64, LivenessWatch)>,
+    liveness: Option<Liveness>,
+}
+
+impl Trial<'_> {
+    fn play(&mut self, end: Time, most_records: u64) -> (Outcome, (Time, u64)) {
+        self.observe();
+        while self.step(end) {
+            let at = self.moment();
+            match self.failure() {
+                Some(Outcome::Violation(violation))
+                    if violation.property == Property::OneVotePerTerm =>
+                {
+                    return self
+                        .second_leader(violation.term, most_records)
+                        .unwrap_or((Outcome::Violation(violation), at));
+                }
+                Some(failure) => return (failure, at),
+                None if most_records < at.1 => return (Outcome::TooLong, at),
+                None => {}
+            }
+        }
+        let at = self.moment();
+        // Only progress is judged after the end, and a server that stops makes none.
+        while self.liveness.is_none() && self.step(Time::NEVER) {
+            if let Some(stopped @ Outcome::Stopped { .. }) = self.failure() {
+                return (stopped, self.moment());
+            }
+        }
+        match self.liveness {
+            Some(Liveness::Stalled(stall)) => (Outcome::Stalled(stall), at),
+            Some(Liveness::Live | Liveness::Unknown) | None => (Outcome::Passed, at),
+        }
+    }
+
+    /// Plays on after a second vote, in case it elects a second leader.
+    fn second_leader(
+        &mut self,
+        term: raft::Term,
+        most_records: u64,
+    ) -> Option<(Outcome, (Time, u64))> {
+        let (until, evidence) = (self.moment().0 + GRACE, self.evidence.clone());
+        while self.moment().1 < most_records && self.step(until) {
+            match self.failure() {
+                Some(Outcome::Violation(it))
+                    if (it.property, it.term) == (Property::ElectionSafety, term) =>
+                {
+                    return Some((Outcome::Violation(it), self.moment()));
+                }
+                Some(Outcome::Violation(it)) if it.property == Property::OneVotePerTerm => {}
+                Some(_) => break,
+                None => {}
+            }
+        }
+        self.evidence = evidence;
+        None
+    }
+
+    fn step(&mut self, until: Time) -> bool {
+        let Some(record) = self.run.step(self.script, until) else { return false };
+        let findings = self.session.0.take_findings();
+        self.evidence.add(record, findings.differences);
+        self.mistake = findings.mistake;
+        self.observe();
+        true
+    }
+
+    fn observe(&mut self) {
+        let world = self.run.world();
+        if self.liveness.is_none() && self.run.acts_done() == self.script.acts.len() {
+            let begin = || (world.record().number, LivenessWatch::new(self.script, world));
+            self.liveness = self.watch.get_or_insert_with(begin).1.observe(world);
+        }
+    }
+
+    /// The exception or the safety violation in the last record.
+    fn failure(&self) -> Option<Outcome> {
+        let followed = &self.run.world().record().followed;
+        if let Some((server, fault)) = followed.server.zip(followed.fault.clone()) {
+            return Some(Outcome::Stopped { server, fault, correction: None });
+        }
+        followed
+            .violations
+            .iter()
+            .find(|it| !it.property.is_of_time())
+            .copied()
+            .map(Outcome::Violation)
+    }
+
+    fn moment(&self) -> (Time, u64) {
+        (self.run.world().now(), self.run.world().record().number)
+    }
+}

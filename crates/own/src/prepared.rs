@@ -1,0 +1,58 @@
+//! The prepared runs with which every search for a bug begins: the tests of all exercises.
+
+use crate::exercises::COURSE;
+use crate::host::session::Session;
+use crate::js::mistake::Mistake;
+use crate::judge::verdict::{Judgement, Outcome, judge};
+use explore::{Failure, Found, MOST_RECORDS};
+use scenario::Scenario;
+
+/// The number of records for shortening a run, which is the same everywhere so that the result is.
+const SHRINKING: u64 = 20_000;
+
+/// A prepared run that a server does not pass.
+#[derive(Debug, PartialEq, Eq)]
+pub struct FailedRun {
+    /// The run.
+    pub run: Scenario,
+    /// The findings.
+    pub judgement: Judgement,
+    /// The numbers of actions while it was shortened; empty if it was not.
+    pub lengths: Vec<u32>,
+}
+
+/// The first prepared run that the code does not pass. A violation is shortened, unless its run is staged.
+///
+/// # Errors
+/// The reason why the file cannot be loaded.
+pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
+    let staged: Vec<_> = COURSE.iter().flat_map(|task| task.staged).collect();
+    let others = COURSE.iter().flat_map(|task| task.files.tests).filter(|it| !staged.contains(it));
+    for text in staged.iter().copied().chain(others) {
+        let Ok(run) = scenario::parse(text) else { continue };
+        let judgement = judge(code, &run.script, run.end, MOST_RECORDS)?;
+        if let Outcome::Violation(violation) = judgement.outcome
+            && !staged.contains(&text)
+        {
+            let session = Session::new(code)?;
+            let found = Found {
+                script: session.script(&run.script),
+                failure: Failure::Broken(violation),
+                at: judgement.at.0,
+            };
+            let (Found { mut script, at: end, .. }, lengths) =
+                explore::internal::shrink(found, SHRINKING);
+            script.settings.own = None;
+            let judgement = judge(code, &script, end, MOST_RECORDS)?;
+            return Ok(Some(FailedRun {
+                run: Scenario { script, end, ..Scenario::default() },
+                judgement,
+                lengths,
+            }));
+        }
+        if judgement.outcome != Outcome::Passed {
+            return Ok(Some(FailedRun { run, judgement, lengths: Vec::new() }));
+        }
+    }
+    Ok(None)
+}
