@@ -45,7 +45,7 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         Judged::Stalled(Stall::Unstable) => Outcome::Stuck("unstable".into()),
         Judged::Stalled(Stall::NotCommitted) => Outcome::Stuck("no-progress".into()),
         Judged::TooLong => return Report::error("flood", String::new(), 0),
-        Judged::Unsupported(_) => return Report::error("unsupported", String::new(), 0),
+        Judged::Unsupported(_) => Outcome::Error("unsupported".into(), String::new()),
         Judged::Stopped { server, fault, correction } => {
             // The page must not play an event that reached a limit. Others show their console output.
             let stops = (time.0, record - u64::from(explore::internal::is_limit(&fault)));

@@ -105,9 +105,13 @@ pub fn judge(
     let (mut outcome, at) = trial.play(end, most_records);
     let Trial { evidence, mistake, watch, run, .. } = trial;
     // A new server has no configuration, and one with a new disk has forgotten its votes.
-    let voids = |act: &Act| matches!(act, Act::Member(_) | Act::Server(ServerAct::Wipe(_)));
-    if outcome != Outcome::Passed && script.acts.iter().any(|cue| cue.at <= at.0 && voids(&cue.act))
-    {
+    let has_failed = outcome != Outcome::Passed;
+    let voids = |act: &Act| {
+        matches!(act, Act::Member(_))
+            || has_failed && matches!(act, Act::Server(ServerAct::Wipe(_)))
+    };
+    let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
+    if !is_at_limit && script.acts.iter().any(|cue| cue.at <= at.0 && voids(&cue.act)) {
         outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
     }
     let cause = match &mut outcome {
