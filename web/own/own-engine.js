@@ -1,15 +1,19 @@
 // QuickJS in WebAssembly, for `crates/own/src/browser.rs`. A program in it has no function of the browser:
 // texts go in, and texts come out.
 
-/** Base objects, eval, JSON, Map and Set, Promise. Neither dates nor regular expressions, as natively. */
-const INTRINSICS = 1 | 4 | 64 | 256 | 1024;
+/** All built-ins: no selection includes BigInt. The runtime removes those that would break replay. */
+const INTRINSICS = 0;
 const STRICT = 8;
 /** More than this overflows the browser's own stack. */
 const STACK = 64 << 10;
 /** The memory of all programs of a thread, in pages of 64 KB. */
 const PAGES = { initial: 256, maximum: 2048 };
 /** Describes what was thrown, within the engine. */
-const DESCRIBE = '(it) => JSON.stringify([it?.message ?? it, it?.stack, it?.near, it?.fault].map((part) => String(part ?? "")))';
+const DESCRIBE = '(it) => JSON.stringify([it === null ? "out of memory" : it?.message ?? it, it?.stack, it?.near, it?.fault, it?.correction].map((part) => String(part ?? "")))';
+
+/** Replaces `push`, which in this build corrupts memory if the array ends in a hole, as after `log.length += 1`. */
+const SAFE_PUSH = 'Array.prototype.push = function push(...items) { let end = this.length;'
+  + ' for (let i = 0; i < items.length; i++) this[end++] = items[i]; return this.length = end }';
 
 /** The number of interrupts after which the running call is ended. */
 let left = 0;
@@ -34,7 +38,7 @@ export async function start(module, beat) {
   Object.assign(globalThis, { newInterpreter });
 }
 
-/** One program. Its methods throw four texts: message, stack, a word near the mistake, and its kind. */
+/** One program. Its methods throw five texts: message, stack, a word near the mistake, its kind, and a correction. */
 class Interpreter {
   /** @type {Map<string, number>} */
   functions = new Map();
@@ -57,6 +61,7 @@ class Interpreter {
     this.context = api._QTS_NewContext(this.runtime, INTRINSICS);
     this.argument = api._malloc(4);
     this.#guarded(() => this.#function(DESCRIBE));
+    this.run('host', SAFE_PUSH);
   }
 
   /** Runs a file. @param {string} name @param {string} text */
@@ -99,8 +104,8 @@ class Interpreter {
     const isEndless = left <= 0;
     left = this.patience;
     this.#free(value);
-    const [message, stack, near, kind] = JSON.parse(this.#text(this.#apply(DESCRIBE, error)));
-    throw [message, stack, near, isEndless ? 'loop' : kind].map(String);
+    const [message, stack, near, kind, correction] = JSON.parse(this.#text(this.#apply(DESCRIBE, error)));
+    throw [message, stack, near, isEndless ? 'loop' : kind, correction].map(String);
   }
 
   /** @param {string} name @param {string} text */

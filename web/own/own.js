@@ -1,6 +1,6 @@
 // The browser's side of the exercises, loaded when one opens: styles, engine, editor and threads.
 
-import { caret, wire } from './own-editor.js';
+import { wire } from './own-wire.js';
 import { start as startEngine } from './own-engine.js';
 
 /** A thread that is within one call for so long is ended: some functions of arrays count no steps. */
@@ -11,6 +11,8 @@ const LOOK_MS = 100;
 
 /** @type {WebAssembly.Module | undefined} */
 let quickjs;
+/** @type {import('../editor/editor.js').Editor | undefined} */
+let editor;
 /** The functions that end the running threads. @type {(() => void)[]} */
 const ends = [];
 
@@ -19,6 +21,29 @@ const beside = (file) => new URL(file, import.meta.url).href;
 
 /** Loads all that an exercise needs. @param {string} js the address of the page's program */
 export async function start(js) {
+  /** @type {[typeof import('../editor/editor.js'), void]} */
+  const [{ Editor }] = await Promise.all([import(beside('own-editor.js')), loadEngine()]);
+  editor?.view.destroy();
+  editor = undefined;
+  return {
+    /** @type {(contents: import('../editor/editor.js').Contents, notify: (input: string | number) => void) => void} */
+    draw(contents, notify) {
+      const parent = document.querySelector('.own-code');
+      if (!(parent instanceof HTMLElement)) return;
+      editor ??= new Editor(parent, contents, notify);
+      editor.show(parent, contents);
+      editor.view.scrollDOM.onscroll = wire;
+      wire();
+    },
+    /** @type {(line: number, edits: boolean) => void} */
+    caret: (line, edits) => editor?.reveal(line, edits),
+    stop: () => ends.splice(0).forEach((end) => end()),
+    /** @type {(module: unknown, rest: unknown, job: unknown, searches: boolean, hear: (news: unknown) => void) => void} */
+    work: (module, rest, job, searches, hear) => thread({ js, quickjs, module, rest, job }, searches ? Infinity : LONGEST_RUN_MS, hear),
+  };
+}
+
+async function loadEngine() {
   if (!quickjs) {
     const styles = new Promise((onload, onerror) => {
       document.body.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: beside('own.css'), onload, onerror }));
@@ -27,13 +52,6 @@ export async function start(js) {
     quickjs = await WebAssembly.compile(await answer.arrayBuffer());
   }
   await startEngine(quickjs, () => {});
-  return {
-    caret,
-    wire,
-    stop: () => ends.splice(0).forEach((end) => end()),
-    /** @type {(module: unknown, rest: unknown, job: unknown, searches: boolean, hear: (news: unknown) => void) => void} */
-    work: (module, rest, job, searches, hear) => thread({ js, quickjs, module, rest, job }, searches ? Infinity : LONGEST_RUN_MS, hear),
-  };
 }
 
 /**

@@ -52,19 +52,18 @@ export default [
     languageOptions: { globals: { WebAssembly: 'readonly', addEventListener: 'readonly', self: 'readonly' } },
   },
   {
-    files: ['web/own/*.js'],
+    files: ['web/{own,editor}/*.js'],
     languageOptions: {
       globals: Object.fromEntries([
-        'HTMLElement', 'HTMLTextAreaElement', 'TextEncoder', 'WebAssembly', 'Worker',
-        'addEventListener', 'clearInterval', 'postMessage', 'setInterval',
+        'HTMLElement', 'TextEncoder', 'WebAssembly', 'Worker',
+        'addEventListener', 'clearInterval', 'postMessage', 'queueMicrotask', 'setInterval',
       ].map((name) => [name, 'readonly'])),
     },
   },
   {
-    files: ['crates/{own,workshop}/**/*.js'],
+    files: ['crates/own/{exercises/*,src/server,tests/servers/*}.js'],
     languageOptions: {
-      sourceType: 'script',
-      globals: { each: 'readonly', restartElectionTimer: 'readonly', send: 'readonly', server: 'readonly' },
+      globals: { each: 'readonly', restartElectionTimer: 'readonly', send: 'readonly', server: 'readonly', structuredClone: 'readonly', module: 'readonly' },
     },
     // An exercise names the arguments that its solution needs.
     rules: { 'no-unused-vars': ['error', { args: 'none' }] },

@@ -5,7 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { DIST, becomes, openPage, settles, stands, together } from './support/browser.mjs';
+import { DIST, openPage, settles, stands, together } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
 import { faults } from './support/faults.mjs';
 
 const here = together();
@@ -20,7 +21,7 @@ async function open(t, fragment, options = {}) {
   return {
     page,
     press,
-    editor: page.locator('.own-code textarea').first(),
+    editor: editorOf(page),
     says: (text) => page.locator('.own-say').filter({ hasText: text }).waitFor(),
     helped: async () => {
       for (const name of ['Show me how', 'Show me the lines', 'Write them for me']) await press(name);
@@ -38,11 +39,11 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
   assert.deepEqual(await faults(page), []);
   await press('Run my code');
   await says('Two leaders! S3 cannot say no.');
-  assert.match(await page.locator('.is-blamed').textContent(), /voteGranted: true.*yes to S1, yes to S2/);
+  assert.match(await page.locator('.is-blamed').evaluate((it) => it.textContent + it.dataset.says), /voteGranted: true.*yes to S1, yes to S2/);
   assert.deepEqual(await faults(page), []);
   await press('Teach S3 to say no');
   await page.keyboard.type('if (this.votedFor) return { voteGranted: false }\nthis.votedFor = candidate');
-  assert.match(await editor.inputValue(), /\n {4}if \(this.*\n {4}this/);
+  assert.match(await editor.code(), /\n {4}if \(this.*\n {4}this/);
   await page.keyboard.press('Control+Enter');
   await says('S1 leads, and your code elected it!');
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -55,9 +56,9 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
   await page.locator('.own-dots path[d^=M]').first().waitFor({ state: 'attached' });
   await press('Stop');
   await says('No failure in');
-  const code = await editor.inputValue();
+  const code = await editor.code();
   await page.reload();
-  assert.equal(await editor.inputValue(), code);
+  assert.equal(await editor.code(), code);
   clean();
 });
 
@@ -82,7 +83,7 @@ test('on a phone the log and the commit are solved by choosing lines', async (t)
 
 test('code that never ends is ended, and no code reaches the browser', async (t) => {
   const { page, says, editor, press, clean } = await open(t, '#own');
-  const template = await editor.inputValue();
+  const template = await editor.code();
   // On a busy machine the silence may come before the limit.
   for (const [line, said] of [
     ['while (true) {}', /A loop never ends|took too long/],
@@ -96,6 +97,9 @@ test('code that never ends is ended, and no code reaches the browser', async (t)
     await says(said);
   }
   assert.equal(await page.locator('.own-proof pre').textContent(), 'undefined,undefined,undefined,undefined');
+  await editor.fill(template.replace('\n\n', '\nconst sparse = new Array(3); sparse.push(1); throw new Error(`keys: ${Object.keys(sparse)}`)\n'));
+  await press('Run my code');
+  assert.equal(await page.locator('.own-proof pre', { hasText: 'keys' }).textContent(), 'keys: 3');
   await editor.fill(template.replace('\n\n', '\nthis.votedfor = candidate\n'));
   await press('Run my code');
   await press('Correct it');
@@ -107,7 +111,7 @@ test('code that never ends is ended, and no code reaches the browser', async (t)
 
 test('a link plays in a fresh profile, and the lab and raft-lab have its digest', async (t) => {
   const mine = await open(t, '#own/3');
-  await mine.editor.fill(`// 내 코드\n${await mine.editor.inputValue()}`);
+  await mine.editor.fill(`// 내 코드\n${await mine.editor.code()}`);
   await mine.press('Run my code');
   await mine.says('Copies were not enough.');
   await mine.press('Share');
@@ -116,7 +120,7 @@ test('a link plays in a fresh profile, and the lab and raft-lab have its digest'
   await says('Your line 10 let S1 commit');
   assert.match(await page.locator('.own-notice').textContent(), /somebody’s own code/);
   const [file] = await Promise.all([page.waitForEvent('download'), press('Save the file')]);
-  assert.equal(readFileSync(await file.path(), 'utf8'), (await page.locator('textarea').evaluateAll((all) => all.map((it) => it.value))).join('\n\n'));
+  assert.equal(readFileSync(await file.path(), 'utf8'), await mine.editor.code());
   await press('See the whole run in the lab');
   const engine = () => page.locator('.bar .badge').getAttribute('data-engine');
   const atFailure = await engine();
@@ -140,7 +144,7 @@ test('the last question leads there, and the engine is loaded only then', async 
   await press('Can you break it?');
   await press('I give up');
   const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join());
-  assert.doesNotMatch(loaded + readFileSync(`${DIST}/worker.js`, 'utf8'), /quickjs/);
+  assert.doesNotMatch(loaded + readFileSync(`${DIST}/worker.js`, 'utf8'), /quickjs|own-editor/);
   await page.getByRole('link', { name: 'Write the rules yourself' }).click();
   await says('S1 and S2 both want to lead.');
 });
@@ -150,26 +154,23 @@ test('an arrow runs from S3 to the line that will answer, at any size of the win
   for (const [width, height] of [[1440, 900], [1280, 585]]) {
     await page.setViewportSize({ width, height });
     await stands(page);
-    const [wire, server, line] = await page.evaluate(() => ['.own-wire path', '.at-2 .front-server', '.is-next'].map((it) => document.querySelector(it).getBoundingClientRect().toJSON()));
-    assert.ok(Math.abs(wire.left - server.right) < 8 && Math.abs(wire.right - line.left) < 8);
+    const [wire, server, line] = await Promise.all(['.own-wire path', '.at-2 .front-server', '.is-next'].map((it) => page.locator(it).evaluate((one) => one.getBoundingClientRect().toJSON())));
+    assert.ok(Math.abs(wire.left - server.right) < 8 && Math.abs(wire.right - (await page.locator('.own-code').boundingBox()).x) < 8);
     assert.ok(line.top < wire.top && wire.top < line.bottom);
   }
 });
 
-test('the caret follows a failure into another cell, and Alt with an arrow leads back', async (t) => {
+test('the caret follows a failure into another section', async (t) => {
   const { page, press, says, editor, helped } = await open(t, '#own');
-  const focused = () => page.evaluate(() => document.activeElement.ariaLabel);
   await press('Run my code');
   await helped();
   await press('Now break it');
   await says('forgot its vote');
+  await page.getByRole('button', { name: 'When somebody asks', expanded: false }).waitFor();
+  await editor.field.pressSequentially(' // here');
+  assert.match(await editor.code(), /memory: .* \/\/ here\n/);
   await press('When somebody asks');
-  await editor.press('Control+Enter');
-  await becomes(focused, (name) => name === 'What a server remembers');
-  await press('When somebody asks');
-  await press('Save S3’s vote');
-  await page.keyboard.press('Alt+ArrowUp');
-  assert.equal(await focused(), 'When somebody asks for a vote');
+  await page.getByText('requestVote({').waitFor();
 });
 
 test('a reload in the lab keeps every branch of own code, and a button leads back to the code', async (t) => {
@@ -191,12 +192,98 @@ test('a reload in the lab keeps every branch of own code, and a button leads bac
   await page.locator('.own-code').first().waitFor();
 });
 
-test('Ctrl Z after a pasted file brings back the code before it', async (t) => {
-  const { page, editor } = await open(t, '#own');
-  const mine = `// mine\n${await editor.inputValue()}`;
+test('typing, buttons and a pasted file share one undo history', async (t) => {
+  const { press, says, editor, helped } = await open(t, '#own');
+  const versions = [];
+  for (const change of [
+    () => editor.field.pressSequentially('  '),
+    () => press('Run my code').then(helped).then(() => says('your code elected it')),
+    () => editor.fill('server({\n  heartbeat() {},\n\n  disk: {},\n})\n'),
+    () => press('Start over'),
+  ]) {
+    versions.unshift(await editor.code());
+    await change();
+  }
+  assert.equal(new Set(versions).size, 4);
+  for (const code of versions) {
+    await editor.field.press('Control+z');
+    assert.equal(await editor.code(), code);
+  }
+});
+
+test('Tab indents a selection, the server API is completed, and an apostrophe stays', async (t) => {
+  const { page, editor, clean } = await open(t, '#own/all');
+  await editor.fill('a\nb');
+  for (const key of ['Control+a', 'Tab', 'Control+End', 'Enter']) await page.keyboard.press(key);
+  await page.keyboard.type('this.voted');
+  await page.getByRole('option', { name: /^votedFor/ }).click();
+  await page.keyboard.type(" = 'it’s'");
+  assert.match(await editor.code(), /^ {2}a\n {2}b\n *this.votedFor = 'it’s'$/);
+  clean();
+});
+
+test('code survives a second tab, Start over and a reload, and full storage gives a warning', async (t) => {
+  const { page, press, editor } = await open(t, '#own/2');
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await editorOf(other).field.waitFor();
+  const mine = `// mine\n${await editor.code()}`;
   await editor.fill(mine);
-  await editor.fill('server({\n  heartbeat() {},\n\n  disk: {},\n})\n');
-  assert.equal(await editor.inputValue(), 'server({\n  heartbeat() {},');
-  await page.keyboard.press('Control+z');
-  assert.equal(await editor.inputValue(), mine);
+  await other.getByText('// mine').waitFor();
+  await editorOf(other).field.press('Control+End');
+  await other.keyboard.type('// more');
+  await page.getByText('// more').waitFor();
+  await other.close();
+  await press('Start over');
+  await page.reload();
+  await press('Bring my code back');
+  assert.equal(await editor.code(), `${mine}// more`);
+
+  await page.evaluate(() => {
+    for (let size = 1 << 23; size; size >>= 1) {
+      try { window.localStorage.setItem(`f${size}`, 'x'.repeat(size)); } catch { /* too large: the next is smaller */ }
+    }
+  });
+  await editor.fill(`${mine}// ${'long '.repeat(20)}`);
+  await page.getByRole('alert').filter({ hasText: 'not saved' }).waitFor();
+  await page.getByRole('link', { name: 'Who leads?' }).click();
+  await page.getByText('requestVote({').waitFor();
+  await page.goBack();
+  await page.getByText('// long long').waitFor();
+});
+
+test('console output and an exception show in the exercise and in the lab', async (t) => {
+  const { page, press, says, editor, clean } = await open(t, '#own');
+  await editor.fill((await editor.code()).replace('\n\n', '\nconsole.log("asked by", new Set([candidate]))\nif (/2/.test(candidate)) votedFor\n'));
+  await press('Run my code');
+  await says('S3 stopped at your line 5.');
+  assert.equal(await page.locator('.own-console').textContent(), '111ms S3 › asked by Set {"S1"}\n114ms S3 › asked by Set {"S2"}\n');
+  await press('See the whole run in the lab');
+  await page.locator('.why').getByText('S3 › asked by Set {"S1"}').waitFor();
+  assert.equal(await page.locator('.printed circle').count(), 2);
+  await press('S3 stopped in requestVote');
+  await page.locator('.is-blamed', { hasText: 'test(candidate)' }).waitFor();
+  clean();
+});
+
+test('the built-ins that raft-lab has work in the page too', async (t) => {
+  const { page, press, says } = await open(t, '#own/all');
+  for (const name of ['private-fields', 'top-level-state', 'commit-on-all', 'durable-commit', 'factory-closure', 'immutable-log', 'sticky-follower']) {
+    await page.locator('[type=file]').setInputFiles(fileURLToPath(new URL(`../../crates/own/tests/servers/${name}.js`, import.meta.url)));
+    await says('But that was only one run');
+    await press('Start over');
+  }
+});
+
+test('an exception while the lab is playing leads to its line, and is tried again', async (t) => {
+  const { page, press, says, editor } = await open(t, '#own/all');
+  await editor.fill(`let beats = 0\n${(await editor.code()).replace('heartbeat() {', '$& if (++beats === 16) throw new Error("late")')}`);
+  await press('Run my code');
+  await says('your code elected it');
+  await press('See the whole run in the lab');
+  await press('Play');
+  await press('S2 stopped in heartbeat');
+  await says('S2 stopped at your line 57');
+  await press('Try again');
+  await page.locator('.own-proof pre', { hasText: 'late' }).waitFor();
 });

@@ -9,7 +9,7 @@ pub(crate) const MEMORY: MemoryType =
     MemoryType { minimum: 0, maximum: None, memory64: false, shared: false, page_size_log2: None };
 
 /// The least length of a text, in bytes, for which it pays to move it.
-const SHORTEST: usize = 256;
+const SHORTEST: usize = 64;
 
 /// A piece of the memory, and what is in it at the start.
 pub(crate) type Piece<'a> = (u32, &'a [u8]);

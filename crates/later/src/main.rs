@@ -11,7 +11,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     match words[..] {
         ["split", program, list, first, rest, ref texts @ ..] => {
             let (bytes, later) = (fs::read(program)?, Later::read(&fs::read_to_string(list)?));
-            let texts = texts.iter().map(fs::read).collect::<Result<Vec<_>, _>>()?;
+            let texts =
+                texts.iter().map(|file| texts_of(file)).collect::<Result<Vec<_>, _>>()?.concat();
             let parts = split(&Program::read(&bytes)?, &later, &texts)?;
             fs::write(first, parts.first)?;
             fs::write(rest, parts.rest)?;
@@ -36,4 +37,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         _ => return Err("expected split, text, watch or list, with their files".into()),
     }
     Ok(())
+}
+
+/// The contents of a file. For a Rust file, the pieces between its quotes, which include its string literals.
+fn texts_of(file: &str) -> std::io::Result<Vec<Vec<u8>>> {
+    if !file.ends_with(".rs") {
+        return Ok(vec![fs::read(file)?]);
+    }
+    let joined: String = fs::read_to_string(file)?.split("\\\n").map(str::trim_start).collect();
+    Ok(joined.split('"').map(Vec::from).collect())
 }

@@ -92,7 +92,11 @@ fn seen(server: &Server) -> Seen {
     let node = server.node();
     Seen {
         id: node.id(),
-        standing: server.standing(),
+        standing: if sim::internal::is_stopped(server) {
+            Standing::Down
+        } else {
+            server.standing()
+        },
         term: node.current_term(),
         voted_for: node.voted_for(),
         votes: match node.role() {

@@ -179,11 +179,17 @@ impl Workshop {
             return self.search(out);
         }
         // A failure from a link or the lab is tried again until it is fixed.
+        let first = self.exercise.runs().next();
         let is_other = self.reel.as_ref().is_some_and(|it| !it.is_first);
-        let failed =
-            self.failure().map(|it| it.run.clone()).filter(|it| is_other && !it.is_empty());
-        let first = || self.exercise.runs().next().map(|run| printed(run.script, run.end));
-        self.start(Phase::Tries, failed.or_else(first).map(Work::Play), out);
+        // The lab can play the first run past its end. So does the progress check, which repeats anyway.
+        let is_later = |it: &Report| {
+            let is_past = first.as_ref().is_some_and(|first| first.end < Time(it.stops.0));
+            is_past && !matches!(it.outcome, Outcome::Stuck(_))
+        };
+        let failed = self.failure().filter(|it| !it.run.is_empty() && (is_other || is_later(it)));
+        let run = failed.map(|it| it.run.clone());
+        let run = run.or_else(|| first.map(|run| printed(run.script, run.end)));
+        self.start(Phase::Tries, run.map(Work::Play), out);
     }
 
     fn search(&mut self, out: &mut Vec<Request>) {

@@ -65,6 +65,7 @@ fn obey(command: Command) -> Outcome<ExitCode> {
             offline::write()?;
             // After the list of the service worker, which would load it for everybody.
             setup::quickjs::copy_to(&offline::stage()?)?;
+            setup::editor::bundle_into(&offline::stage()?)?;
         }
         Command::Later => parts::list()?,
         Command::Circles => circles::check()?,

@@ -78,14 +78,21 @@ fn languages(folder: &Path) -> Outcome<Vec<(String, String)>> {
 }
 
 /// The files that the program has in it and that only its second part reads: scenarios, how other
-/// programs write their logs, and the exercises.
+/// programs write their logs, the exercises, and the quotations of the rules.
 fn read_later() -> Outcome<Vec<PathBuf>> {
     let crates = project::root().join("crates");
     let mut found = files(&crates.join("scenario"), "raft")?;
     found.extend(files(&crates.join("trace/formats"), "txt")?);
-    for (folder, ending) in
-        [("own/src", "js"), ("workshop", "js"), ("workshop", "raft"), ("workshop", "txt")]
-    {
+    for (folder, ending) in [
+        ("own/src", "js"),
+        ("own/exercises", "js"),
+        ("own/exercises", "raft"),
+        ("own/exercises", "txt"),
+        ("workshop", "txt"),
+        ("own/src", "rs"),
+        ("trace/src/line/prose", "rs"),
+        ("raft/src/rule", "rs"),
+    ] {
         found.extend(files(&crates.join(folder), ending)?);
     }
     Ok(found)

@@ -1,6 +1,5 @@
 //! An exercise: sentence, stage, code, and the evidence below it.
 
-use super::editor::editor;
 use super::kept;
 use crate::markup::html;
 use crate::panel::button::tells;
@@ -9,7 +8,7 @@ use crate::scene::scene;
 use view::stage::Press;
 use view::words::Language;
 use web_sys::HtmlInputElement;
-use workshop::{Choice, Dots, EXERCISES, Exercise, Msg, Proof, Sheet, Workshop, text};
+use workshop::{Choice, Dots, EXERCISES, Exercise, Msg, Proof, Sheet, Workshop, internal, text};
 use yew::prelude::*;
 
 /// The links to all exercises.
@@ -40,7 +39,7 @@ pub(super) fn exercise(
     tell: &Callback<Msg>,
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
-    let act = sheet.act.clone();
+    let (act, console) = (sheet.act.clone(), internal::console(workshop));
     let press = tell.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
@@ -59,7 +58,10 @@ pub(super) fn exercise(
                 if let Some(all) = sheet.dots { { dots(all, language, tell) } }
             </div>
             <div class="own-card">
-                { editor(sheet, language, tell) }
+                <div class="own-code" translate="no" />
+                if !console.is_empty() {
+                    <section class="own-console" aria-label={text(language, "console")} tabindex="0"><pre translate="no">{ console }</pre></section>
+                }
                 if !sheet.choices.is_empty() { { choices(&sheet.choices, language, tell) } }
                 if let Some([words, lines]) = &sheet.hint {
                     <div class="own-proof is-hint" role="status" tabindex="0"><p>{ words }</p>if !lines.is_empty() { <pre>{ lines }</pre> }</div>
@@ -78,6 +80,7 @@ pub(super) fn exercise(
                     if !workshop.exercise().is_whole() {
                         <details><summary>{ text(language, "given") }</summary><pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre></details>
                     }
+                    <details><summary>{ text(language, "api") }</summary><pre tabindex="0" lang="en" translate="no">{ internal::API }</pre></details>
                 </div>
             </div>
             if let Some(id) = sheet.asked { <svg class="own-wire" data-place={(id.number() - 1).to_string()} aria-hidden="true"><path /></svg> }
@@ -87,7 +90,7 @@ pub(super) fn exercise(
 }
 
 fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callback<Msg>) -> Html {
-    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class={classes!("plain", (*msg == Msg::Undo).then_some("undoes"))} onclick={tells(tell, msg.clone())}>{ says }</button> };
+    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={tells(tell, msg.clone())}>{ says }</button> };
     let (code, opened) = (workshop.code().to_owned(), tell.clone());
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {

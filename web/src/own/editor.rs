@@ -1,65 +1,59 @@
-//! The editor: for each cell a field, and a coloured copy of its text behind it. Its keys are in
-//! `web/own/own-editor.js`.
+//! The contents of the editor, as plain values for `web/editor`.
 
-use crate::markup::html;
-use crate::panel::button::tells;
+use serde::Serialize;
 use view::words::Language;
-use web_sys::HtmlTextAreaElement;
-use workshop::{CellView, Line, Mark, Msg, Sheet, Tone, text};
-use yew::prelude::*;
+use workshop::{CellView, Mark, Tone, Workshop, internal, text};
 
-pub(super) fn editor(sheet: &Sheet<'_>, language: Language, tell: &Callback<Msg>) -> Html {
-    let cell = |(place, cell): (usize, &CellView<'_>)| {
-        html! {
-            <>
-                <h2 class="own-cell">
-                    <button class="plain" aria-expanded={cell.is_open.to_string()} onclick={tells(tell, Msg::Fold(place))}>
-                        { &cell.title }<em>{ &cell.note }</em>
-                    </button>
-                </h2>
-                { field(cell, &sheet.marks, language, &tell.reform(move |text| Msg::Type(place, text))) }
-            </>
-        }
-    };
-    html! { <>{ for sheet.cells.iter().enumerate().map(cell) }</> }
+#[derive(Serialize)]
+pub(super) struct Contents<'a> {
+    code: &'a str,
+    edition: u32,
+    /// The text for screen readers: the keys, or the mistake.
+    description: String,
+    api: &'static str,
+    sections: Vec<Section>,
+    /// The line, its class, and the words at its end.
+    marks: Vec<(u32, &'static str, String)>,
 }
 
-/// The code of a cell. A closed one is only hidden, so that the browser can still undo in it.
-fn field(
-    cell: &CellView<'_>,
-    marks: &[Mark],
-    language: Language,
-    write: &Callback<String>,
-) -> Html {
-    let oninput = write
-        .reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let numbers = cell.first..cell.first + cell.lines.len() as u32;
-    let wrong = marks.iter().find(|it| it.tone == Tone::Wrong && numbers.contains(&it.line));
-    let about = wrong.map_or_else(
-        || text(language, "keys"),
-        |it| format!("{} {}: {}", text(language, "line"), it.line, it.says),
-    );
-    let line = |((pieces, is_given), number): (&(Line, bool), u32)| {
-        let mark = marks.iter().find(|mark| mark.line == number);
-        let look = mark.map(|it| match it.tone {
-            Tone::Answers => "is-next",
-            Tone::Right => "is-proven",
-            Tone::Wrong => "is-blamed",
-        });
-        html! {
-            <div class={look.or(is_given.then_some("is-given"))} data-line={number.to_string()}>
-                { for pieces.iter().map(|(class, piece)| html! { <span class={*class}>{ piece }</span> }) }
-                if let Some(mark) = mark.filter(|it| !it.says.is_empty()) { <b>{ &mark.says }</b> }
-            </div>
+#[derive(Serialize)]
+struct Section {
+    title: String,
+    note: String,
+    first: u32,
+    is_open: bool,
+}
+
+impl<'a> Contents<'a> {
+    pub(super) fn of(workshop: &'a Workshop, language: Language) -> Self {
+        let (cells, marked) =
+            (internal::cells(workshop, language), internal::marks(workshop, language));
+        let description = marked.iter().find(|it| it.tone == Tone::Wrong).map_or_else(
+            || text(language, "keys"),
+            |it| format!("{} {}: {}", text(language, "line"), it.line, it.says),
+        );
+        let lines = cells.iter().flat_map(|cell| cell.lines.iter().zip(cell.first..));
+        let given = lines
+            .filter(|((_, is_given), line)| *is_given && marked.iter().all(|it| it.line != *line));
+        let mut marks: Vec<_> = given.map(|(_, line)| (line, "is-given", String::new())).collect();
+        marks.extend(marked.into_iter().map(|Mark { line, says, tone }| (line, class(tone), says)));
+        let section =
+            |CellView { title, note, first, is_open, .. }| Section { title, note, first, is_open };
+        Self {
+            code: workshop.code(),
+            edition: cells.first().map_or(0, |it| it.edition),
+            description,
+            api: internal::API,
+            sections: cells.into_iter().map(section).collect(),
+            marks,
         }
-    };
-    html! {
-        <div class={classes!("own-code", (!cell.is_open).then_some("is-folded"), (cell.lines.len() < 6).then_some("is-few"))} translate="no">
-            <div>
-                <div class="own-lines" aria-hidden="true">{ for cell.lines.iter().zip(numbers.clone()).map(line) }</div>
-                <textarea key={cell.edition.to_string()} aria-label={cell.title.clone()} aria-description={about} aria-invalid={wrong.map(|_| "true")} wrap="off"
-                    spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" value={cell.text.to_owned()} {oninput} />
-            </div>
-        </div>
+    }
+}
+
+const fn class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Answers => "is-next",
+        Tone::Right => "is-proven",
+        Tone::Wrong => "is-blamed",
     }
 }

@@ -1,7 +1,30 @@
 //! The code of each exercise in the browser's storage.
 
 use crate::ports;
-use workshop::{Exercise, Kept};
+use std::cell::RefCell;
+use workshop::{Exercise, Kept, Msg, Request, Workshop, internal};
+
+/// The separator between earlier versions of the code.
+const BETWEEN: &str = "\0";
+
+thread_local! {
+    /// The versions that could not be stored, the newest last, by exercise. They last as long as the tab.
+    static UNSAVED: RefCell<Vec<(&'static str, String)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Brings back unsaved code when its exercise opens again. Behind a link it becomes an earlier version.
+pub(super) fn restore_unsaved(workshop: &mut Workshop, has_link: bool) -> Vec<Request> {
+    let name = workshop.exercise().name;
+    let mut newest = None;
+    for (_, code) in UNSAVED.with_borrow(Clone::clone).into_iter().filter(|it| it.0 == name) {
+        internal::archive(workshop, newest.insert(code));
+    }
+    newest.filter(|_| !has_link).map_or(Vec::new(), |code| {
+        let stored = workshop.code().to_owned();
+        internal::archive(workshop, &stored);
+        workshop.update(Msg::Type(internal::WHOLE_FILE, code))
+    })
+}
 
 fn key(exercise: &Exercise, part: &str) -> String {
     format!("raft-playground.own.{}.{part}", exercise.name)
@@ -16,11 +39,56 @@ pub(super) fn is_done(exercise: &Exercise) -> bool {
     ports::recall(&key(exercise, "done")).is_some()
 }
 
-pub(super) fn keep(exercise: &Exercise, kept: &Kept) {
-    for (part, value) in [("code", kept.code.as_deref()), ("done", kept.is_done.then_some("yes"))] {
-        if let Some((storage, value)) = ports::storage().zip(value) {
-            // A full or forbidden storage forgets; the file can still be saved.
-            drop(storage.set_item(&key(exercise, part), value));
+/// The stored values as this tab last read or wrote them. Any other value comes from another tab.
+#[derive(Default)]
+pub(super) struct Stored {
+    code: Option<String>,
+    earlier: Option<String>,
+}
+
+impl Stored {
+    fn read(exercise: &Exercise) -> Self {
+        let [code, earlier] = ["code", "earlier"].map(|part| ports::recall(&key(exercise, part)));
+        Self { code, earlier }
+    }
+
+    /// Takes over the earlier versions that have been stored since, and returns the code if that is new.
+    fn refresh(&mut self, workshop: &mut Workshop) -> Option<String> {
+        let known = core::mem::replace(self, Self::read(workshop.exercise()));
+        let versions = self.earlier.iter().filter(|_| self.earlier != known.earlier);
+        versions.flat_map(|it| it.split(BETWEEN)).for_each(|it| internal::archive(workshop, it));
+        self.code.clone().filter(|_| self.code != known.code)
+    }
+
+    /// Shows what another tab has stored.
+    pub(super) fn follow(&mut self, workshop: &mut Workshop) -> Vec<Request> {
+        self.refresh(workshop).map_or(Vec::new(), |code| internal::follow(workshop, code))
+    }
+
+    /// Stores the code and its earlier versions, and tells the workshop whether that worked.
+    pub(super) fn keep(&mut self, workshop: &mut Workshop, kept: &Kept) {
+        // A suspended tab misses storage events, and is about to overwrite newer code.
+        if let Some(newer) = self.refresh(workshop) {
+            internal::archive(workshop, &newer);
         }
+        let exercise = workshop.exercise();
+        let write = |part, value: Option<&str>| {
+            value.is_none_or(|value| {
+                ports::storage().is_some_and(|it| it.set_item(&key(exercise, part), value).is_ok())
+            })
+        };
+        // The stored code is overwritten only once its archived copy is safe.
+        let earlier = internal::earlier(workshop).join(BETWEEN);
+        let is_saved = write("earlier", Some(&earlier))
+            && write("code", kept.code.as_deref())
+            && write("done", kept.is_done.then_some("yes"));
+        UNSAVED.with_borrow_mut(|all| {
+            all.retain(|it| it.0 != exercise.name);
+            let versions =
+                internal::earlier(workshop).iter().chain(&kept.code).filter(|_| !is_saved);
+            all.extend(versions.map(|code| (exercise.name, code.clone())));
+        });
+        internal::set_saved(workshop, is_saved);
+        *self = Self::read(exercise);
     }
 }

@@ -1,5 +1,6 @@
 //! The root of an exercise: it owns the workshop, and carries out its requests.
 
+use super::editor::Contents;
 use super::threads::Engine;
 use super::{draw, kept};
 use crate::markup::html;
@@ -39,6 +40,8 @@ pub(crate) enum Heard {
     Wear(Language, Theme),
     /// The link is in the clipboard.
     Copied,
+    /// Another tab has written to the storage.
+    Stored,
 }
 
 /// The screen of an exercise.
@@ -56,7 +59,9 @@ pub(crate) struct Own {
     drawn_at: f64,
     ticker: Ticker,
     rest: Option<Timeout>,
+    stored: kept::Stored,
     _keys: Listener,
+    _storage: Listener,
 }
 
 impl Component for Own {
@@ -67,7 +72,7 @@ impl Component for Own {
         ports::define(&[shapes::SHAPES, shapes::MARKS, shapes::ARROW]);
         let (news, frames, keys) = (ctx.link().clone(), ctx.link().clone(), ctx.link().clone());
         let hear = move |msg| news.send_message(Heard::Told(msg));
-        let loaded = ctx.link().clone();
+        let (loaded, stored) = (ctx.link().clone(), ctx.link().clone());
         wasm_bindgen_futures::spawn_local(async move {
             loaded.send_message(Heard::Loaded(Engine::load(hear).await))
         });
@@ -92,6 +97,10 @@ impl Component for Own {
             ticker: Ticker::new(move |now| frames.send_message(Heard::Frame(now))),
             rest: None,
             _keys: Listener::new(ports::window().into(), "keydown", on_key),
+            stored: kept::Stored::default(),
+            _storage: Listener::new(ports::window().into(), "storage", move |_: Event| {
+                stored.send_message(Heard::Stored)
+            }),
         }
     }
 
@@ -100,9 +109,17 @@ impl Component for Own {
             Heard::Loaded(None) => self.open = Err("not-loaded"),
             Heard::Loaded(Some(engine)) => {
                 let threads = ports::processors().clamp(1, MOST_THREADS);
-                let (workshop, requests) =
+                let (mut workshop, mut requests) =
                     Workshop::open(&ports::address().1, threads, kept::recall);
+                let has_link = !requests.is_empty();
+                requests.extend(self.stored.follow(&mut workshop));
+                requests.extend(kept::restore_unsaved(&mut workshop, has_link));
                 self.open = Ok((workshop, engine));
+                self.carry_out(ctx, requests);
+            }
+            Heard::Stored => {
+                let Ok((workshop, _)) = &mut self.open else { return false };
+                let requests = self.stored.follow(workshop);
                 self.carry_out(ctx, requests);
             }
             Heard::Told(msg) => return self.tell(ctx, msg),
@@ -130,6 +147,7 @@ impl Component for Own {
         } else {
             self.ticker.rest()
         }
+        engine.draw(&Contents::of(workshop, self.language));
         let line = workshop.blamed_line();
         if let Some(line) = line.filter(|_| line != self.shown_line) {
             engine.show_line(line, false);
@@ -138,7 +156,6 @@ impl Component for Own {
         if let Some(line) = self.caret.take() {
             engine.show_line(line, true);
         }
-        engine.draw_wire();
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -190,11 +207,11 @@ impl Own {
     }
 
     fn carry_out(&mut self, ctx: &Context<Self>, requests: Vec<Request>) {
-        let Ok((workshop, engine)) = &self.open else { return };
+        let Ok((workshop, engine)) = &mut self.open else { return };
         for request in requests {
             match request {
                 Request::Work(jobs) => engine.work(&jobs),
-                Request::Keep(kept) => kept::keep(workshop.exercise(), &kept),
+                Request::Keep(kept) => self.stored.keep(workshop, &kept),
                 Request::Caret(line) => self.caret = Some(line),
                 Request::Address(fragment) => ports::replace_fragment(&fragment),
                 Request::Go(fragment) => ports::go_to(&fragment),

@@ -1,5 +1,6 @@
 //! The engine for somebody's code, and the threads that try it (`web/own`).
 
+use super::editor::Contents;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
@@ -26,26 +27,34 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn caret(this: &Scripts, line: u32, edits: bool);
     #[wasm_bindgen(method)]
-    fn wire(this: &Scripts);
+    fn draw(this: &Scripts, contents: JsValue, notify: &JsValue);
 }
 
 /// The loaded engine. Its threads end when it is dropped.
 pub(crate) struct Engine {
     scripts: Scripts,
     hears: Closure<dyn FnMut(JsValue)>,
+    edits: Closure<dyn FnMut(JsValue)>,
 }
 
 impl Engine {
-    /// Loads it. `hear` gets the messages of threads.
-    pub(super) async fn load(hear: impl Fn(Msg) + 'static) -> Option<Self> {
+    /// Loads it. `hear` gets the messages of the threads and the editor.
+    pub(super) async fn load(hear: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
         let scripts = load_own().await.ok()?.unchecked_into();
+        let edited = hear.clone();
+        let edits = Closure::new(move |input: JsValue| {
+            edited(match input.as_string() {
+                Some(code) => Msg::Type(workshop::internal::WHOLE_FILE, code),
+                None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
+            });
+        });
         let hears = Closure::new(move |news: JsValue| {
             hear(match news.as_string() {
                 Some(word) if word == "silent" => Msg::Silence,
                 _ => serde_wasm_bindgen::from_value(news).map_or(Msg::NoThread, Msg::Hear),
             });
         });
-        Some(Self { scripts, hears })
+        Some(Self { scripts, hears, edits })
     }
 
     /// Ends all threads, and starts one for each job.
@@ -59,9 +68,10 @@ impl Engine {
         }
     }
 
-    /// Draws the line from a server to the code that answers for it.
-    pub(super) fn draw_wire(&self) {
-        self.scripts.wire();
+    /// Updates the editor, and the arrow from a server to the code that answers for it.
+    pub(super) fn draw(&self, contents: &Contents<'_>) {
+        self.scripts
+            .draw(serde_wasm_bindgen::to_value(contents).unwrap_or_default(), self.edits.as_ref());
     }
 
     /// Scrolls to a line; with `edits` the caret goes there.

@@ -84,6 +84,7 @@ pub(crate) struct App {
     pub(super) other: Option<Rc<Frame>>,
     pub(super) dispatch: Callback<Msg>,
     pub(super) intend: Callback<Intent>,
+    pub(super) back_to_code: Callback<MouseEvent>,
     pub(super) sizes: Sizes,
     mover: Mover,
     /// Moves the parts of the other run.
@@ -136,6 +137,7 @@ impl Component for App {
             other: None,
             dispatch: link.callback(Heard::Told),
             intend: link.callback(Heard::Intended),
+            back_to_code: link.callback(|_| Heard::BackToCode),
             sizes: Sizes::default(),
             mover: Mover::new(ctx.props().playground.clone()),
             second: None,
@@ -211,6 +213,7 @@ impl Component for App {
                 }
                 false
             }
+            Heard::BackToCode => self.open_exercise(),
             Heard::Follow => {
                 self.follow = None;
                 if !self.is_embedded && !ports::replace_visit(&self.store.visit()) {
@@ -261,6 +264,7 @@ impl Component for App {
             tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: frame.is_log,
             is_foreign: self.annex.is_foreign,
+            back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };
         html! {
@@ -435,6 +439,15 @@ impl App {
         let both = keys::two_digits(self.digit, &name, at, servers);
         self.digit = name.parse().ok().filter(|_| both.is_none()).map(|digit| (digit, at));
         both.map_or(name, |number| number.to_string())
+    }
+
+    /// Leaves for the link to this moment, without the lab's words: the address is stale while the run
+    /// plays. True if the page must be redrawn.
+    fn open_exercise(&self) -> bool {
+        let visit = self.store.visit();
+        ports::replace_visit(&visit);
+        ports::go_to(visit.fragment.split(';').next().unwrap_or_default());
+        false
     }
 
     /// Updates the address after this many milliseconds.

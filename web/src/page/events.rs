@@ -31,6 +31,8 @@ pub(crate) enum Heard {
     Focus(String, u8),
     /// Updates the address, because the run has paused or the page is left.
     Follow,
+    /// Opens the exercise of a user server, with the run up to this moment.
+    BackToCode,
     /// The page around this one says something.
     Host(FromHost),
     /// A thread of the search died.

@@ -25,12 +25,14 @@ pub(crate) struct Header {
     pub(crate) is_log: bool,
     /// True if the servers run somebody's own code.
     pub(crate) is_foreign: bool,
+    pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Callback<Msg>,
 }
 
 impl Drawing for Header {
     fn draw(&self) -> Html {
-        let Self { header, language, theme, tool, is_log, is_foreign, dispatch } = self;
+        let Self { header, language, theme, tool, is_log, is_foreign, back_to_code, dispatch } =
+            self;
         let offered = if *is_foreign { view::foreign::TOOLS } else { Tool::ALL };
         let tell = |msg: Msg| tells(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
@@ -40,7 +42,7 @@ impl Drawing for Header {
             <header class="bar">
                 <h1 class="brand" title={say!(language, "tagline")}><a href="#start">{ "Raft Playground" }</a></h1>
                 if *is_foreign {
-                    <button class="plain lessons" onclick={back_to_code}>{ say!(language, "own-back") }</button>
+                    <button class="plain lessons" onclick={back_to_code.clone()}>{ say!(language, "own-back") }</button>
                 } else {
                     <a class="plain new-here" href="#start">{ say!(language, "new-here") }</a>
                     { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
@@ -80,11 +82,6 @@ impl Drawing for Header {
             </header>
         }
     }
-}
-
-/// Opens the exercise with this run: the same address without the laboratory's words.
-fn back_to_code(_: MouseEvent) {
-    ports::go_to(scenario::unescaped(&ports::address().1).split(';').next().unwrap_or_default());
 }
 
 /// The choice of language and colours.

@@ -43,7 +43,19 @@ impl App {
                 let logs = Part::of(frame, |frame| &frame.logs);
                 let lamps = Part::of(frame, |frame| &frame.lamps);
                 let pair = Part::of(frame, |frame| &frame.pair);
-                drawn("logs", Logs { logs, pair, lamps, is_log: frame.is_log, language, dispatch })
+                drawn(
+                    "logs",
+                    Logs {
+                        logs,
+                        pair,
+                        lamps,
+                        exception: self.annex.exception.clone(),
+                        back_to_code: self.back_to_code.clone(),
+                        is_log: frame.is_log,
+                        language,
+                        dispatch,
+                    },
+                )
             }
             Panel::Tab(Tab::Lesson) => {
                 let lesson = Part::of(frame, |frame| &frame.lesson);
@@ -142,7 +154,7 @@ impl App {
                 broken={Part::of(frame, |frame| &frame.broken)}
                 beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
-                size={self.sizes.tracks} strip={self.sizes.overview}
+                console={self.annex.console.clone()} size={self.sizes.tracks} strip={self.sizes.overview}
                 is_embedded={frame.embed.is_some()} {language} {dispatch} />
         }
     }

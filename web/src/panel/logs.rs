@@ -26,15 +26,18 @@ pub(crate) struct Logs {
     pub(crate) logs: Part<frame::Logs>,
     pub(crate) pair: Part<Option<frame::Names>>,
     pub(crate) lamps: Part<frame::Lamps>,
+    /// The exception of a user server, which takes the place of the lamps.
+    pub(crate) exception: Option<String>,
     /// True if they are known from a log, which tells nothing of disks and peers.
     pub(crate) is_log: bool,
     pub(crate) language: Language,
+    pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Callback<Msg>,
 }
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self { logs, pair, lamps, is_log, language, dispatch } = self;
+        let Self { logs, pair, lamps, exception, is_log, language, back_to_code, dispatch } = self;
         let indexes = (logs.first.0..).take(logs.columns);
         let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
         // `nextIndex` and `matchIndex` are the leader's, so they have the colour of its term.
@@ -63,7 +66,11 @@ impl Drawing for Logs {
                         <tbody>{ for logs.rows.iter().map(row) }</tbody>
                     </table>
                 </div>
-                { super::lamps::lamps(lamps, *language, dispatch) }
+                if let Some(says) = exception {
+                    <div class="lamps" role="alert"><button class="lamp is-broken" onclick={back_to_code.clone()}>{ "✗ " }{ says }</button></div>
+                } else {
+                    { super::lamps::lamps(lamps, *language, dispatch) }
+                }
             </section>
         }
     }

@@ -16,7 +16,7 @@ use crate::ports::Listener;
 use overview::Overview;
 use scenario::say;
 use sim::Time;
-use tracks::{Bands, Beside, Flights, Markers, Steps, parted};
+use tracks::{Bands, Beside, Flights, Markers, Steps, parted, printed};
 use transport::transport;
 use view::choice::Opening;
 use view::frame::{
@@ -46,6 +46,7 @@ pub(crate) struct Props {
     pub(crate) broken: Part<Option<BrokenView>>,
     pub(crate) beside: Part<Option<BesideView>>,
     pub(crate) overview: Part<frame::Overview>,
+    pub(crate) console: Vec<sim::internal::Stamped<sim::Note>>,
     pub(crate) size: Size,
     /// The size of the overview.
     pub(crate) strip: Size,
@@ -61,6 +62,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let Props {
         timeline,
         bands,
+        console,
         flights,
         markers,
         broken,
@@ -121,6 +123,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         height={(tracks.below() - tracks.above()).px().to_string()} />
                     { playhead(timeline, tracks, say!(language, "moment")) }
                     { drawn("markers", Markers { markers: markers.clone(), scale, tracks, dispatch: dispatch.clone() }) }
+                    { printed(console, scale, tracks, dispatch) }
                     { drawn("steps", Steps { broken: broken.clone(), scale, tracks }) }
                 </svg>
             </div>

@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { openPage } from './browser.mjs';
+import { editorOf } from './editor.mjs';
 
 const LONGEST_MS = 15_000;
 
@@ -15,8 +16,8 @@ export async function wrong(browser, url) {
   const servers = execFileSync('cargo', command, { encoding: 'utf8' }).split('\f').slice(1);
   const watched = await openPage(browser, `${url}#own/all`, { ready: '.own-code', reducedMotion: 'reduce' });
   const { page } = watched;
-  const editor = page.locator('.own-code textarea');
-  const right = await editor.inputValue();
+  const editor = editorOf(page);
+  const right = await editor.code();
   for (const line of ['while (true) {}', 'this.electionTimeout()', 'new Array(1e9).fill(0)', 'new Array(4e9).reverse()']) {
     servers.push(`// ${line}\n${right.replace('electionTimeout() {', `$& ${line};`)}`);
   }
@@ -25,7 +26,7 @@ export async function wrong(browser, url) {
   const rows = [];
   for (const code of servers) {
     await editor.fill(code);
-    await editor.press('Control+Enter');
+    await editor.field.press('Control+Enter');
     const begin = Date.now();
     const until = (text) => page.waitForFunction((it) => !new RegExp(it).test(document.querySelector('h1').textContent), text, { timeout: LONGEST_MS, polling: 20 })
       .then(() => Date.now() - begin, () => undefined);

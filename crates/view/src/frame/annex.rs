@@ -6,7 +6,8 @@ use crate::state::store::Store;
 use playback::told::count_broken;
 use playback::{Lesson, OpenLog};
 use scenario::{Language, Word, say};
-use sim::{Standing, World};
+use sim::internal::{self, Stamped};
+use sim::{Note, Standing, World};
 use std::rc::Rc;
 use trace::Trace;
 
@@ -30,6 +31,11 @@ pub struct Annex {
     pub clusters: Vec<ClusterRow>,
     /// True if the log is read on while it grows; none if the browser cannot do that.
     pub follows: Option<bool>,
+    /// The recent console output of user servers, within the timeline's window.
+    #[doc(hidden)]
+    pub console: Vec<Stamped<Note>>,
+    /// The sentence about the first exception in a user server, if there was one.
+    pub exception: Option<String>,
 }
 
 /// A cluster of a log.
@@ -60,6 +66,10 @@ impl Annex {
             begins: shares.then_some(!store.dialogs.is_here),
             clusters: play.log().map_or(Vec::new(), |log| clusters(log, language)),
             follows: store.follows,
+            console: console(store),
+            exception: internal::faults(play.timeline().world()).first().map(|it| {
+                say!(language, "own-stopped", server = it.server, handler = it.value.handler)
+            }),
         }
     }
 }
@@ -68,6 +78,14 @@ fn words(lesson: &Lesson, language: Language) -> Vec<Word> {
     let notes = lesson.scenario.notes.iter().take(lesson.place + 1);
     let texts: Vec<&str> = notes.map(|note| note.text.read(language)).collect();
     texts.split_last().map_or(Vec::new(), |(text, before)| Word::first_said(text, before, language))
+}
+
+fn console(store: &Store) -> Vec<Stamped<Note>> {
+    const MOST: usize = 300;
+    let lines = internal::console(store.timeline().world());
+    let before = |time| lines.partition_point(|it| it.time < time);
+    let end = before(store.window.to());
+    lines[before(store.window.from).max(end.saturating_sub(MOST))..end].to_vec()
 }
 
 fn has_left(world: &World) -> bool {

@@ -271,7 +271,7 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
         disk: marks::disk(server),
         clock: marks::clock(server),
         troubles: marks::troubles(server, waiting_for(world, server), store.language),
-        refuses: matches!(server.status(), Status::Refuses(_)),
+        refuses: matches!(server.status(), Status::Refuses(_)) || sim::internal::is_stopped(server),
         hands_over: match node.role() {
             Role::Leader(leader) => leader.transfer.map(|transfer| transfer.target),
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => None,

@@ -50,8 +50,28 @@ impl Why {
         let is_told = store.is_moving() || current.number == 0 || current.is_notable();
         let current = (!is_told).then_some(current);
         let records = current.into_iter().chain(store.timeline().recent().rev());
-        records.take(MOST).map(|record| why(store, record)).collect()
+        let mut all = records.take(MOST).map(|record| why(store, record)).collect();
+        add_console(&mut all, store.timeline().world());
+        all
     }
+}
+
+/// Adds the console output of user servers: to the explanation of its record, or as one of its own.
+fn add_console(all: &mut Vec<Why>, world: &sim::World) {
+    let by_record = sim::internal::console(world).chunk_by(|a, b| a.record == b.record);
+    for lines in by_record.rev().take(MOST) {
+        let sim::internal::Stamped { record, time, server, .. } = lines[0];
+        let printed = lines.iter().fold(server.to_string(), |text, it| text + " › " + &it.value);
+        let place = all.partition_point(|it| record < it.record);
+        if let Some(why) = all.get_mut(place).filter(|it| it.record == record) {
+            why.headline = format!("{printed} · {}", why.headline);
+        } else {
+            let term = world.server(server).map_or(Term(0), |it| it.node().current_term());
+            let (time, reasons, detail) = (clock::brief(time), Vec::new(), String::new());
+            all.insert(place, Why { record, time, term, headline: printed, reasons, detail });
+        }
+    }
+    all.truncate(MOST);
 }
 
 fn why(store: &Store, record: &Record) -> Why {

@@ -7,6 +7,7 @@ mod cache;
 mod cargo_tool;
 mod chromium;
 mod clusters;
+pub(crate) mod editor;
 mod node;
 mod others;
 mod path;
@@ -47,6 +48,7 @@ pub(crate) fn for_tests() -> Outcome {
         ("node", node().map(|version| format!("version {version}"))),
         ("wasm-opt", wasm_opt().map(shown)),
         ("quickjs", quickjs::folder().map(shown)),
+        ("editor", editor::packages().map(shown)),
         ("packages", test_packages().map(shown)),
         ("browser", headless().map(shown)),
     ]

@@ -33,18 +33,22 @@ fn present() -> Outcome<String> {
 
 /// Installs the packages in `web/tests/package-lock.json`, unless they are installed already.
 pub(crate) fn test_packages() -> Outcome<PathBuf> {
-    let tests = project::browser_tests();
-    let lock = tests.join("package-lock.json");
+    packages(&project::browser_tests())
+}
+
+/// Installs the locked packages of a folder, unless they are installed already.
+pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
+    let lock = folder.join("package-lock.json");
     let lock = fs::read_to_string(&lock).map_err(|why| format!("{}: {why}", lock.display()))?;
-    let modules = tests.join("node_modules");
+    let modules = folder.join("node_modules");
     // npm removes the folder before it installs, so what the stamp says was installed to its end.
     let stamp = modules.join(".installed-from");
     if fs::read_to_string(&stamp).is_ok_and(|installed| installed == lock) {
         return Ok(modules);
     }
     node()?;
-    may_fetch("web/tests/node_modules as locked", "npm ci")?;
-    run::succeed(npm(&tests).args(["ci", "--ignore-scripts"]))?;
+    may_fetch(&format!("{} as locked", modules.display()), "npm ci")?;
+    run::succeed(npm(folder).args(["ci", "--ignore-scripts"]))?;
     fs::write(&stamp, lock).map_err(|why| format!("{}: {why}", stamp.display()))?;
     Ok(modules)
 }

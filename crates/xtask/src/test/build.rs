@@ -33,6 +33,7 @@ pub(super) fn with_yews_macro() -> Outcome {
 pub(super) fn lint() -> Outcome {
     setup::node()?;
     setup::test_packages()?;
+    setup::editor::packages()?;
     let packages = project::browser_tests().join("node_modules");
     let mut eslint = run::program("node");
     eslint.arg(packages.join("eslint/bin/eslint.js")).args(["--max-warnings", "0"]);

@@ -7,7 +7,8 @@ use crate::panel::drawing::Drawing;
 use crate::panel::part::Part;
 use crate::panel::{standing_class, term_class};
 use raft::NodeId;
-use sim::{Sorted, Standing, Time};
+use sim::internal::Stamped;
+use sim::{Note, Sorted, Standing, Time};
 use std::fmt::Write as _;
 use view::frame::{Band, BesideView, BrokenView, FlightView, MarkerKind, MarkerView, StepView};
 use view::geometry::{Point, Round, Scale, Tracks, place_labels, text_width};
@@ -195,6 +196,25 @@ fn view(
             }
         </g>
     }
+}
+
+/// A dot on a server's band for each event with console output; it leads to its record.
+pub(super) fn printed(
+    console: &[Stamped<Note>],
+    scale: Scale,
+    tracks: Tracks,
+    dispatch: &Callback<Msg>,
+) -> Html {
+    let dot = |lines: &[Stamped<Note>]| {
+        let Stamped { record, time, server, .. } = lines[0];
+        let title =
+            lines.iter().fold(format!("{time} {server}"), |text, it| text + "\n" + &it.value);
+        let (x, y) = (scale.x(time).px(), tracks.y(usize::from(server.number() - 1)).px());
+        html! {
+            <circle key={record} cx={x.to_string()} cy={y.to_string()} r="3" onclick={tells(dispatch, Msg::SeekRecord(record))}><title>{ title }</title></circle>
+        }
+    };
+    html! { <g class="printed">{ for console.chunk_by(|a, b| a.record == b.record).map(dot) }</g> }
 }
 
 /// The causes of a broken property, each on its server's band, or between two.
