@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 /// "The set of servers participating in the consensus algorithm" (thesis §4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Configuration {
     /// The voters; in a joint configuration, those of the new one.
     pub voters: NodeSet,

@@ -1,46 +1,4 @@
-//! Raft, sans-IO: the algorithm of Ongaro and Ousterhout's paper of 2014, section by section.
-//!
-//! [`Node::step`] is the only door: an [`Input`] goes in, the [`Effect`]s it asks for and the
-//! rules that fired go to an [`Out`], of which [`Output`] keeps them all.
-//!
-//! Invariant: nothing here reads a clock, draws a number or waits. Timers are asked for by effect.
-//! Invariant: no message makes a node panic; what it will not do, it refuses with a [`Rule`].
-//! Invariant: nothing that must be durable is promised before the disk has confirmed it.
-//!
-//! The caller carries out the effects: it sends messages, writes to the disk, runs timers and applies
-//! entries. This is a cluster of one server, which elects itself and commits a command:
-//!
-//! ```
-//! use raft::{Config, Effect, Input, LocalTime, Node, NodeId, NodeSet, Output, Persistent};
-//! use raft::{Request, RequestId, Timer};
-//!
-//! let (id, mut disk) = (NodeId::new(1).unwrap(), Persistent::default());
-//! let mut node = Node::new(id, Config::new(NodeSet::first(1)), disk.clone());
-//! let mut inputs = vec![Input::Timeout(Timer::Election)];
-//! let mut applied = Vec::new();
-//! let mut out = Output::default();
-//! node.start(&mut out);
-//! while let Some(input) = inputs.pop() {
-//!     out.clear();
-//!     node.step(LocalTime(0), input, &mut out);
-//!     for effect in &out.effects {
-//!         match effect {
-//!             Effect::Persist(write_id, write) => {
-//!                 disk.write(write);
-//!                 inputs.push(Input::Persisted(*write_id));
-//!             }
-//!             Effect::Apply { first, last } => applied.push((*first, *last)),
-//!             _ => {} // A single server needs no messages; this program ignores timers and answers.
-//!         }
-//!     }
-//!     if inputs.is_empty() && applied.len() == 1 {
-//!         let request = Request { id: RequestId(1), command: (*b"set x = 1").into() };
-//!         inputs.push(Input::Client(request));
-//!     }
-//! }
-//! assert_eq!(node.commit_index().0, 2, "the leader's empty entry and the command");
-//! ```
-
+#![doc = include_str!("../README.md")]
 #![no_std]
 #![forbid(unsafe_code)]
 
@@ -74,6 +32,8 @@ mod replication;
 mod role;
 mod rule;
 mod sending;
+#[cfg(feature = "serde")]
+mod serialization;
 mod servers;
 mod snapshot;
 mod storage;

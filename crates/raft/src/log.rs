@@ -10,6 +10,7 @@ use alloc::vec::Vec;
 /// "Each log entry stores a state machine command along with the term number when the entry was
 /// received by the leader" (§5.3). Its index is its place.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Entry {
     /// The term in which the leader received the command.
     pub term: Term,
@@ -33,6 +34,7 @@ impl Entry {
 
 /// The content of an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Payload {
     /// Nothing: a leader appends one at the start of its term (§8).
     Noop,

@@ -7,6 +7,7 @@ use alloc::sync::Arc;
 
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Message {
     /// The sender.
     pub from: NodeId,
@@ -20,6 +21,7 @@ pub struct Message {
 
 /// The content of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Body {
     /// "Invoked by candidates to gather votes" (Figure 2).
     RequestVoteRequest {
@@ -166,6 +168,7 @@ pub(crate) struct Chunk<'a> {
 
 /// A snapshot without its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SnapshotInfo {
     /// See [`crate::Snapshot::last`].
     pub last: LogPosition,
@@ -177,6 +180,7 @@ pub struct SnapshotInfo {
 
 /// The result of an AppendEntries request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Verdict {
     /// The follower's log on disk agrees with the leader's up to an index.
     Success {
@@ -195,6 +199,7 @@ pub enum Verdict {
 /// "The follower can include the term of the conflicting entry and the first index it stores for
 /// that term" (§5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Conflict {
     /// The term of the conflicting entry; none if the log ends before it.
     pub term: Option<Term>,

@@ -7,6 +7,7 @@ use alloc::sync::Arc;
 
 /// State that survives a crash (Figure 2, "Persistent state on all servers").
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Persistent {
     /// "Latest term server has seen".
     pub current_term: Term,
@@ -23,6 +24,7 @@ pub struct Persistent {
 
 /// The state of a server after an entry, which replaces that entry and all earlier ones (§7).
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
     /// "The index and term of the last entry in the log that the snapshot replaces".
     pub last: LogPosition,
@@ -64,6 +66,7 @@ impl Persistent {
 
 /// A requested change of [`Persistent`]. Writes become durable in the order of the requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Write {
     /// The current term and the vote in it.
     Vote {

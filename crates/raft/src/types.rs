@@ -32,6 +32,7 @@ impl fmt::Display for NodeId {
 
 /// A term: "Raft divides time into terms of arbitrary length" (§5.1). 0 before the first election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Term(pub u64);
 
 impl Term {
@@ -50,6 +51,7 @@ impl fmt::Display for Term {
 
 /// An index in the log. The first entry has index 1 (Figure 2); 0 is the place before it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Index(pub u64);
 
 impl Index {
@@ -81,6 +83,7 @@ impl fmt::Display for Index {
 /// A round of heartbeats in a leader's term (thesis §6.4), counted from 1. Everything that waits
 /// for a round was there before its messages were sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Round(pub u64);
 
 impl Round {
@@ -102,6 +105,7 @@ impl Round {
 
 /// A position in a log, ordered by term, then by index: "up-to-date" in §5.4.1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct LogPosition {
     /// The term of the entry there.
     pub term: Term,
@@ -142,6 +146,7 @@ pub struct LocalSpan(pub u64);
 /// The identifier of a client's request, which comes back with the answer. It is never reused, not
 /// even after a restart: an old answer could still arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct RequestId(pub u64);
 
 /// A command for the state machine, opaque to Raft. Copies share the bytes.

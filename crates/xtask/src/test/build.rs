@@ -60,7 +60,9 @@ pub(super) fn no_std() -> Outcome {
     ]))?;
     match setup::bare_target() {
         Ok(bare) => {
-            run::succeed(&mut cargo(&["build", "--target", bare, "--package", "raft-core"]))
+            let mut build = cargo(&["build", "--target", bare, "--package", "raft-core"]);
+            run::succeed(&mut build)?;
+            run::succeed(build.args(["--features", "serde"]))
         }
         Err(why) => {
             tell::note(&why);
@@ -81,8 +83,8 @@ pub(super) fn deny() -> Outcome<Verdict> {
 /// Raft, which is built only when asked for. Both have large libraries.
 pub(super) fn whole_workspace() -> &'static [&'static str] {
     if project::has_peers() {
-        &["--workspace", "--exclude", "web", "--exclude", "peers"]
+        &["--workspace", "--exclude", "web", "--exclude", "peers", "--features", "raft-core/serde"]
     } else {
-        &["--workspace", "--exclude", "web"]
+        &["--workspace", "--exclude", "web", "--features", "raft-core/serde"]
     }
 }
