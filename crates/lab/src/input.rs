@@ -76,7 +76,7 @@ impl Source {
     /// All mistakes, each with the name of the source and its place.
     fn wrong(&self, error: &OpenError) -> String {
         let is_word = self.file.is_none() && self.name.as_bytes() == self.bytes;
-        if is_word && matches!(error, OpenError::Link(_)) && self.name.contains(['.', '/', '\\']) {
+        if is_word && matches!(error, OpenError::Link(_)) && !resembles_link(&self.name) {
             return format!("{}: expected a file or a link, found no such file", self.name);
         }
         if self.file.as_deref().and_then(Path::extension).is_some_and(|it| it == "js") {
@@ -89,6 +89,13 @@ impl Source {
         let place = if is_word { String::new() } else { format!("{}: ", self.name) };
         said.iter().map(|said| format!("{place}{said}")).collect::<Vec<_>>().join("\n")
     }
+}
+
+/// True if a word is more likely a share link than a path. Without its `#`, a link is long base64url
+/// text that starts with the format version.
+fn resembles_link(word: &str) -> bool {
+    let is_bare = word.starts_with(['A', 'B']) && 16 <= word.len();
+    word.contains('#') || is_bare && !word.contains(['.', '/', '\\'])
 }
 
 /// The run, played to its moment.

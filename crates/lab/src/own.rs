@@ -4,7 +4,7 @@ use crate::Outcome;
 use crate::input::Source;
 use explore::internal::Stall;
 use own::internal::{Blame, Definition, Judgement, Mistake, Part, Session};
-use raft::NodeId;
+use raft::{NodeId, Rule};
 use scenario::internal::HANDLERS;
 use scenario::{Language, Scenario};
 use sim::{Fault, Time};
@@ -119,8 +119,8 @@ pub(crate) const fn stall(stall: Stall) -> &'static str {
 pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> String {
     let found = suspect.difference;
     let explained = found.fired.map(|fired| scenario::explain(&fired, language));
-    let says = explained.map_or(found.rule.sentence().to_owned(), |it| {
-        format!("{} -> {}", it.reason, it.consequence)
+    let says = explained.map_or(format!("Raft's rule: {}", found.rule.sentence()), |it| {
+        format!("Raft's decision: {} -> {}", it.reason, it.consequence)
     });
     let what = match found.part {
         Part::Disk(field) => {
@@ -128,7 +128,17 @@ pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> 
         }
         Part::Answer => "the reply differs from Raft's".to_owned(),
         Part::Timer => "the election timer is not restarted".to_owned(),
-        Part::Request => "the request does not match the sender's log or commit index".to_owned(),
+        Part::Request if found.rule == Rule::LogNotUpToDate => {
+            "`lastLogIndex` or `lastLogTerm` does not match the sender's log".to_owned()
+        }
+        Part::Request if found.rule == Rule::LearnsCommit => {
+            "`leaderCommit` is above the sender's commit index".to_owned()
+        }
+        Part::Request => {
+            "`prevLogTerm` or `entries` does not match the sender's log at `prevLogIndex`, \
+             so the follower's check cannot work"
+                .to_owned()
+        }
         Part::Term
         | Part::Vote
         | Part::Votes
@@ -142,5 +152,5 @@ pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> 
     };
     let (time, server, handler) = (suspect.time, found.server, found.handler);
     let (rule, section) = (found.rule.id(), found.rule.section());
-    format!("{time}  {server}, line {line}, {handler}: {what}: {says} (`{rule}`, {section})")
+    format!("{time}  {server}, line {line}, {handler}: {what}. {says} (`{rule}`, {section})")
 }
