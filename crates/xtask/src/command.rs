@@ -16,6 +16,8 @@ pub(crate) enum Command {
     Build,
     /// Builds the npm package and the archive of `raft-lab` into `target/package`.
     Package,
+    /// Regenerates the screenshots in `docs/`.
+    Screenshots,
     /// Puts the styles of the page into one file; Trunk asks for it.
     Styles,
     /// Splits the program in two, and lists the files that the service worker keeps. Called by Trunk.
@@ -43,6 +45,7 @@ impl Command {
             "setup" => nothing_more("setup", &rest).map(|()| Command::Setup),
             "build" => nothing_more("build", &rest).map(|()| Command::Build),
             "package" => nothing_more("package", &rest).map(|()| Command::Package),
+            "screenshots" => nothing_more("screenshots", &rest).map(|()| Command::Screenshots),
             "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
             "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
             "later" => nothing_more("later", &rest).map(|()| Command::Later),
@@ -52,7 +55,7 @@ impl Command {
             "test" => steps(&rest).map(Command::Test),
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
             found => Err(format!(
-                "expected help, setup, build, package, styles, offline, later, circles, words, serve, test or measure, found {found:?}"
+                "expected help, setup, build, package, screenshots, styles, offline, later, circles, words, serve, test or measure, found {found:?}"
             )),
         }
     }
@@ -61,20 +64,21 @@ impl Command {
 /// The text of `cargo xtask help`.
 pub(crate) fn help() -> String {
     let mut text = String::from(
-        "cargo xtask setup            fetches what is missing to build and test the page
-cargo xtask build            builds the page into dist/, as it is published
-cargo xtask package          builds the npm package and raft-lab's archive
-cargo xtask styles           puts the styles into one file; Trunk asks for it
-cargo xtask offline          splits the program, lists what is kept; for Trunk
-cargo xtask later            lists what the first seconds do not need
-cargo xtask circles          lists files and folders that import each other
-cargo xtask words            lists doc comments that start with no noun or verb
-cargo xtask serve            builds and serves the page, again after a change
+        "cargo xtask setup            installs the tools to build and test the page
+cargo xtask build            builds the page into dist/ for publishing
+cargo xtask package          builds the npm package and the raft-lab archive
+cargo xtask screenshots      regenerates the screenshots in docs/
+cargo xtask styles           concatenates the stylesheets (called by Trunk)
+cargo xtask offline          splits the wasm and lists files (called by Trunk)
+cargo xtask later            lists the code that start-up does not need
+cargo xtask circles          checks files and folders for import cycles
+cargo xtask words            checks that doc comments start with a noun or verb
+cargo xtask serve            builds and serves the page, rebuilding on changes
       --port N               at 127.0.0.1:N, or the next free port (8080)
-cargo xtask test [STEP…]     runs what holds before a commit, or these steps
-cargo xtask test release     runs what else holds before a release
-cargo xtask test all         runs both, as CI does
-cargo xtask measure [PART…]  takes every measurement, or those named
+cargo xtask test [STEP…]     runs the pre-commit checks, or the named steps
+cargo xtask test release     runs the additional release checks
+cargo xtask test all         runs both, as .ci/run does
+cargo xtask measure [PART…]  runs all benchmarks, or the named parts
 ",
     );
     for (when, steps) in [("commit", Step::BEFORE_COMMIT), ("release", Step::BEFORE_RELEASE)] {
@@ -89,7 +93,7 @@ cargo xtask measure [PART…]  takes every measurement, or those named
     }
     text += "
 Environment:
-  RAFT_PLAYGROUND_OFFLINE=1  touches no network; says what is missing
+  RAFT_PLAYGROUND_OFFLINE=1  uses no network, and reports what is missing
   CHROME=/path/to/chromium   the browser to test in
   XDG_CACHE_HOME             tools are kept in its raft-playground/ (~/.cache)
 ";

@@ -8,12 +8,14 @@ mod circles;
 mod command;
 mod first;
 mod measure;
+mod notices;
 mod offline;
 mod package;
 mod page;
 mod parts;
 mod project;
 mod run;
+mod screenshots;
 mod serve;
 mod setup;
 mod styles;
@@ -66,7 +68,9 @@ fn obey(command: Command) -> Outcome<ExitCode> {
             // After the list of the service worker, which would load it for everybody.
             setup::quickjs::copy_to(&offline::stage()?)?;
             setup::editor::bundle_into(&offline::stage()?)?;
+            notices::write("web", setup::wasm_target()?, &offline::stage()?)?;
         }
+        Command::Screenshots => screenshots::write()?,
         Command::Later => parts::list()?,
         Command::Circles => circles::check()?,
         Command::Words => words::check()?,

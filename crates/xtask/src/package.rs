@@ -1,7 +1,7 @@
 //! Building what is published besides the page: the npm package into `target/package/engine`, and the
 //! archive of `raft-lab` into `target/package`.
 
-use crate::{Outcome, project, run, setup};
+use crate::{Outcome, notices, project, run, setup};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -34,6 +34,7 @@ fn lab() -> Outcome {
     fs::create_dir_all(folder.join("bin")).map_err(failed)?;
     fs::copy(&built, folder.join("bin").join(&program)).map_err(failed)?;
     run::succeed(run::program(&built).arg("generate").arg(folder.join("share")))?;
+    notices::write("raft-lab", "host-tuple", &folder)?;
     if project::dist().join("index.html").is_file() {
         copy(&project::dist(), &folder.join("share/raft-lab/page"))?;
     }
@@ -73,6 +74,7 @@ fn engine() -> Outcome {
     shrink.args(["-Oz", "--enable-bulk-memory", "--enable-nontrapping-float-to-int"]);
     run::succeed(shrink.arg(&bound).arg("-o").arg(&bound))?;
     without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
+    notices::write("playground", target, &folder)?;
     written_files(&folder)
 }
 

@@ -273,6 +273,7 @@ test('the package says its version, its files, and what it weighs', async (t) =>
   const told = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
   assert.match(told.version, /^\d+\.\d+\.\d+$/);
   const readme = await readFile(join(installed, 'README.md'), 'utf8');
+  assert.match(await readFile(join(installed, 'licenses.txt'), 'utf8'), /^wasm-bindgen \d.*Permission is hereby granted/ms);
   // The example of the read-me is a program that runs.
   const example = /```js\n([\s\S]*?)```/.exec(readme)[1];
   await writeFile(join(folder, 'example.mjs'), example);

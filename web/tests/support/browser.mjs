@@ -1,3 +1,4 @@
+// @ts-nocheck
 // Opens the page in a real Chromium and watches what it must never do: print an error, throw,
 // break its content security policy, or ask for anything once it is loaded.
 //

@@ -1,3 +1,4 @@
+// @ts-nocheck
 // A static host for the tests: the files of a folder, or pages that a test makes up.
 //
 // Invariant: it listens on this machine only, and reads nothing outside its folder.

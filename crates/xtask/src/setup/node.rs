@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// playwright-core asks for 20, and a limit to how long tests may take came with 20.11.
-const OLDEST: (u32, u32) = (20, 11);
+/// The oldest version that all locked packages support.
+const OLDEST: (u32, u32) = (20, 19);
 
 /// The version of Node, which is installed if the system can.
 pub(crate) fn node() -> Outcome<String> {
