@@ -90,10 +90,25 @@ impl App {
         let language = self.frame.language;
         let is_large = |word: &&Word| word.find(&telling.large, language).is_some();
         let (large, rest): (Vec<Word>, Vec<Word>) = self.annex.words.iter().partition(is_large);
+        // A question follows its setup, which scrolls if both do not fit.
+        let is_asking = lesson.question.as_ref().is_some_and(|it| !it.text.is_empty());
+        let (setup, tabindex) = (is_asking.then_some("is-setup"), is_asking.then_some("0"));
+        let note = || {
+            html! {
+                if let Some(asked) = telling.word {
+                    <p key={asked.id()} class={classes!("telling-word", setup)}>
+                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ ": " }{ asked.says(language) }
+                    </p>
+                } else {
+                    <p key={telling.rest.clone()} class={classes!("telling-rest", setup)} {tabindex}>{ told(&unbroken(&telling.rest, language), &rest, language) }</p>
+                }
+            }
+        };
         html! {
             <div data-name={NOTE} class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
                 aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
                 if !telling.above.is_empty() { <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p> }
+                if is_asking { { note() } }
                 <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>{ told(&unbroken(&telling.large, language), &large, language) }</h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
@@ -103,13 +118,7 @@ impl App {
                 } else if let Some(question) = &lesson.question {
                     { self.answers(question) }
                 }
-                if let Some(asked) = telling.word {
-                    <p key={asked.id()} class="telling-word">
-                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ ": " }{ asked.says(language) }
-                    </p>
-                } else {
-                    <p key={telling.rest.clone()} class="telling-rest">{ told(&unbroken(&telling.rest, language), &rest, language) }</p>
-                }
+                if !is_asking { { note() } }
                 if lesson.is_left { <p class="telling-above">{ say!(language, "lesson-left") }</p> }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) { <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p> }
             </div>
