@@ -62,7 +62,7 @@
       this.#port?.close();
       this.#frame = this.#port = undefined;
       this.#waiting = [];
-      this.#lose('The playground was taken out of the document.');
+      this.#lose('The playground was removed from the document.');
     }
 
     #break(says) {
@@ -212,7 +212,7 @@
       this.#broken = undefined;
       const { port1, port2 } = new MessageChannel();
       this.#port?.close();
-      this.#lose('The frame was loaded anew.');
+      this.#lose('The iframe was reloaded.');
       this.#port = port1;
       port1.onmessage = (message) => this.#hear(message.data);
       source.postMessage({ raftPlayground: VERSION }, origin === 'null' ? '*' : origin, [port2]);

@@ -98,7 +98,7 @@ copy.addEventListener('click', async () => {
   } catch {
     // Where the clipboard is refused, a key copies what is selected.
     getSelection().selectAllChildren(code);
-    status.textContent = 'Selected: copy it with a key';
+    status.textContent = 'Selected: copy it with Ctrl+C';
   }
 });
 make();

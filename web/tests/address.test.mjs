@@ -239,7 +239,7 @@ test('a fresh cluster is said in the address in words, and what cannot be read i
   const again = await open(t, '#at=1s&network+loss=5%25&seed=7&servers=3');
   assert.deepEqual(await seen(again.page), first);
   const wrong = await open(t, '#servers=many');
-  await wrong.page.locator('.notices', { hasText: 'The address says servers=many: expected a number' }).waitFor();
+  await wrong.page.locator('.notices', { hasText: 'Invalid address: servers=many: expected a number' }).waitFor();
   assert.equal(await wrong.page.locator('.stage .server').count(), 5);
   await watched.assertClean();
   await wrong.assertClean();

@@ -23,14 +23,14 @@ test('a broken property stops play and says what broke, where, and by which step
   const watched = await broken(t);
   const { page } = watched;
   await page.locator('.play', { hasText: 'Play' }).waitFor();
-  assert.equal(await title(page), '✗ Broken at 0.362 s: Committed entries are kept');
-  for (const next of [/Broken at 1\.585 s/, /Broken at 2\.440 s: Leader Completeness/]) {
+  assert.equal(await title(page), '✗ Violated at 0.362 s: Durable commits');
+  for (const next of [/Violated at 1\.585 s/, /Violated at 2\.440 s: Leader Completeness/]) {
     await page.locator('.play').click();
     await page.locator('.broken .breaks', { hasText: next }).waitFor();
   }
-  assert.equal(await page.locator('.broken .headline').textContent(), 'S3 leads term 4 without the committed entry at index 2.');
+  assert.equal(await page.locator('.broken .headline').textContent(), 'S3 is leader in term 4 without the committed entry at index 2.');
   assert.deepEqual(await page.locator('.broken .holds').allTextContents(), [
-    'S1 holds x=7 of term 1 at index 2.', 'S3 holds noop of term 4 at index 2, but not on its disk.',
+    'S1 has x=7 from term 1 at index 2.', 'S3 has noop from term 4 at index 2, but not on disk.',
   ]);
   const steps = page.locator('.broken li.step');
   assert.equal(await steps.count(), 11);
@@ -72,7 +72,7 @@ test('the rule is put back and the same run holds; the modified one can be had b
   const watched = await broken(t);
   const { page } = watched;
   assert.match(await page.locator('.bar .badge').textContent(), /modified Raft/);
-  await page.getByRole('button', { name: 'Put the rule back, play again' }).click();
+  await page.getByRole('button', { name: 'Re-enable and replay' }).click();
   await page.locator('.bar .badge', { hasText: 'standard Raft' }).waitFor();
   assert.equal(await page.locator('.broken').count(), 0);
   // It stops behind the moment, with the run that broke beside it.

@@ -35,7 +35,7 @@ test('a run is compared with itself and pre-vote, shared, and opened again', asy
   await page.keyboard.press(' ');
   const did = await page.locator('.first-difference p').allTextContents();
   assert.match(did[0], /Pre-vote off .*started an election/);
-  assert.match(did[1], /Pre-vote on .*asked for pre-votes/);
+  assert.match(did[1], /Pre-vote on .*requested pre-votes/);
 
   await page.keyboard.press('v');
   await becomes(() => shown(page), (side) => side === 'on');

@@ -109,7 +109,7 @@ test('what can change while it runs does so at once, as an act', async (t) => {
   assert.match(await badge(page), /standard Raft .*· pre-vote on/);
   await page.getByRole('button', { name: /was 0%/ }).click();
   assert.doesNotMatch(await badge(page), /loss/);
-  await page.getByRole('button', { name: 'put all back' }).click();
+  await page.getByRole('button', { name: 'Reset all' }).click();
   assert.equal(await badge(page), 'standard Raft');
   // What was done is in the address, and comes back with it.
   await type(page, 'Loss', '2.5%');
@@ -137,7 +137,7 @@ test('a cluster is made like a real system, with its figures and what cannot be 
   // A value of one's own is no system's.
   await page.getByRole('switch', { name: 'Pre-vote' }).click();
   assert.equal(await page.locator('.profiles .is-on').count(), 0);
-  await page.getByRole('button', { name: 'put all back' }).click();
+  await page.getByRole('button', { name: 'Reset all' }).click();
   assert.equal(await badge(page), 'standard Raft');
   await watched.assertClean();
 });
@@ -153,11 +153,11 @@ test('a rule is found, switched off and put back; what became of it is said', as
   await page.locator('.chapter button', { hasText: '§5.1' }).click();
   assert.equal(await page.locator('.rule').count(), 4);
   await page.locator('.chapter button', { hasText: '§5.1' }).click();
-  await page.getByRole('button', { name: 'Can be off' }).click();
+  await page.getByRole('button', { name: 'Can be disabled' }).click();
   assert.equal(await page.locator('.rule').count(), 35);
   await page.locator('.seek input').fill('vote');
   await becomes(() => page.locator('.rule').count(), (count) => 0 < count && count < 12);
-  const rule = page.getByRole('switch', { name: /on the disk before it is given/ });
+  const rule = page.getByRole('switch', { name: /persisted before it is granted/ });
   assert.equal(await rule.getAttribute('aria-checked'), 'true');
   await rule.focus();
   await page.keyboard.press('Enter');
@@ -165,7 +165,7 @@ test('a rule is found, switched off and put back; what became of it is said', as
   assert.match(await badge(page), /modified Raft: vote-on-disk off/);
   assert.equal(await rule.getAttribute('aria-checked'), 'false');
   await page.locator('.rule.is-rule-off').waitFor();
-  await page.getByRole('button', { name: 'Put back' }).click();
+  await page.getByRole('button', { name: 'Re-enable' }).click();
   assert.equal(await badge(page), 'standard Raft');
   // When a rule decided last is a moment to go to.
   await page.locator('.seek input').fill('');
@@ -187,10 +187,10 @@ test('the run that breaks without a rule is opened, stops where it breaks and te
   await page.keyboard.press('c');
   await tool(page, 'Rules').click();
   await page.locator('.seek input').fill('up-to-date-log');
-  await page.getByRole('button', { name: 'See the run that breaks it' }).click();
+  await page.getByRole('button', { name: 'See the counterexample' }).click();
   await page.locator('.speed input').fill('30');
   await page.locator('.broken .breaks').waitFor();
-  assert.match(await page.locator('.broken .breaks').textContent(), /Broken at 0.615 s: Leader Completeness/);
+  assert.match(await page.locator('.broken .breaks').textContent(), /Violated at 0.615 s: Leader Completeness/);
   assert.match(await badge(page), /modified Raft: up-to-date-log off/);
   // What was shown before can be had back.
   await page.getByRole('button', { name: 'Undo' }).click();
@@ -198,13 +198,13 @@ test('the run that breaks without a rule is opened, stops where it breaks and te
   await watched.assertClean();
 });
 
-test('the rest waits for a new run, which can be undone', async (t) => {
+test('the rest pending until a new run, which can be undone', async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Settings').click();
-  await page.getByRole('button', { name: 'One less' }).first().click();
-  assert.match(await page.locator('.drawer footer').textContent(), /Servers 5 → 4 waits\./);
-  assert.match(await page.locator('.fact').first().textContent(), /4 servers tolerate no more failures than 3: 1\./);
+  await page.getByRole('button', { name: 'Decrease' }).first().click();
+  assert.match(await page.locator('.drawer footer').textContent(), /Servers 5 → 4 needs a new run\./);
+  assert.match(await page.locator('.fact').first().textContent(), /Failures tolerated by 4 servers: 1, the same as by 3\./);
   assert.equal(await servers(page), 5, 'nothing happened yet');
   await page.getByRole('button', { name: 'Discard' }).click();
   assert.equal(await page.locator('.drawer footer').count(), 0);
@@ -240,8 +240,8 @@ test('what cannot be is said, and the last value stays in force', async (t) => {
   const { page } = watched;
   await tool(page, 'Settings').click();
   for (const [name, typed, told] of [
-    ['Loss', '101%', 'can be 0% to 100%'],
-    ['Loss', 'some', 'can be 0% to 100%'],
+    ['Loss', '101%', 'allowed: 0% to 100%'],
+    ['Loss', 'some', 'allowed: 0% to 100%'],
     ['Election timeout', '300ms..150ms', 'can be 100us to 3600s, shortest first'],
     ['Servers', '26', 'can be 1 to 25'],
     ['Seed', '-1', 'can be 0…2⁶⁴−1'],
@@ -262,13 +262,13 @@ test('what does not go together is a fact to know, and no error', async (t) => {
   const { page } = watched;
   await tool(page, 'Settings').click();
   await type(page, 'Latency', '80ms..120ms');
-  assert.match(await page.locator('.fact').textContent(), /A round with its disks takes up to 246ms/);
+  assert.match(await page.locator('.fact').textContent(), /A round trip including disk writes takes up to 246ms/);
   await type(page, 'Heartbeat', '200ms');
   assert.match(await page.locator('.fact').textContent(), /not shorter than the election timeout/);
   await watched.assertClean();
 });
 
-const editor = (page) => page.getByRole('textbox', { name: 'The scenario' });
+const editor = (page) => page.getByRole('textbox', { name: 'Scenario text' });
 const SCENARIO = `raft-scenario 1
 title A run of my own
 servers 3
@@ -293,16 +293,16 @@ test('a scenario is written, run, judged, and comes back with its link', async (
   assert.match(await page.locator('.lesson .note').textContent(), /First this is written/);
   const verdicts = page.locator('.verdicts li');
   assert.deepEqual(await verdicts.allTextContents(), [
-    '◌at 800ms S1 has x = 1waits for 800ms',
-    '◌at 800ms S1 has x = 2waits for 800ms',
-    '◌finally request 1 acknowledgedwaits for 1.9s',
+    '◌at 800ms S1 has x = 1pending until 800ms',
+    '◌at 800ms S1 has x = 2pending until 800ms',
+    '◌finally request 1 acknowledgedpending until 1.9s',
   ]);
   await verdicts.nth(1).getByRole('button').click();
   await page.waitForFunction(() => document.querySelectorAll('.verdicts .failed').length === 1);
   // What failed comes first: nobody has to look for it.
   assert.equal(await verdicts.nth(0).textContent(), '✕at 800ms S1 has x = 2failed at 800ms: S1 has x = 1');
-  assert.equal(await verdicts.nth(1).textContent(), '✓at 800ms S1 has x = 1holds');
-  assert.equal(await page.locator('.tally').textContent(), '1 hold, 1 failed, 1 wait.');
+  assert.equal(await verdicts.nth(1).textContent(), '✓at 800ms S1 has x = 1passed');
+  assert.equal(await page.locator('.tally').textContent(), '1 passed, 1 failed, 1 pending.');
   // An experiment with a verdict, inside a link.
   await settles(page);
   const url = page.url();
@@ -331,7 +331,7 @@ test('a mistake is said at its place, and Run goes there', async (t) => {
   assert.equal(await servers(page), 5, 'nothing was run');
   const caret = () => editor(page).evaluate((area) => [document.activeElement === area, area.selectionStart]);
   assert.deepEqual(await caret(), [true, 'raft-scenario 1\nservers 3\nat 1s crash '.length]);
-  await page.getByRole('button', { name: 'Back to the run' }).click();
+  await page.getByRole('button', { name: 'Revert to the run' }).click();
   assert.match(await editor(page).inputValue(), /servers 5/);
   await watched.assertClean();
 });
@@ -393,10 +393,10 @@ test('the status of a server says how it is, and is copied', async (t) => {
   await becomes(() => fact('health'), (health) => health === 'healthy');
   await page.keyboard.press('c');
   await becomes(() => fact('role'), (role) => role === 'Down');
-  assert.equal(await fact('health'), 'not healthy: it is down');
+  assert.equal(await fact('health'), 'unhealthy: down');
   await page.getByRole('button', { name: 'Copy', exact: true }).click();
   await becomes(() => page.evaluate(() => navigator.clipboard.readText()), (text) => text.startsWith('S3'));
-  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^S3\nhealth: not healthy: it is down\nrole: Down\n/);
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^S3\nhealth: unhealthy: down\nrole: Down\n/);
   await watched.assertClean();
 });
 
@@ -411,10 +411,10 @@ test('the cluster over time is drawn up to now, and pressing a plot goes there',
   }
   await tool(page, 'Status').click();
   const plot = (name) => page.getByRole('img', { name: new RegExp(`^${name}: `) });
-  assert.match(await plot('Elections').getAttribute('aria-label'), /: 2 begun, 1 won$/);
+  assert.match(await plot('Elections').getAttribute('aria-label'), /: 2 started, 1 won$/);
   assert.match(await plot('Commit latency').getAttribute('aria-label'), /: \d+\/\d+ ms$/);
   assert.equal(await page.locator('.plot').count(), 6);
-  const messages = plot('Messages by kind');
+  const messages = plot('Messages by type');
   await messages.scrollIntoViewIfNeeded();
   const total = async () => Number((await messages.getAttribute('aria-label')).split(': ')[1]);
   const before = await total();
@@ -430,12 +430,12 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await page.keyboard.press('2');
-  await page.locator('.panel.cluster').getByRole('button', { name: 'Pause', exact: true }).click();
+  await page.locator('.panel.cluster').getByRole('button', { name: 'Freeze', exact: true }).click();
   const said = () => page.locator('[data-name=server-S2]').getAttribute('aria-label');
   await becomes(said, (said) => /^S2, Follower, term 1, frozen/.test(said));
-  assert.match(await page.locator('.why .headline').textContent(), /S2 is frozen: what reaches it waits\./);
+  assert.match(await page.locator('.why .headline').textContent(), /S2 is frozen: incoming messages are queued\./);
   await page.keyboard.press(' ');
-  await page.waitForFunction(() => /frozen, \d+ wait/.test(document.querySelector('[data-name=server-S2]').getAttribute('aria-label')));
+  await page.waitForFunction(() => /frozen, \d+ queued/.test(document.querySelector('[data-name=server-S2]').getAttribute('aria-label')));
   await page.keyboard.press(' ');
   await page.keyboard.press('z');
   await becomes(said, (said) => !/frozen/.test(said));

@@ -191,7 +191,7 @@ test('where one may only look, nothing can be pressed that would act', async (t)
   assert.ok(await frame.locator('.drawer input').first().isDisabled());
   await it.page.keyboard.press('c');
   await drawn(it.page);
-  assert.match(await ask(it.page, 'act', 'crash S1'), /only to look at/);
+  assert.match(await ask(it.page, 'act', 'crash S1'), /read-only/);
   assert.equal((await ask(it.page, 'state')).servers[0].standing !== 'down', true);
   await it.watched.assertClean();
 });
@@ -279,7 +279,7 @@ test('a playground that is moved in the document keeps its moment, and one that 
     element.remove();
     return asked;
   });
-  assert.match(await said, /taken out|done/);
+  assert.match(await said, /removed from|done/);
   await becomes(() => it.page.frames().length, (count) => count === 1);
 });
 
@@ -299,7 +299,7 @@ test('what changes before a frame is near changes its address, and does not fetc
   await element.scrollIntoViewIfNeeded();
   const state = await ask(it.page, 'state');
   assert.equal(state.title, 'A cut-off leader cannot commit');
-  assert.match(await ask(it.page, 'act', 'crash S1'), /only to look at/);
+  assert.match(await ask(it.page, 'act', 'crash S1'), /read-only/);
   const frame = await frameOf(it.page);
   assert.equal(await frame.evaluate(() => document.documentElement.dataset.theme), 'dark');
 });
@@ -316,7 +316,7 @@ test('a frame that is loaded anew leaves no question open, and another source is
     inner.src = inner.src.replace('900ms', '800ms');
     return asked;
   });
-  assert.ok((await lost).every((said) => said === 'done' || /loaded anew/.test(said)));
+  assert.ok((await lost).every((said) => said === 'done' || /reloaded/.test(said)));
   await becomes(async () => (await ask(it.page, 'state')).time, (time) => time === 800);
   await it.page.locator('raft-playground').evaluate((element) => element.setAttribute('src', 'lesson/clean-election'));
   await becomes(async () => (await ask(it.page, 'state')).title, (title) => title === 'A clean election');

@@ -11,7 +11,7 @@ test('a rule is switched off, and within seconds there is a run that shows what 
   t.after(() => watched.close());
   const { page } = watched;
   await page.getByRole('button', { name: 'Find', exact: true }).click();
-  await page.getByRole('combobox', { name: 'Without which rule?' }).selectOption('commits');
+  await page.getByRole('combobox', { name: 'Rule to disable' }).selectOption('commits');
   await page.locator('.found .breaks').waitFor();
   assert.match(await page.locator('.drawer footer p').textContent(), /clusters/);
   await page.getByRole('button', { name: 'Open this run' }).click();

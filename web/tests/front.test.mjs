@@ -64,7 +64,7 @@ test('a press crashes the leader, the others elect one, and each step is said', 
   assert.match(await says(), /^S1 is gone, and the others hear nothing\./);
   const next = await offered();
   const [, leader] = /^Crash (S\d) too$/.exec(next);
-  assert.match(await says(), new RegExp(`^${leader} has 3 of 5 votes\\. It leads now\\.`));
+  assert.match(await says(), new RegExp(`^${leader} has 3 of 5 votes\\. It is the leader now\\.`));
   assert.equal(await page.locator('.front-column.is-leader').count(), 1);
   await watched.assertClean();
 });

@@ -277,7 +277,7 @@ test('the same is done to several servers at once, by mouse, by keys and from th
   await page.locator('[data-name=server-S1]').click({ button: 'right' });
   await page.locator('.menu').getByRole('button', { name: 'Several…' }).click();
   await becomes(() => chosen.count(), (count) => count === 1);
-  assert.deepEqual(await page.locator('.composer button').allTextContents(), ['Crash', 'Pause', 'Cancel']);
+  assert.deepEqual(await page.locator('.composer button').allTextContents(), ['Crash', 'Freeze', 'Cancel']);
   await page.locator('[data-name=server-S2]').click();
   await page.locator('.composer').getByRole('button', { name: 'Wipe the disk' }).waitFor();
   await page.keyboard.press('Escape');
@@ -294,7 +294,7 @@ test('on a phone several servers are chosen from the menu of one, and no button 
   await page.locator('.menu').getByRole('button', { name: 'Several…' }).tap();
   for (const id of [1, 2, 4, 5]) await page.locator(`[data-name=server-S${id}]`).tap();
   await becomes(() => page.locator('.stage .server.is-chosen').count(), (count) => count === 5);
-  await page.locator('.composer').getByRole('button', { name: 'Pause', exact: true }).tap();
+  await page.locator('.composer').getByRole('button', { name: 'Freeze', exact: true }).tap();
   await becomes(() => page.locator('.stage .server.is-frozen').count(), (count) => count === 5);
   await watched.assertClean();
 });

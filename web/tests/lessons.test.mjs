@@ -26,14 +26,14 @@ test('a question is answered by a server, by a button and by a key, and the run 
     const { page, button, place, clean } = await open(t, '#lesson/up-to-date-log;lab');
     await button('Next').click();
     await becomes(place, (text) => text === '2 of 5');
-    await page.getByText('Press a server to answer').waitFor();
+    await page.getByText('Select a server to answer').waitFor();
     assert.equal(await page.locator('.overview .asks').count(), 1);
     assert.deepEqual(await marked(page), { right: [], yours: [] });
     await press(page, button);
     await becomes(place, (text) => text === '3 of 5');
     await drawn(page);
     assert.deepEqual(await marked(page), { right: ['S2', 'S3'], yours: [yours] });
-    assert.match(await page.locator('.lesson .note').textContent(), /^S5 asked first/);
+    assert.match(await page.locator('.lesson .note').textContent(), /^S5 timed out first/);
     await clean();
   };
   await answer((page) => page.locator('[data-name=server-S5]').click(), 'S5');
@@ -66,7 +66,7 @@ test('the course remembers what was read, also after a reload', async (t) => {
   const { page, button, place, noErrors } = await open(t);
   await button('Lessons').click();
   await page.getByText('25 lessons').waitFor();
-  await button('Begin').click();
+  await button('Start').click();
   await becomes(place, (text) => text === '1 of 7');
   await button('Next').click();
   await becomes(place, (text) => text === '2 of 7');

@@ -29,11 +29,11 @@ const FILE = { name: 'lab3b.log', mimeType: 'text/plain', buffer: Buffer.from(LO
 test('a log file opens at the first broken property, with the lines that show it', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.getByRole('button', { name: 'Open a log' }).click();
+  await page.getByRole('button', { name: 'Import logs' }).click();
   await page.locator('.trace input[type=file]').setInputFiles(FILE);
   await page.locator('.trace .counts').waitFor();
   assert.equal(await page.locator('.bar .title').textContent(), 'lab3b.log');
-  assert.match(await page.locator('.left-out').textContent(), /1Plain printsfrom line 1 on.*test started/);
+  assert.match(await page.locator('.left-out').textContent(), /1Unstructured linesfrom line 1.*test started/);
   await page.getByRole('button', { name: 'Show the first' }).click();
   const account = page.locator('.panel.broken');
   assert.match(await account.textContent(), /One vote per term.*S3 voted twice in term 2/);
@@ -52,7 +52,7 @@ test('a log file opens at the first broken property, with the lines that show it
 test('what needs an engine cannot be pressed, and a new cluster leads back', async (t) => {
   const watched = await open(t, { width: 1440, height: 900 });
   const { page } = watched;
-  await page.getByRole('button', { name: 'Open a log' }).click();
+  await page.getByRole('button', { name: 'Import logs' }).click();
   await page.locator('.trace textarea').fill(LOG);
   await page.locator('.trace form button').click();
   await page.locator('.trace .counts').waitFor();
@@ -94,7 +94,7 @@ test('several files that are dropped are one log, and each of its clusters can b
   });
   const shown = page.locator('.clusters [aria-current]');
   await shown.getByText('shard-1').waitFor();
-  assert.match(await shown.textContent(), /2 servers, 2 elections.*1 property broken/);
+  assert.match(await shown.textContent(), /2 servers, 2 elections.*1 property violated/);
   await page.locator('.clusters button', { hasText: 'shard-2' }).click();
   await shown.getByText('shard-2').waitFor();
   await watched.assertClean();
@@ -118,7 +118,7 @@ test('a log is followed while it grows, unless one looks back', async (t) => {
     window.showOpenFilePicker = async () => [handle];
     await window.more([{ t: 100, node: 1, role: 'leader', term: 1 }, { t: 110, node: 2, role: 'follower', term: 1 }]);
   });
-  await page.getByRole('button', { name: 'Open a log' }).click();
+  await page.getByRole('button', { name: 'Import logs' }).click();
   await page.getByRole('button', { name: 'Choose and follow…' }).click();
   const leads = (server) => page.locator(`[data-name=server-${server}].is-leader`).waitFor();
   await leads('S1');

@@ -49,7 +49,7 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
   // The logs show what the snapshot took the place of, and the follower gets there.
   const cell = page.locator('.logs tbody tr').nth(1).locator('.is-snapshot');
   await cell.waitFor();
-  assert.match(await cell.getAttribute('title'), /^A snapshot replaced the log up to index \d of term \d$/);
+  assert.match(await cell.getAttribute('title'), /^A snapshot replaced the log up to index \d, term \d$/);
   await page.locator('[data-name=server-S2] .receiving').waitFor({ state: 'detached' });
   const stores = () => page.locator('.logs .stored').allTextContents();
   await becomes(stores, (all) => all.slice(1).every((one) => one === all[1] && one.includes('w=4')));
@@ -85,12 +85,12 @@ test('leadership is handed over by menu and by key, and that can be seen', async
   const leader = await page.locator('.stage .is-leader').getAttribute('data-name');
   const target = leader === 'server-S3' ? 'server-S2' : 'server-S3';
   await page.locator(`[data-name=${leader}]`).click({ button: 'right' });
-  assert.equal(await page.locator('.menu button', { hasText: 'Make leader' }).getAttribute('aria-disabled'), 'true');
+  assert.equal(await page.locator('.menu button', { hasText: 'Transfer leadership' }).getAttribute('aria-disabled'), 'true');
   await page.keyboard.press('Escape');
   await page.locator(`[data-name=${target}]`).click({ button: 'right' });
-  await page.locator('.menu button', { hasText: 'Make leader' }).waitFor();
+  await page.locator('.menu button', { hasText: 'Transfer leadership' }).waitFor();
   await page.keyboard.press('l');
-  await becomes(() => page.locator(`[data-name=${leader}]`).getAttribute('aria-label'), (name) => /hands over to S\d/.test(name));
+  await becomes(() => page.locator(`[data-name=${leader}]`).getAttribute('aria-label'), (name) => /transferring to S\d/.test(name));
   assert.equal(await page.locator('[data-name=messages] use[href="#shape-timeout-now"]').count(), 1);
   await page.keyboard.press('Escape');
   await page.locator('.play').click();
@@ -116,9 +116,9 @@ at 2401ms read x read-index to S1
   await page.keyboard.press('Escape');
   await page.locator('.speed input').fill('34');
   const told = () => page.locator('.requests').textContent();
-  const all = await becomes(told, (text) => /get x = 2, by ReadIndex/.test(text), 20_000);
-  assert.match(all, /get x = 1, by local\s*S1\s*stale/);
-  assert.match(all, /get x, by ReadIndex\s*S1\s*waiting/);
+  const all = await becomes(told, (text) => /get x = 2 \(ReadIndex\)/.test(text), 20_000);
+  assert.match(all, /get x = 1 \(local\)\s*S1\s*stale/);
+  assert.match(all, /get x \(ReadIndex\)\s*S1\s*pending/);
   assert.equal(await page.locator('.lamp.is-broken').count(), 0, 'nobody promised that it is current');
   // By hand too, and what is wrong with it is said.
   await page.locator('.client input').fill('read x quickly');
@@ -126,7 +126,7 @@ at 2401ms read x read-index to S1
   assert.match(await page.locator('.client .error').textContent(), /read KEY read-index\|lease\|local/);
   await page.locator('.client input').fill('read x local');
   await page.locator('.client form button').click();
-  await becomes(told, (text) => /by local.*may be stale/.test(text));
+  await becomes(told, (text) => /\(local\).*may be stale/.test(text));
   await watched.assertClean();
 });
 
@@ -181,12 +181,12 @@ test('members are changed by keyboard alone; both quorums are shown until the ne
   const leader = await page.locator('.stage .is-leader').first().getAttribute('data-name');
   const [one, other] = ['S1', 'S2', 'S3', 'S4', 'S5'].filter((id) => !leader.endsWith(id));
   await page.keyboard.press('a');
-  await page.locator('.composer', { hasText: 'Press the servers' }).waitFor();
+  await page.locator('.composer', { hasText: 'Select the servers' }).waitFor();
   await page.keyboard.press(one.slice(1));
-  await becomes(() => label(one), (it) => /Listens/.test(it));
+  await becomes(() => label(one), (it) => /Learner/.test(it));
   await page.keyboard.press(other.slice(1));
   await page.keyboard.press(other.slice(1));
-  await becomes(() => label(other), (it) => /No member/.test(it));
+  await becomes(() => label(other), (it) => /Not a member/.test(it));
   // The run waited meanwhile; it goes on with what was asked.
   await page.keyboard.press('Enter');
   await page.locator('.joint').waitFor();
@@ -215,7 +215,7 @@ test('the leader is removed by its menu, steps down and is no member', async (t)
   await page.keyboard.press('Escape');
   await page.locator('.speed input').fill('30');
   const was = page.locator(`[data-name=${name}]`);
-  await becomes(() => was.locator('.label').first().textContent(), (it) => /No member/.test(it));
+  await becomes(() => was.locator('.label').first().textContent(), (it) => /Not a member/.test(it));
   await becomes(() => page.locator('.stage .is-leader').first().getAttribute('data-name'), (it) => it !== name);
   await watched.assertClean();
 });
@@ -229,7 +229,7 @@ test('with pre-vote the diagram has a place for who asks first', async (t) => {
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
   await page.locator('.roles .stand', { hasText: 'Pre-candidate' }).waitFor();
-  const asks = page.locator('.roles .edge[aria-label^="times out, asks first"]');
+  const asks = page.locator('.roles .edge[aria-label^="times out, pre-vote"]');
   await becomes(() => asks.getAttribute('aria-label'), (it) => !/×0/.test(it));
   await watched.assertClean();
 });
@@ -252,7 +252,7 @@ test('what is asked again after a lost answer is done twice without sessions, an
     await page.locator('.drawer .primary').click();
     await page.keyboard.press('Escape');
     await page.locator('.speed input').fill('30');
-    await page.locator('.requests li', { hasText: 'no answer, but it was saved' }).waitFor();
+    await page.locator('.requests li', { hasText: 'committed, no reply' }).waitFor();
     await page.locator('.stage .is-leader').first().waitFor();
   };
   const stores = async () => (await page.locator('.logs .stored').allTextContents()).slice(1);
@@ -314,7 +314,7 @@ test('many keys, a journal and a watch: asked for in the client\'s line, told in
   await told('watch user/* → user/2=bob').filter({ hasText: 'watch ended' }).waitFor();
   // What cannot be asked says why.
   await ask('put user/* 1');
-  await page.locator('.client .error', { hasText: 'A key that ends in * names many' }).waitFor();
+  await page.locator('.client .error', { hasText: 'A key that ends in * is a prefix' }).waitFor();
   await watched.assertClean();
 });
 
@@ -329,7 +329,7 @@ test('a request that is clicked says where its entry is and what it cost', async
   await command.click();
   const detail = page.locator('.requests .detail');
   const told = await detail.textContent();
-  const cost = /^Index 2 in term 1 · messages until its answer: (\d+) \((\d+) bytes\) · disk writes: (\d+)$/.exec(told);
+  const cost = /^Index 2 in term 1 · messages until the reply: (\d+) \((\d+) bytes\) · disk writes: (\d+)$/.exec(told);
   assert.ok(cost, told);
   const [messages, bytes, writes] = cost.slice(1).map(Number);
   // Four requests, and two to four answers; the leader's disk and two to four others'.

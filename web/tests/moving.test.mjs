@@ -48,14 +48,14 @@ test('Share draws the last moments of the run, and its ends can be moved', async
   t.after(() => watched.close());
   const { page } = watched;
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Moving picture' }).click();
+  await page.getByRole('button', { name: 'Animated SVG' }).click();
   const picture = page.locator('.film img');
   const drawn = () => picture.evaluate((image) => image.complete && 0 < image.naturalWidth && image.src);
   const first = await becomes(drawn, Boolean);
   assert.match(decodeURIComponent(first), /<animateMotion /);
   await page.getByRole('slider', { name: 'To' }).press('ArrowRight');
   await becomes(drawn, (now) => now && now !== first);
-  const link = await page.getByRole('textbox', { name: 'Moving picture' }).inputValue();
+  const link = await page.getByRole('textbox', { name: 'Animated SVG' }).inputValue();
   assert.match(link, /^\[!\[A cut-off leader cannot commit\]\(a-cut-off-leader-cannot-commit\.svg\)\]\(http/);
   const [file] = await Promise.all([
     page.waitForEvent('download'),

@@ -50,7 +50,7 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
   await press('Now break it');
   await says('S3 crashed, and forgot its vote.');
   await helped();
-  await says('S2 leads, but it lacks');
+  await says('S2 is the leader, but it lacks');
   await helped();
   await says(/0 clusters, and no failure yet/);
   await page.locator('.own-dots path[d^=M]').first().waitFor({ state: 'attached' });
@@ -65,18 +65,18 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
 test('on a phone the log and the commit are solved by choosing lines', async (t) => {
   const { page, press, says, clean } = await open(t, '#own/2', { width: 390, height: 844, hasTouch: true });
   await press('Run my code');
-  await press('Never cut');
+  await press('Never truncate');
   await page.locator('.has-failed').waitFor();
-  await press('Cut only where');
+  await press('Truncate only at');
   await press('Now break it');
   await says('though its log differs');
-  await press('the term that the leader names');
+  await press('the term prevLogTerm');
   await says(/\d0 clusters/);
   await page.getByRole('link', { name: 'When is it safe?' }).click();
   await press('Run my code');
   await says('Copies were not enough.');
-  await press('of the own term');
-  await says('nothing that was saved is lost');
+  await press('from the current term');
+  await says('no committed entry is lost');
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
   clean();
 });
@@ -86,11 +86,11 @@ test('code that never ends is ended, and no code reaches the browser', async (t)
   const template = await editor.code();
   // On a busy machine the silence may come before the limit.
   for (const [line, said] of [
-    ['while (true) {}', /A loop never ends|took too long/],
-    ['this.requestVote({ term })', 'its calls went too deep'],
+    ['while (true) {}', /A loop never ends|exceeded the time limit/],
+    ['this.requestVote({ term })', 'overflowed the stack'],
     ['new Array(1e9).fill(0)', 'no verdict'],
     ['new Array(4e9).reverse()', 'no verdict'],
-    ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'has a mistake'],
+    ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'threw an error'],
   ]) {
     await editor.fill(template.replace('\n\n', `\n${line}\n`));
     await press('Run my code');
@@ -118,7 +118,7 @@ test('a link plays in a fresh profile, and the lab and raft-lab have its digest'
   const { hash } = new URL(await mine.page.locator('.own-link input').inputValue());
   const { page, press, says, clean } = await open(t, hash);
   await says('Your line 10 let S1 commit');
-  assert.match(await page.locator('.own-notice').textContent(), /somebody’s own code/);
+  assert.match(await page.locator('.own-notice').textContent(), /runs shared code/);
   const [file] = await Promise.all([page.waitForEvent('download'), press('Save the file')]);
   assert.equal(readFileSync(await file.path(), 'utf8'), await mine.editor.code());
   await press('See the whole run in the lab');
@@ -130,7 +130,7 @@ test('a link plays in a fresh profile, and the lab and raft-lab have its digest'
   await page.goBack();
   await says('Copies were not enough.');
   await mine.helped();
-  await mine.says('nothing that was saved is lost');
+  await mine.says('no committed entry is lost');
   await mine.press('See the whole run in the lab');
   await mine.press('Scenario');
   const input = (await mine.page.locator('.drawer textarea').inputValue()).replace(/^end .*\n/m, '').replace(/^program/m, 'end 1s\nprogram');
@@ -166,10 +166,10 @@ test('the caret follows a failure into another section', async (t) => {
   await helped();
   await press('Now break it');
   await says('forgot its vote');
-  await page.getByRole('button', { name: 'When somebody asks', expanded: false }).waitFor();
+  await page.getByRole('button', { name: 'When a candidate requests', expanded: false }).waitFor();
   await editor.field.pressSequentially(' // here');
   assert.match(await editor.code(), /memory: .* \/\/ here\n/);
-  await press('When somebody asks');
+  await press('When a candidate requests');
   await page.getByText('requestVote({').waitFor();
 });
 

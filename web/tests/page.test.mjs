@@ -238,7 +238,7 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   assert.match(await page.locator('.reach').textContent(), /2 branches/);
   assert.equal(await page.locator(LEADER).count(), 0);
   await button('2 branches').click();
-  await page.getByRole('dialog').getByRole('button', { name: /The first run|Main|first/i }).click();
+  await page.getByRole('dialog').getByRole('button', { name: /Original run|Main|first/i }).click();
   await page.keyboard.press('Escape');
   await drawn(page);
   assert.equal(await leader(), first);
@@ -305,7 +305,7 @@ test('a shared link opens in a fresh profile at the same moment with the same di
   const said = () => page.locator('dialog input').inputValue();
   await page.locator('dialog').getByRole('button', { name: 'Markdown' }).click();
   assert.equal(await said(), `[Raft Playground](${url})`);
-  await page.locator('dialog').getByRole('button', { name: 'HTML' }).click();
+  await page.locator('dialog').getByRole('button', { name: 'HTML', exact: true }).click();
   assert.equal(await said(), `<script defer src="${address}embed.js"></script> <raft-playground src="${url}" title="Raft Playground"></raft-playground>`);
   await page.locator('dialog').getByRole('button', { name: 'Link' }).click();
   assert.equal(await said(), url);
@@ -321,7 +321,7 @@ test('a shared link opens in a fresh profile at the same moment with the same di
 
 test('a broken or newer link is said beside a working cluster', async (t) => {
   const links = [
-    ['#not-a-link', /damaged.*character.*fresh cluster/i],
+    ['#not-a-link', /damaged.*character.*new cluster/i],
     ['#AAAAAAAA', /changed, lost or added/i],
     // Format 200, with a checksum that holds: a later playground's.
     ['#yAECAwQFBgcCBg', /format 200/i],
@@ -407,7 +407,7 @@ test('on a phone the whole timeline opens, with its jumps and its overview', asy
 test('a word tells its meaning when it is pressed, and the search among the rules knows it', async (t) => {
   const { page, button, clean } = await open(t, '#lesson/raft-and-paxos;lab');
   await page.locator('.logs .word', { hasText: 'applied' }).first().click();
-  await page.locator('.notices').getByText('applied: Carried out by the server itself, after it was committed.').waitFor();
+  await page.locator('.notices').getByText('applied: Executed by a server\'s state machine, which happens only after the entry is committed.').waitFor();
   const inNote = page.locator('.lesson .note .word').first();
   assert.ok((await inNote.getAttribute('title')).endsWith('.'));
   await button('Rules').click();

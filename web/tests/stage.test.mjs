@@ -39,7 +39,7 @@ test('a server answers by keyboard, and the lab has the same step, also after a 
   assert.deepEqual(await faults(page), []);
   await button('Open the lab here').click();
   assert.equal(await page.locator('.lesson .place').textContent(), '3 of 5');
-  await button('Show it in one picture').click();
+  await button('Back to the lesson view').click();
   await settles(page);
   await watched.assertClean();
   await page.reload();
@@ -57,13 +57,15 @@ test('on a phone a goal is reached by three taps, with goal and success in sight
   await watched.assertClean();
 });
 
-test('a question and its answers are in sight at every size, in both languages', async (t) => {
+test('a question follows its setup, and is in sight with its answers at every size, in both languages', async (t) => {
   for (const locale of ['en-US', 'ko-KR']) {
     const { page } = await open(t, '#lesson/conflicting-logs', { locale });
     await skip(page, 1);
     for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1280, 585], [3840, 2160]]) {
       await page.setViewportSize({ width, height });
       assert.deepEqual(await hidden(page), [], `${locale} ${width}`);
+      const [setup, question] = await Promise.all(['.telling-rest', '.telling h2'].map((it) => page.locator(it).boundingBox()));
+      assert.ok(setup.y + setup.height <= question.y, `${locale} ${width}: the setup comes first`);
     }
   }
 });
@@ -75,7 +77,7 @@ test('a word explains itself, and Present has large text that a remote turns', a
   await button('Present').click();
   await page.locator('.is-presented').waitFor();
   await page.keyboard.press('PageDown');
-  const large = page.getByRole('heading', { name: 'The network falls apart.' });
+  const large = page.getByRole('heading', { name: 'The network splits.' });
   assert.ok(36 < await large.evaluate((it) => parseFloat(window.getComputedStyle(it).fontSize)));
   await page.keyboard.press('Escape');
   await button('Present').waitFor();
@@ -94,6 +96,6 @@ test('an embedded stage fits 600×400, and plays at a press', async (t) => {
 
 test('the first screen leads to the tool for logs', async (t) => {
   const { page } = await open(t, '#start');
-  await page.getByRole('link', { name: 'Open your own log' }).click();
+  await page.getByRole('link', { name: 'Import your logs' }).click();
   await page.locator('.drawer .trace').waitFor();
 });

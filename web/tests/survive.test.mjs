@@ -222,7 +222,7 @@ test('two playgrounds live in one document, and nothing in them has an id', asyn
     assert.equal(await one.locator('.drawer').count(), 0);
     assert.equal(await page.locator('.playground [id]').count(), 0, tool);
   }
-  await other.getByRole('button', { name: 'Share' }).click();
+  await other.getByRole('button', { name: 'Share', exact: true }).click();
   assert.equal(await page.locator('.playground [id]').count(), 0, 'share');
   const shapes = await page.locator('.shapes-of-raft [id]').evaluateAll((all) => all.map((one) => one.id));
   assert.equal(new Set(shapes).size, shapes.length, 'the document has each shape once');

@@ -25,13 +25,13 @@ const READY = '[data-name=server-S1], .telling';
 /** Saves the page as one file, by Share. */
 async function save(page, file) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'One file' }).click();
+  await page.getByRole('button', { name: 'Offline HTML' }).click();
   // A lesson would begin with its first step.
   const moment = page.getByRole('button', { name: 'This moment' });
   if (await moment.isVisible()) await moment.click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save as one file' }).click(),
+    page.getByRole('button', { name: 'Download HTML' }).click(),
   ]);
   await download.saveAs(file);
   await page.keyboard.press('Escape');
@@ -74,7 +74,7 @@ test('saved by Share, it opens from a disk at the same moment, searches, and is 
   // A search starts threads of its own, which come out of the file too.
   await copy.page.keyboard.press('Escape');
   await copy.page.getByRole('button', { name: 'Find', exact: true }).click();
-  await copy.page.getByRole('combobox', { name: 'Without which rule?' }).selectOption('commits');
+  await copy.page.getByRole('combobox', { name: 'Rule to disable' }).selectOption('commits');
   await copy.page.locator('.found .breaks').waitFor();
   const second = join(made, 'second.html');
   await save(copy.page, second);
@@ -105,7 +105,7 @@ test('the log of another cluster goes with the page, and is there at once', asyn
   assert.match(await first.page.locator('.panel.why-line').textContent(), /Election Safety/);
   const [download] = await Promise.all([
     first.page.waitForEvent('download'),
-    first.page.getByRole('button', { name: 'Save as one file' }).click(),
+    first.page.getByRole('button', { name: 'Download HTML' }).click(),
   ]);
   assert.equal(download.suggestedFilename(), 'lab.log.html');
   await download.saveAs(join(made, 'again.html'));

@@ -10,25 +10,25 @@ const FIND_HELP: &str = "\
 Example: raft-lab find --off up-to-date-log > broken.raft
 
 Exit codes:
-  0  no run was found
-  1  a run was found that fails
+  0  no failing run was found
+  1  a failing run was found
   2  an argument or a file cannot be read";
 
 const SHOW_HELP: &str = "\
 Example: raft-lab show node1.log node2.log node3.log
 
 Exit codes:
-  0  no property broke
-  1  a property broke
-  2  an argument or the file cannot be read";
+  0  no violation was found
+  1  a property was violated
+  2  an argument or a file cannot be read, or the log has no Raft events";
 
 const EXIT_CODES: &str = "\
 Exit codes:
-  0  everything is as expected
-  1  a scenario failed, or a text is not formatted
+  0  success
+  1  a scenario failed, or a file is not formatted
   2  an argument, a file or a run cannot be read";
 
-/// Run Raft scenarios: in a terminal, and as tests in CI.
+/// Run, test and search Raft scenarios in a terminal or in CI.
 #[derive(Debug, Parser)]
 #[command(name = "raft-lab", version, after_help = EXIT_CODES, max_term_width = 100)]
 pub(crate) struct Arguments {
@@ -38,34 +38,34 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Play a run and print its summary.
+    /// Run a scenario and print a summary.
     #[command(after_help = "Example: raft-lab run split.raft")]
     Run(Run),
-    /// Print every record of a run, with its reasons.
+    /// Print every event of a run, with the rules that fired.
     #[command(after_help = "Example: raft-lab trace split.raft --json | jq .headline")]
     Trace(Trace),
     /// Check the expectations and properties of scenarios.
     #[command(after_help = format!("Example: raft-lab check scenarios --junit report.xml\n\n{EXIT_CODES}"))]
     Check(Check),
-    /// Compare a run with the same run and one difference.
+    /// Run a scenario twice, with one setting changed, and compare the runs.
     #[command(after_help = "Example: raft-lab compare split.raft --with 'raft pre-vote on'")]
     Compare(Compare),
-    /// Search for a short run in which a property breaks.
+    /// Search for a short run that violates a property.
     #[command(after_help = FIND_HELP)]
     Find(Find),
-    /// Format scenarios. Comments and the order of lines stay.
+    /// Format scenarios. Comments and line order are preserved.
     #[command(after_help = "Example: raft-lab fmt --check scenarios")]
     Fmt(Fmt),
     /// Print the share link of a run.
     #[command(after_help = "Example: raft-lab link split.raft --open")]
     Link(Link),
-    /// Write the page and a run into one file, which opens without a network.
+    /// Export the playground and a run as one offline HTML file.
     #[command(after_help = "Example: raft-lab page split.raft -o split.html")]
     Page(Page),
-    /// Read the log of another cluster: who led when, and the properties of Raft that broke in it.
+    /// Read the logs of a real cluster, and report its leaders and any violations.
     #[command(after_help = SHOW_HELP)]
     Show(Show),
-    /// Print the run of a link as a scenario.
+    /// Convert a share link to a scenario.
     #[command(after_help = "Example: raft-lab text 'https://example.org/#AQ…' > run.raft")]
     Text(Text),
     /// Draw a moment of a run as SVG or PNG.
@@ -78,7 +78,7 @@ pub(crate) enum Command {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true, value_name = "RUN")]
         arguments: Vec<String>,
     },
-    /// Write a scenario to start from, with comments.
+    /// Create a commented scenario template, or a JavaScript server.
     #[command(after_help = "Example: raft-lab new my-lesson.raft")]
     New(New),
     /// Write the man pages and completions into a folder.
@@ -92,66 +92,66 @@ pub(crate) enum Command {
 /// A file, a folder, - for the standard input, a link, or lesson/NAME.
 #[derive(Debug, Args)]
 pub(crate) struct Run {
-    /// A scenario's file, a link, lesson/NAME, or - for the standard input.
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// Print the state at the end as JSON.
+    /// Print the final state as JSON.
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
     pub(crate) language: Spoken,
-    /// Every server runs this program in JavaScript, in the place of our Raft.
+    /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Trace {
-    /// A scenario's file, a link, lesson/NAME, or - for the standard input.
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// One JSON object per line: the format, then every record.
+    /// Print JSON Lines: a header, then one record per event.
     #[arg(long, conflicts_with = "shiviz")]
     pub(crate) json: bool,
-    /// A log with vector clocks, for ShiViz.
+    /// Print a log with vector clocks, for ShiViz.
     #[arg(long)]
     pub(crate) shiviz: bool,
-    /// A behaviour of raft.tla, for TLC: three servers, batch 1, window 1, no extensions.
+    /// Print a behaviour of raft.tla, for TLC. Needs three servers, batch 1, window 1 and no extensions.
     #[arg(long, conflicts_with_all = ["json", "shiviz"])]
     pub(crate) tla: bool,
     #[command(flatten)]
     pub(crate) language: Spoken,
-    /// Every server runs this program in JavaScript, in the place of our Raft.
+    /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Check {
-    /// Files, folders with .raft files, links, or - for the standard input.
+    /// Scenario files, folders of .raft files, share links, or - for standard input.
     #[arg(required = true, value_name = "FILES")]
     pub(crate) runs: Vec<String>,
-    /// Write a report in JUnit's XML to this file as well.
+    /// Also write a JUnit XML report to this file.
     #[arg(long, value_name = "FILE")]
     pub(crate) junit: Option<PathBuf>,
-    /// Check so many scenarios at a time; by default as many as there are processors.
+    /// Number of scenarios to check in parallel [default: number of CPUs].
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
-    /// Every server runs this program in JavaScript, in the place of our Raft.
+    /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Compare {
-    /// A scenario's file, a link, lesson/NAME, or - for the standard input.
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// The difference: a setting such as 'raft pre-vote on', 'rules off commits' or 'servers 3', or
-    /// a profile such as 'profile etcd'. Without it, the line "compare" of the scenario counts.
+    /// The setting to change, such as 'raft pre-vote on', 'rules off commits' or 'servers 3', or
+    /// a profile such as 'profile etcd'. Defaults to the scenario's "compare" line.
     #[arg(long, value_name = "SETTING")]
     pub(crate) with: Option<String>,
-    /// The runs differ from this time on, such as 400ms; by default from the beginning.
+    /// Apply the change at this time, such as 400ms [default: from the start].
     #[arg(long, value_name = "TIME", requires = "with", value_parser = time)]
     pub(crate) from: Option<Time>,
-    /// Play both with so many seeds, from the run's own on, and print medians.
+    /// Compare over N consecutive seeds, starting with the scenario's, and print medians.
     #[arg(long, value_name = "N", conflicts_with = "json",
         value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub(crate) seeds: Option<u32>,
@@ -164,70 +164,70 @@ pub(crate) struct Compare {
 
 #[derive(Debug, Args)]
 pub(crate) struct Find {
-    /// Search with the settings of this run; without it, the settings vary.
+    /// Use the settings of this run. By default the settings are randomized.
     #[arg(value_name = "RUN")]
     pub(crate) run: Option<String>,
-    /// Switch this rule off. Without any, the search looks for a fault of our own Raft.
+    /// Disable this rule. With all rules enabled, the search looks for bugs in the built-in Raft.
     #[arg(long, value_name = "RULE")]
     pub(crate) off: Vec<String>,
-    /// Only this property counts.
+    /// Report only violations of this property.
     #[arg(long, value_name = "PROPERTY")]
     pub(crate) property: Option<String>,
-    /// Go on from this moment of the run, such as 400ms. What was before it stays as it is.
+    /// Keep the run up to this time, such as 400ms, and search its continuations.
     #[arg(long, value_name = "TIME", requires = "run", value_parser = time)]
     pub(crate) at: Option<Time>,
-    /// Change how often a kind of fault happens: crashes, links, messages, clocks or members, each
-    /// never, seldom, usual or often, such as crashes=often,clocks=never.
-    #[arg(long, value_name = "KIND=SHARE", value_delimiter = ',', value_parser = fault)]
+    /// Set fault frequencies, such as crashes=often,clocks=never. Kinds: crashes, links, messages,
+    /// clocks, members. Frequencies: never, seldom, usual, often.
+    #[arg(long, value_name = "KIND=FREQUENCY", value_delimiter = ',', value_parser = fault)]
     pub(crate) faults: Vec<(Fault, Share)>,
-    /// Search for so long. The first run is printed at once, and shorter ones as they are found.
+    /// Time limit in seconds. The first failing run is reported at once, then each shorter one.
     #[arg(long, value_name = "N", default_value_t = 5)]
     pub(crate) seconds: u64,
-    /// Stop each processor after so many records instead. With the same --jobs, the result is the
+    /// Stop each thread after N simulated events instead. With the same --jobs, the result is the
     /// same on every machine.
     #[arg(long, value_name = "N", conflicts_with = "seconds")]
     pub(crate) records: Option<u64>,
-    /// The start of the search.
+    /// Random seed of the search.
     #[arg(long, value_name = "N", default_value_t = 1)]
     pub(crate) seed: u64,
-    /// The part I, from 0, of a search in N parts: none searches what another does.
+    /// Run shard I of N, counted from 0. Shards do not overlap.
     #[arg(long, value_name = "I/N", default_value = "0/1", value_parser = shard)]
     pub(crate) shard: (u64, u64),
-    /// Search on so many processors; by default on all.
+    /// Number of threads [default: number of CPUs].
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
-    /// One JSON object per line: each run that is found, then a summary.
+    /// Print JSON Lines: each failing run, then a summary.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Print a table of all rules that can be off.
+    /// Disable each rule in turn, and print a table of the results.
     #[arg(long, conflicts_with_all = ["off", "json", "run"])]
     pub(crate) all_rules: bool,
-    /// Print the shortest runs of these files, which --json wrote.
+    /// Merge files written with --json, and print the shortest runs.
     #[arg(long, value_name = "FILES", num_args = 1.., conflicts_with_all = ["off", "run", "all_rules"])]
     pub(crate) merge: Vec<PathBuf>,
-    /// Every server runs this program in JavaScript, in the place of our Raft.
+    /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Fmt {
-    /// Files, or folders with .raft files. Without any, the standard input is formatted.
+    /// Files or folders of .raft files [default: standard input].
     #[arg(value_name = "FILES")]
     pub(crate) files: Vec<String>,
-    /// Change nothing, and list the files that are not formatted.
+    /// List unformatted files instead of changing them.
     #[arg(long)]
     pub(crate) check: bool,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Link {
-    /// A scenario's file, a link, lesson/NAME, or - for the standard input.
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// The address of a playground. Without it, only the part after # is printed.
+    /// URL of a hosted playground. Without it, only the fragment (#…) is printed.
     #[arg(long, value_name = "URL")]
     pub(crate) playground: Option<String>,
-    /// Open the run in a browser. Without --playground, the page is served on this machine.
+    /// Open the run in a browser. Without --playground, the page is served locally.
     #[arg(long)]
     pub(crate) open: bool,
     #[command(flatten)]
@@ -237,19 +237,19 @@ pub(crate) struct Link {
 /// The built page.
 #[derive(Debug, Args)]
 pub(crate) struct Built {
-    /// The folder of the built page, if it is not beside this program.
+    /// Folder of the built page (dist), if it is not installed next to this program.
     #[arg(long = "page", value_name = "FOLDER", env = "RAFT_LAB_PAGE")]
     pub(crate) folder: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Page {
-    /// A scenario's file, a link, lesson/NAME, or - for the standard input.
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// The file to write. Without it, the page is printed.
+    /// Output file [default: standard output].
     #[arg(long, short, value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
-    /// The address of a playground, to which links from the page lead.
+    /// URL of a hosted playground, used for share links in the exported file.
     #[arg(long, value_name = "URL")]
     pub(crate) playground: Option<String>,
     #[command(flatten)]
@@ -258,27 +258,27 @@ pub(crate) struct Page {
 
 #[derive(Debug, Args)]
 pub(crate) struct Show {
-    /// Log files, folders with them, .gz or .tgz, or - for the standard input.
+    /// Log files, folders, .gz or .tgz archives, or - for standard input.
     #[arg(required = true, value_name = "LOG")]
     pub(crate) log: Vec<String>,
-    /// A pattern for plain prints, such as '{server} became {role} in term {term}', tried before those
-    /// that are known.
+    /// A pattern for unstructured lines, such as '{server} became {role} in term {term}'. It is
+    /// tried before the built-in patterns.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) pattern: Vec<String>,
-    /// A file with such patterns, one per line.
+    /// A file of patterns, one per line.
     #[arg(long, value_name = "FILE")]
     pub(crate) patterns: Vec<PathBuf>,
     /// Print one JSON object.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Write the page with this log into one file, which opens without a network.
+    /// Export the playground and this log as one offline HTML file.
     #[arg(long, short, value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
-    /// Open the log in the page, in a browser.
+    /// Open the log in the playground.
     #[arg(long)]
     pub(crate) open: bool,
-    /// Read on while the log grows, also from the standard input and when a full file is put aside, and say
-    /// who leads and what breaks.
+    /// Keep reading as the log grows, and report new leaders and violations. Handles log rotation
+    /// and standard input.
     #[arg(long, short, conflicts_with_all = ["json", "output", "open"])]
     pub(crate) follow: bool,
     #[command(flatten)]
@@ -289,17 +289,17 @@ pub(crate) struct Show {
 
 #[derive(Debug, Args)]
 pub(crate) struct Text {
-    /// A link, lesson/NAME, a file with one of them, or - for the standard input.
+    /// A share link, lesson/NAME, a file that contains one, or - for standard input.
     pub(crate) run: String,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct New {
-    /// The new file; it must not exist. Without it, the text is printed.
+    /// The file to create, which must not exist [default: standard output].
     pub(crate) file: Option<PathBuf>,
     #[command(flatten)]
     pub(crate) language: Spoken,
-    /// Write a server in JavaScript instead: the whole one, or an exercise of vote, log and commit.
+    /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
         value_parser = ["whole", "vote", "log", "commit"])]
     pub(crate) server: Option<String>,
@@ -308,7 +308,7 @@ pub(crate) struct New {
 /// The language of sentences.
 #[derive(Clone, Copy, Debug, Args)]
 pub(crate) struct Spoken {
-    /// The language of sentences: en or ko.
+    /// Output language: en or ko.
     #[arg(long = "lang", value_name = "LANGUAGE", default_value = "en", value_parser = language)]
     pub(crate) of: Language,
 }
@@ -339,14 +339,14 @@ fn shard(text: &str) -> Result<(u64, u64), String> {
     let parts =
         parts.and_then(|(part, of)| Some((part.trim().parse().ok()?, of.trim().parse().ok()?)));
     parts.filter(|(part, of)| part < of).ok_or_else(|| {
-        "expected the number of a part, from 0, and the number of parts, such as 2/10".to_owned()
+        "expected a shard index, from 0, and the number of shards, such as 2/10".to_owned()
     })
 }
 
 fn language(code: &str) -> Result<Language, String> {
     let all =
         || Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ");
-    Language::from_code(code).ok_or_else(|| format!("expected a language of {}", all()))
+    Language::from_code(code).ok_or_else(|| format!("expected one of {}", all()))
 }
 
 #[cfg(test)]

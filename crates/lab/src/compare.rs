@@ -32,7 +32,7 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
             format!("--with: {}", told.strip_prefix("line 1, ").unwrap_or(&told))
         })?;
         if asked.from.is_some() && !change.is_live() {
-            return Err(format!("--from: {change} takes a new run; leave --from out"));
+            return Err(format!("--from: {change} needs a new run; omit --from"));
         }
         Ok(Comparison { from: asked.from, change })
     });
@@ -91,7 +91,7 @@ fn medians(scenario: &Scenario, comparison: &Comparison, seeds: u32) -> Outcome<
         column("bytes", &|it| it.bytes, &number),
         column("requests answered", &|it| it.answered as u64, &number),
     ];
-    Ok(format!("{}medians, and 95th percentiles in brackets\n", table(&rows)))
+    Ok(format!("{}medians, and 95th percentiles in parentheses\n", table(&rows)))
 }
 
 /// The names of the runs without and with the difference.
@@ -152,7 +152,7 @@ impl Pair {
         for (name, run) in self.names.iter().zip(&self.runs) {
             for LeftOut { time, act, refusal, .. } in &run.left_out {
                 let (act, why) = (written(act), why_not(refusal, language));
-                text.push_str(&format!("left out with {name}: {act} at {time}: {why}\n"));
+                text.push_str(&format!("skipped with {name}: {act} at {time}: {why}\n"));
             }
         }
         text

@@ -47,7 +47,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         jobs: asked.jobs.map_or_else(processors, usize::from),
     };
     if campaign.search(0).is_none() {
-        let why = "nothing can go on from there: a property broke before, or the run is too long";
+        let why = "the search cannot start there: a property was already violated, or the run is too long";
         return Err(format!("--at: {why}; choose an earlier moment"));
     }
     if asked.all_rules {

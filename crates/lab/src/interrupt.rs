@@ -12,7 +12,7 @@ pub(crate) fn hear() -> Outcome {
             std::process::exit(130);
         }
     };
-    ctrlc::set_handler(asked).map_err(|why| format!("interrupts cannot be heard: {why}"))
+    ctrlc::set_handler(asked).map_err(|why| format!("cannot install the interrupt handler: {why}"))
 }
 
 /// True if a person or a system asked for the end.

@@ -145,7 +145,7 @@ pub(crate) fn examine(
                 if given.is_some() && expects_violation && !scenario.program.is_empty() =>
             {
                 remarks.push(
-                    "this run was found with another server; yours does not break in it".into(),
+                    "this run was found with another server; yours does not fail in it".into(),
                 );
             }
             Judged::Passed => {

@@ -66,7 +66,7 @@ fn serve(asked: &Link, fragment: &str) -> Outcome<ExitCode> {
     let (listener, port) = static_host::listen(PORT)?;
     let address = format!("http://127.0.0.1:{port}/#{fragment}");
     say(&format!("{address}\n"))?;
-    eprintln!("the page is served until Ctrl-C");
+    eprintln!("serving the page; press Ctrl-C to stop");
     browse(&address)?;
     static_host::serve(&listener, &folder);
     Ok(ExitCode::SUCCESS)

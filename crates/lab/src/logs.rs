@@ -91,7 +91,7 @@ fn limit(name: &str, size: u64) -> Outcome {
     }
     let (most, found) = (most >> 20, size >> 20);
     Err(format!(
-        "{name}: expected at most {most} MB of logs, found {found} MB: give a part of it, such as its end by `tail`"
+        "{name}: expected at most {most} MB of logs, found {found} MB: pass a part of them, for example with `tail`"
     ))
 }
 

@@ -42,19 +42,17 @@ pub(crate) fn new(asked: &New) -> Outcome<ExitCode> {
     }
     if !tests.is_empty() {
         let tests = tests.join(" ");
-        say(&format!("{tests}: written; this runs what they expect:\n"))?;
+        say(&format!("{tests}: written; to run these tests:\n"))?;
         say(&format!("  raft-lab check {tests} --server {name}\n"))?;
     }
-    say(&format!(
-        "This searches for the shortest run that breaks it:\n  raft-lab find --server {name}\n"
-    ))?;
+    say(&format!("To search for a failing run:\n  raft-lab find --server {name}\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
 fn create(file: &Path, text: &str) -> Outcome {
     let named = |why: std::io::Error| {
         if why.kind() == ErrorKind::AlreadyExists {
-            return format!("{}: is there already, and stays; choose another name", file.display());
+            return format!("{}: already exists; choose another name", file.display());
         }
         format!("{}: {why}", file.display())
     };

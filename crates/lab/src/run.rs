@@ -57,7 +57,7 @@ fn summary(state: &ClusterState, world: &World, language: Language) -> String {
     row("clients", clients(world));
     row("digest", state.digest.clone());
     for (_, violation) in world.broken() {
-        row("broken", scenario::explain_violation(violation, language));
+        row("violation", scenario::explain_violation(violation, language));
     }
     text
 }
@@ -74,15 +74,15 @@ const STEPS: usize = 30_000;
 /// The judgement of what clients saw, without a look into the servers.
 fn clients(world: &World) -> String {
     match history::judge_all(world, STEPS) {
-        Verdict::Linearizable => "saw a linearizable history".to_owned(),
+        Verdict::Linearizable => "history is linearizable".to_owned(),
         Verdict::Impossible(request) => {
-            let answer = format!("saw what no order explains: the answer to request {request}");
+            let answer = format!("history is not linearizable: see the reply to request {request}");
             let all = || world.ended_from(0).chain(world.pending());
             let of = |number: u64| all().find(|life| life.id.0 == number);
             let together = history::contradiction(world, STEPS).into_iter().filter_map(of);
             together.fold(answer, |text, life| text + "\n" + &asked(life))
         }
-        Verdict::Undecided => "saw a history that was not judged".to_owned(),
+        Verdict::Undecided => "history was not checked: the search limit was reached".to_owned(),
     }
 }
 
@@ -111,7 +111,7 @@ fn requests(world: &World) -> String {
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     ended
-        .chain(world.pending().map(|_| "waiting"))
+        .chain(world.pending().map(|_| "pending"))
         .for_each(|end| *counts.entry(end).or_default() += 1);
     if counts.is_empty() {
         return "none".to_owned();

@@ -141,7 +141,7 @@ fn patterns(asked: &Show) -> Outcome<Vec<String>> {
 fn refusal(logs: &Files, log: &OpenLog, asked: &Show) -> String {
     let language = asked.language.of;
     let name = asked.log.join(" ");
-    let mut text = format!("{name}: no line tells of a Raft server\n");
+    let mut text = format!("{name}: no Raft events found\n");
     if let Some((line, pattern)) = log.trace.nearest() {
         let said = log.trace.line(line);
         let (_, line) = logs.place(line);

@@ -76,6 +76,7 @@ fn all_mistakes_are_told_with_their_places() {
         (code, &*errors),
         (2, "no-such.raft: expected a file or a link, found no such file\n")
     );
+    assert!(lab(&["check", "no-folder"], "").1.starts_with("no-folder: expected a file or a link"));
 }
 
 #[test]
@@ -97,8 +98,8 @@ fn a_run_is_compared_with_itself_and_one_difference() {
     assert_eq!(code, 0);
     let expected = "\nfirst difference at 570.064ms, S3:
   raft pre-vote off: S3 started an election for term 2.
-  raft pre-vote on: S3 asked for pre-votes for term 2.
-left out with raft pre-vote on: set raft pre-vote on at 1.9s: raft pre-vote has this value already\n";
+  raft pre-vote on: S3 requested pre-votes for term 2.
+skipped with raft pre-vote on: set raft pre-vote on at 1.9s: raft pre-vote already has this value\n";
     assert!(text.ends_with(expected), "{text}");
     let (_, json, _) = compare(&["--with", "profile etcd", "--json"]);
     let json: serde_json::Value = serde_json::from_str(&json).expect("an object");
@@ -111,7 +112,7 @@ left out with raft pre-vote on: set raft pre-vote on at 1.9s: raft pre-vote has 
     let elections = text.lines().find(|line| line.starts_with("elections")).expect("a row");
     assert_eq!(elections.matches('(').count(), 2, "{elections}");
     for (more, why) in [
-        (&["--with", "servers 4", "--from", "1s"][..], "servers 4 takes a new run"),
+        (&["--with", "servers 4", "--from", "1s"][..], "servers 4 needs a new run"),
         (&["--with", "raft pre-votes on"], "--with: column 6: expected one of"),
         (&[], "expected --with, or a line such as compare raft pre-vote on"),
     ] {
@@ -364,9 +365,9 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
                  at 350ms put x 1\nat 450ms partition S2 S5\nat 800ms put x 2\n\
                  at 900ms read x read-index to S5\nend 1.2s\n";
     let (_, told, _) = lab(&["run", "-"], stale);
-    assert!(told.contains("saw what no order explains: the answer to request 3"), "{told}");
+    assert!(told.contains("history is not linearizable: see the reply to request 3"), "{told}");
     assert!(told.contains("request 1  put x 1  350ms to "), "{told}");
     assert!(told.contains("request 3  read x read-index  900ms to 900ms: 1"), "{told}");
     let (_, told, _) = lab(&["run", "-"], &stale.replace("rules off confirms-leadership\n", ""));
-    assert!(told.contains("saw a linearizable history"), "{told}");
+    assert!(told.contains("history is linearizable"), "{told}");
 }

@@ -28,9 +28,9 @@ fn an_exercise_is_begun_broken_found_and_solved() {
     let (code, told, _) = lab(&["new", "my.js", "--server", "vote"]);
     assert!(code == 0 && told.contains("raft-lab check my.raft my-2.raft my-3.raft"));
     let (code, _, why) = lab(&["new", "my.js", "--server", "log"]);
-    assert!(code != 0 && why.contains("is there already"), "{why}");
+    assert!(code != 0 && why.contains("already exists"), "{why}");
     let (code, told, _) = lab(&["check", "my.raft", "--server", "my.js"]);
-    assert!(code == 1 && told.contains("both lead term 1"), "{told}");
+    assert!(code == 1 && told.contains("are both leaders in term 1"), "{told}");
     assert!(told.contains("`one-vote-per-term`") && told.contains("line 7, requestVote"), "{told}");
     let (_, told, why) = lab(&["check", "my.js"]);
     assert!((told + &why).contains("`--server my.js` runs it"));
@@ -48,7 +48,7 @@ fn an_exercise_is_begun_broken_found_and_solved() {
     let (code, told, _) = lab(&tests);
     assert!(code == 0 && told.starts_with("3 passed"), "{told}");
     let (_, told, _) = lab(&["check", "found.raft", "--server", "right.js"]);
-    assert!(told.contains("yours does not break in it"), "{told}");
+    assert!(told.contains("yours does not fail in it"), "{told}");
     let (code, _, told) = lab(&["find", "--server", "right.js", "--seconds", "1"]);
     assert!(code == 0 && told.contains("nothing found in "), "{code} {told}");
 }

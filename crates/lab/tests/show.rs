@@ -90,23 +90,23 @@ fn a_log_is_explained_with_its_lines() {
     assert_eq!(code, 1);
     for part in [
         "3 of 4 lines",
-        "Plain prints, from line 1 on: test started",
-        "✗ Broken at 0.762 s: One vote per term",
+        "Unstructured lines, from line 1: test started",
+        "✗ Violated at 0.762 s: One vote per term",
         r#"line 2: {"t":711,"node":3,"term":2,"vote":2}"#,
-        "term and vote were not on the disk",
+        "term and vote were not persisted",
     ] {
         assert!(said.contains(part), "{part} is missing in:\n{said}");
     }
     let (code, _, errors) = lab(&["show", "-"], "hello\n");
     assert_eq!(code, 2);
-    assert!(errors.contains("no line tells of a Raft server"), "{errors}");
+    assert!(errors.contains("no Raft events found"), "{errors}");
     let (code, _, errors) = lab(&["show", "no-such-file.log"], "");
     assert_eq!(
         (code, errors.as_str()),
         (2, "no-such-file.log: expected a file, found no such file\n")
     );
     let (code, _, errors) = lab(&["show", "-", "--pattern", "{server} {rolle}"], LOG);
-    assert!(code == 2 && errors.contains("rolle is no field"), "{errors}");
+    assert!(code == 2 && errors.contains("rolle is not a field"), "{errors}");
 }
 
 /// The cluster as the panels show it: roles and terms, votes, logs and indexes.
@@ -206,13 +206,13 @@ fn a_log_is_followed_while_it_grows_and_when_its_file_is_put_aside() {
     let file = folder.join("cluster.log");
     std::fs::write(&file, "{'t':100,'node':1,'role':'leader','term':1}\n").unwrap();
     let (_follows, lines) = followed(&[file.to_str().unwrap()]);
-    says(&lines, "1 led term");
+    says(&lines, "1 was leader in term");
     let mut more = std::fs::OpenOptions::new().append(true).open(&file).unwrap();
     writeln!(more, "{{'t':300,'node':2,'role':'leader','term':2}}").unwrap();
-    says(&lines, "2 led term");
+    says(&lines, "2 was leader in term");
     std::fs::rename(&file, folder.join("cluster.log.1")).unwrap();
     std::fs::write(&file, "{'t':500,'node':3,'role':'leader','term':2}\n").unwrap();
-    says(&lines, "3 led term");
+    says(&lines, "3 was leader in term");
     says(&lines, "✗");
     std::fs::remove_dir_all(&folder).unwrap();
 }
@@ -222,7 +222,7 @@ fn the_standard_input_is_followed_to_its_end() {
     let (mut follows, lines) = followed(&["-"]);
     let mut input = follows.0.stdin.take().unwrap();
     writeln!(input, "{{'t':100,'node':1,'role':'leader','term':1}}").unwrap();
-    says(&lines, "1 led term");
+    says(&lines, "1 was leader in term");
     writeln!(input, "{{'t':200,'node':2,'role':'leader','term':1}}").unwrap();
     drop(input);
     says(&lines, "✗");

@@ -122,7 +122,7 @@ fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
             "    const mine = this.lastEntry()\n",
             "    for (;;) ;\n",
             "loop",
-            "never comes to its end",
+            "did not return within",
         ),
     ];
     for (from, to, kind, says) in rows {

@@ -15,23 +15,22 @@ use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
 
-/// Draws a moment of a run, and writes it to the standard output.
+/// Draw a moment of a run as SVG or PNG, or a time span as an animated SVG.
 #[derive(Debug, Parser)]
 #[command(arg_required_else_help = true)]
 struct Asked {
-    /// A file with a scenario or a link, - for the standard input, a link of the playground, lesson/NAME, or
-    /// servers=3&seed=7.
+    /// A scenario file, a share link, lesson/NAME, servers=3&seed=7, or - for standard input.
     run: String,
-    /// The moment; else where the run stands.
+    /// The time to draw [default: the moment at which the run opens].
     #[arg(long, value_name = "1.5s", value_parser = moment)]
     at: Option<Time>,
-    /// The file to write; one that ends in .png gets a PNG.
+    /// Output file; a name that ends in .png selects PNG [default: standard output].
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Of cluster or stage, logs, roles, timeline, why.
+    /// Comma-separated panels: cluster or stage, logs, roles, timeline, why.
     #[arg(long, default_value = "cluster,why", value_parser = panels)]
     panels: Panels,
-    /// Light, dark, or auto for a moving picture that follows the reader.
+    /// Colour theme. With auto, an animated SVG follows the reader's preference.
     #[arg(long, value_name = "light|dark|auto", value_parser = theme)]
     theme: Option<Theme>,
     /// The width in CSS pixels, from 320 to 1600.
@@ -40,25 +39,25 @@ struct Asked {
     /// The language: en or ko.
     #[arg(long, default_value = "en", value_parser = language)]
     lang: Language,
-    /// The beginning of a span, as an SVG that plays by itself, without a script.
+    /// Start time of an animated SVG, which needs no JavaScript.
     #[arg(long, value_name = "0.6s", value_parser = moment)]
     from: Option<Time>,
-    /// The end of that span.
+    /// End time of the animation.
     #[arg(long, value_name = "1.3s", value_parser = moment)]
     to: Option<Time>,
-    /// The speed of that picture.
+    /// Playback speed of the animation.
     #[arg(long, default_value = "1/20", value_parser = slower)]
     speed: f64,
-    /// The span of a Mermaid sequence diagram, which is written instead.
+    /// Write this time span as a Mermaid sequence diagram instead.
     #[arg(long, value_name = "0s..1s", value_parser = span)]
     mermaid: Option<(Time, Time)>,
-    /// Includes heartbeats in that diagram.
+    /// Include heartbeats in the Mermaid diagram.
     #[arg(long)]
     heartbeats: bool,
-    /// The run up to the moment as text instead; of a scenario all of it.
+    /// Print the trace as text instead: up to the moment, or the whole run for a scenario.
     #[arg(long)]
     text: bool,
-    /// The picture as PNG, so many times as large.
+    /// Write a PNG at this scale.
     #[arg(long, value_name = "2", value_parser = scale)]
     png: Option<f32>,
 }
@@ -118,7 +117,10 @@ fn write(bytes: &[u8], output: Option<&Path>) -> Result<(), String> {
 fn picture(asked: &Asked) -> Result<Picture, String> {
     let moves = asked.from.is_some() || asked.to.is_some();
     if asked.theme == Some(Theme::System) && !moves {
-        return Err("--theme: expected light or dark, found auto; a moving picture can follow the reader, see --from".into());
+        return Err(
+            "--theme: expected light or dark, found auto; auto needs an animated SVG, see --from"
+                .into(),
+        );
     }
     let usual = if moves { Theme::System } else { Theme::Light };
     let theme = asked.theme.unwrap_or(usual);
@@ -199,7 +201,7 @@ fn moving(asked: &Asked, picture: &Picture, store: &Store) -> Result<Vec<u8>, St
     let from = asked.from.unwrap_or(Time::ZERO);
     let until = asked.to.unwrap_or_else(|| store.timeline().now());
     if scale_of(asked).is_some() {
-        return Err("expected an SVG, found a PNG: only an SVG plays by itself".to_owned());
+        return Err("expected an SVG, found a PNG: only SVG can be animated".to_owned());
     }
     if until <= from {
         return Err(format!("--to: expected a moment after {from}, found {until}"));

@@ -60,7 +60,11 @@ pub struct NoPicture(pub Panel);
 
 impl fmt::Display for NoPicture {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a picture has cluster, logs, roles, timeline and why, and not {}", self.0.id())
+        write!(
+            f,
+            "a picture supports cluster, logs, roles, timeline and why, but not {}",
+            self.0.id()
+        )
     }
 }
 

@@ -48,12 +48,12 @@ pub enum NoMotion {
 impl fmt::Display for NoMotion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Panel(NoPicture(Panel::Timeline)) => {
-                f.write_str("a moving picture has cluster, logs, roles and why, and not timeline")
-            }
+            Self::Panel(NoPicture(Panel::Timeline)) => f.write_str(
+                "an animated SVG supports cluster, logs, roles and why, but not timeline",
+            ),
             Self::Panel(panel) => panel.fmt(f),
             Self::TooMuch(until) => {
-                write!(f, "too much happens in this span: expected an end before {until}")
+                write!(f, "this span has too many events: expected an end before {until}")
             }
         }
     }

@@ -44,7 +44,7 @@ fn it_draws_what_an_address_names() {
 fn what_it_cannot_do_it_refuses_with_a_sentence() {
     let refused = [
         (vec!["lesson/none"], "There is no lesson"),
-        (vec!["lesson/clean-election", "--panels", "client"], "a picture has cluster, logs"),
+        (vec!["lesson/clean-election", "--panels", "client"], "a picture supports cluster, logs"),
         (vec!["lesson/clean-election", "--panels", "clutser"], "expected cluster, logs"),
         (vec!["lesson/clean-election", "--at", "soon"], "expected a time such as 1.5s, found soon"),
         (vec!["lesson/clean-election", "--at"], "a value is required for '--at <1.5s>'"),

@@ -92,7 +92,7 @@ fn its_captions_are_the_notes_or_what_happened() {
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Why)];
         Picture { panels, ..picture() }.play(&store, passage(0, 1_200)).unwrap()
     };
-    assert!(said("lesson/cut-off-leader").contains("two of five are no majority"));
+    assert!(said("lesson/cut-off-leader").contains("Two of five are not a majority"));
     let own = said("scenario/raft-scenario 1\nservers 3\nseed 7\nat 900ms crash S1\n");
     assert!(own.contains(">S1 crashed"), "{own}");
 }
@@ -104,7 +104,7 @@ fn what_it_cannot_show_it_says() {
     assert!(matches!(why, NoMotion::TooMuch(until) if until < Time::ms(9_000)), "{why}");
     let panels = vec![Panel::Timeline];
     let why = Picture { panels, ..picture() }.play(&store, passage(0, 100)).unwrap_err();
-    assert!(why.to_string().ends_with("and not timeline"), "{why}");
+    assert!(why.to_string().ends_with("but not timeline"), "{why}");
 }
 
 /// `UPDATE=1` draws it anew.
@@ -125,7 +125,7 @@ fn a_note_is_no_caption_after_the_next_act() {
     let store = picture::open("lesson/real-systems", None, scenario::Language::ENGLISH).unwrap();
     let passage = Passage { from: Time::ms(4_100), until: Time::ms(5_300), slower: 20.0 };
     let svg = Picture::default().play(&store, passage).unwrap();
-    assert!(!svg.contains("is about to crash") && svg.contains("there is a new leader"));
+    assert!(!svg.contains("is about to crash") && svg.contains("is the new leader"));
 }
 
 #[test]

@@ -126,7 +126,7 @@ fn a_panel_that_no_picture_has_is_refused_by_name() {
     assert_eq!(why, NoPicture(Panel::Tool(Tool::Rules)));
     assert_eq!(
         why.to_string(),
-        "a picture has cluster, logs, roles, timeline and why, and not rules"
+        "a picture supports cluster, logs, roles, timeline and why, but not rules"
     );
 }
 
@@ -153,7 +153,7 @@ fn a_span_is_a_sequence_diagram() {
     let lines: Vec<&str> = diagram.lines().collect();
     assert_eq!(lines[0], "sequenceDiagram");
     assert_eq!(lines[1], "    participant S1");
-    assert!(lines.iter().any(|line| line.contains("leads term 1")), "{diagram}");
+    assert!(lines.iter().any(|line| line.contains("is leader in term 1")), "{diagram}");
     assert!(lines.iter().filter(|line| line.contains("->>")).count() > 8, "{diagram}");
     assert!(!diagram.contains("eartbeat"), "{diagram}");
     let whole = mermaid(&store, Time::ZERO, Time::ms(400), true).unwrap();

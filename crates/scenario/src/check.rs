@@ -105,7 +105,7 @@ fn verdicts_within(scenario: &Scenario, most: u64) -> (Vec<Verdict>, Play<'_>) {
             broke.extend(record.followed.violations.iter().map(|broken| (time, broken.property)));
         }
         if play.is_exhausted() {
-            verdict.found = Some(format!("no end of it after {most} records"));
+            verdict.found = Some(format!("no end after {most} records"));
             continue;
         }
         verdict.found = judge(claim, scenario, play.world(), &broke);
@@ -136,8 +136,8 @@ fn judge(
 fn not_broken(broke: &[(Time, Property)], time: Time, property: Property) -> Option<String> {
     match broke.iter().find(|(_, one)| *one == property) {
         Some((at, _)) if *at == time => None,
-        Some((at, _)) => Some(format!("that it breaks at {at}")),
-        None => Some("that it holds".into()),
+        Some((at, _)) => Some(format!("a violation at {at}")),
+        None => Some("no violation".into()),
     }
 }
 
@@ -145,7 +145,7 @@ fn broken(property: Option<Property>, world: &World) -> Option<String> {
     let of_it = |broken: Property| property.is_none_or(|property| property == broken);
     let (record, first) = world.broken().iter().find(|(_, broken)| of_it(broken.property))?;
     let told = crate::explain_violation(first, crate::Language::ENGLISH);
-    Some(format!("{} broken in record {record}: {told}", first.property.id()))
+    Some(format!("{} violated in record {record}: {told}", first.property.id()))
 }
 
 /// True if a fact holds now: `S1 is leader`, as an expectation states it.
@@ -279,11 +279,11 @@ mod tests {
         assert_eq!(told("expect at 2s no leader"), None);
         assert_eq!(told("expect at 900ms no leader").as_deref(), Some("S1 leads"));
         let found = told("expect at 2s election-safety breaks");
-        assert_eq!(found.as_deref(), Some("that it holds"));
+        assert_eq!(found.as_deref(), Some("no violation"));
         let breaks = crate::corpus::run_without(raft::Rule::KeepsVote).expect("it can be off");
         let later = breaks.replace("expect at 631.185ms", "expect at 640ms");
         let told = verdicts(&crate::parse(&later).expect("a scenario")).remove(0).found;
-        assert_eq!(told.as_deref(), Some("that it breaks at 631.185ms"));
+        assert_eq!(told.as_deref(), Some("a violation at 631.185ms"));
     }
 
     #[test]
@@ -291,7 +291,7 @@ mod tests {
         let text = "raft-scenario 1\nservers 25\nheartbeat 100us\nexpect at 24s S1 is down";
         let scenario = crate::parse(text).expect("a scenario");
         let (told, _) = verdicts_within(&scenario, 500);
-        assert_eq!(told[0].found.as_deref(), Some("no end of it after 500 records"));
+        assert_eq!(told[0].found.as_deref(), Some("no end after 500 records"));
         assert_eq!((told[0].line, &*told[0].expected), (4, "at 24s S1 is down"));
     }
 }

@@ -117,7 +117,7 @@ impl Cost {
         let mut other = Play::new(&script, MOST_RECORDS);
         while other.step(end).is_some() {}
         if other.is_exhausted() {
-            return Some(format!("no end of it after {MOST_RECORDS} records"));
+            return Some(format!("no end after {MOST_RECORDS} records"));
         }
         let none = || Some(String::from("that nothing was acknowledged"));
         let Some(own) = self.metric.of(world) else { return none() };

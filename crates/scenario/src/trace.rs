@@ -59,7 +59,7 @@ pub fn trace(scenario: &Scenario) -> String {
     tell_quiet(&mut text, &mut quiet);
     notes.for_each(|note| tell_note(&mut text, note));
     if play.is_exhausted() {
-        let _ = writeln!(text, "given up before {}", scenario.end);
+        let _ = writeln!(text, "stopped at the record limit, before {}", scenario.end);
     }
     let (digest, number) = (play.world().digest(), play.world().record().number);
     let _ = writeln!(text, "digest {digest} after {number} records");
@@ -109,27 +109,27 @@ fn tell(f: &mut String, record: &Record) -> fmt::Result {
         writeln!(f, "{:REASONS$}{reason:REASON$} -> {consequence:CONSEQUENCE$} {section}", "")?;
     }
     if let Some(session) = record.followed.session {
-        writeln!(f, "{:REASONS$}the client asks for a session first, request {}", "", session.0)?;
+        writeln!(f, "{:REASONS$}the client registers a session first, request {}", "", session.0)?;
     }
     for (request, outcome) in &record.followed.settled {
-        write!(f, "{:REASONS$}the client of request {} is told: ", "", request.0)?;
+        write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         tell_outcome(f, outcome)?;
     }
     for (request, Told { index, key, value }) in &record.followed.told {
-        write!(f, "{:REASONS$}the client of request {} is told: ", "", request.0)?;
+        write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
         match value {
             Some(value) => writeln!(f, "{key} is {value}, index {index}")?,
-            None => writeln!(f, "{key} is gone, index {index}")?,
+            None => writeln!(f, "{key} is deleted, index {index}")?,
         }
     }
     if !record.followed.cut_off.is_empty() {
         let ids: alloc::vec::Vec<_> =
             record.followed.cut_off.iter().map(ToString::to_string).collect();
-        writeln!(f, "{:REASONS$}cut off on their way: {}", "", ids.join(", "))?;
+        writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
     }
     for broken in &record.followed.violations {
         let told = crate::explain_violation(broken, Language::ENGLISH);
-        writeln!(f, "{:REASONS$}BROKEN {}: {told}", "", broken.property.id())?;
+        writeln!(f, "{:REASONS$}VIOLATED {}: {told}", "", broken.property.id())?;
     }
     Ok(())
 }
@@ -156,7 +156,7 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
             }
             (Event::Hold(_), Some(message)) => {
                 let (to, name) = (who(message.to), message.body.name());
-                writeln!(f, "{to}is frozen and keeps {name} from {}", message.from)
+                writeln!(f, "{to}is frozen and queues {name} from {}", message.from)
             }
             (Event::Hold(id), None) => writeln!(f, "{:4}hold {id}", ""),
             (Event::Lose(id), Some(message)) => lost(f, id, "lost", message),
@@ -164,11 +164,11 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
             (Event::Lose(id), None) => writeln!(f, "{:4}lose {id}", ""),
             (Event::Sync(server), _) => writeln!(f, "{}disk completes a write", who(*server)),
             (Event::Trouble, _) => match &record.did {
-                Some(act) => writeln!(f, "{:4}trouble: {}", "", Written(act)),
-                None => writeln!(f, "{:4}trouble that could not be made", ""),
+                Some(act) => writeln!(f, "{:4}random fault: {}", "", Written(act)),
+                None => writeln!(f, "{:4}random fault skipped", ""),
             },
             (Event::Batch(server), _) => {
-                writeln!(f, "{}takes in what clients asked for", who(*server))
+                writeln!(f, "{}handles a batch of client requests", who(*server))
             }
             (Event::Patience(request), _) => tell_patience(f, *request, &record.followed),
             (Event::Timeout(server, timer), _) => tell_timeout(f, *server, *timer),
@@ -179,9 +179,9 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
             (Act::Link(LinkAct::Partition(groups)), _) => {
                 let groups: alloc::vec::Vec<_> = groups.iter().map(ToString::to_string).collect();
                 let rest = if groups.len() == 1 { " | the others" } else { "" };
-                writeln!(f, "{:4}the network falls apart: {}{rest}", "", groups.join(" | "))
+                writeln!(f, "{:4}network partition: {}{rest}", "", groups.join(" | "))
             }
-            (Act::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network is whole again", ""),
+            (Act::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
             (
                 Act::Trouble(_)
                 | Act::Setting(_)
@@ -199,7 +199,7 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
                 tell_again(f, *request, &record.followed)
             }
             (Act::Caller(CallerAct::Unwatch(request)), _) => {
-                writeln!(f, "{:4}the client of request {} watches no longer", "", request.0)
+                writeln!(f, "{:4}the client of request {} stops watching", "", request.0)
             }
             (Act::Member(_), _) => tell_change(f, act, &record.followed),
         },
@@ -222,9 +222,9 @@ fn tell_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
 }
 
 fn tell_patience(f: &mut String, request: RequestId, followed: &Consequences) -> fmt::Result {
-    write!(f, "{:4}the client of request {} waits no longer", "", request.0)?;
+    write!(f, "{:4}the client of request {} times out", "", request.0)?;
     match followed.request {
-        Some(again) => writeln!(f, ", and asks again, request {}", again.0),
+        Some(again) => writeln!(f, ", and retries as request {}", again.0),
         None => writeln!(f),
     }
 }
@@ -238,7 +238,7 @@ fn tell_asked(
     let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
     let client = client.map_or("a client".to_string(), |client| client.to_string());
-    write!(f, "{server:<3} is asked by {client}, request {number}: ")?;
+    write!(f, "{server:<3} receives request {number} from {client}: ")?;
     match asks.wish() {
         Wish::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
         Wish::Watch(key) => writeln!(f, "watch {key}"),
@@ -249,13 +249,13 @@ fn tell_asked(
 fn tell_again(f: &mut String, again: RequestId, followed: &Consequences) -> fmt::Result {
     let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
-    writeln!(f, "{server:<3} is asked again, request {number} for request {}", again.0)
+    writeln!(f, "{server:<3} receives request {number}, a retry of request {}", again.0)
 }
 
 fn tell_change(f: &mut String, act: &Act, followed: &Consequences) -> fmt::Result {
     let leader = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
-    writeln!(f, "{leader:<3} is asked for other members, request {number}: {}", Written(act))
+    writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(act))
 }
 
 fn tell_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {
@@ -286,10 +286,10 @@ fn tell_message(f: &mut String, message: &Message) -> fmt::Result {
         Body::AppendEntriesResponse {
             verdict: Verdict::Refused { previous, conflict }, ..
         } => {
-            write!(f, "refused at {previous}, ")?;
+            write!(f, "rejected at {previous}, ")?;
             match conflict.term {
                 Some(term) => writeln!(f, "term {term} begins at {}", conflict.first),
-                None => writeln!(f, "log goes on at {}", conflict.first),
+                None => writeln!(f, "next index {}", conflict.first),
             }
         }
         Body::InstallSnapshotRequest { about, offset, done, .. } => {
@@ -303,10 +303,10 @@ fn tell_message(f: &mut String, message: &Message) -> fmt::Result {
         Body::ReadIndexResponse { id, index: Some(index) } => {
             writeln!(f, "read {} at index {index}", id.0)
         }
-        Body::ReadIndexResponse { id, index: None } => writeln!(f, "read {} refused", id.0),
-        Body::TimeoutNow => writeln!(f, "stand for election now"),
+        Body::ReadIndexResponse { id, index: None } => writeln!(f, "read {} rejected", id.0),
+        Body::TimeoutNow => writeln!(f, "start an election now"),
         Body::PaxosVoteRequest { commit_index, .. } => {
-            writeln!(f, "knows commits up to {commit_index}")
+            writeln!(f, "commit {commit_index}")
         }
         Body::PaxosVoteResponse { granted: false, .. } => writeln!(f, "denied"),
         Body::PaxosVoteResponse { entries, .. } => {
@@ -324,11 +324,11 @@ fn tell_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
             let value = told_response(response);
             writeln!(f, "{value}, as of index {as_of}{}", if *is_stale { ", stale" } else { "" })
         }
-        Outcome::Failed { leader: Some(leader) } => writeln!(f, "ask {leader}"),
+        Outcome::Failed { leader: Some(leader) } => writeln!(f, "redirected to {leader}"),
         Outcome::Failed { leader: None } => writeln!(f, "no leader is known"),
-        Outcome::Refused => writeln!(f, "refused"),
-        Outcome::Closed(watched) => writeln!(f, "no more, after {} changes", watched.changes),
-        Outcome::Unknown => writeln!(f, "unknown, it may yet be committed"),
+        Outcome::Refused => writeln!(f, "rejected"),
+        Outcome::Closed(watched) => writeln!(f, "watch closed after {} changes", watched.changes),
+        Outcome::Unknown => writeln!(f, "unknown, it may still be committed"),
     }
 }
 

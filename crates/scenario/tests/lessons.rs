@@ -97,3 +97,20 @@ fn every_question_is_answered_by_a_later_note() {
     }
     assert!(20 <= questions, "{questions}");
 }
+
+/// Figure 8 shows an entry on a majority that is still lost, so the definition must name the term.
+#[test]
+fn the_glossary_does_not_define_committed_by_a_majority_alone() {
+    let committed = scenario::Word::named("committed").unwrap();
+    assert!(committed.says(Language::ENGLISH).contains("its own term"));
+    assert!(committed.says(Language::KOREAN).contains("자기 임기"));
+}
+
+#[test]
+fn guessing_yes_or_no_is_right_about_half_of_the_time() {
+    let questions = lessons::ALL.iter().flat_map(|lesson| lesson.scenario().teaching.questions);
+    let right: Vec<_> = questions.flat_map(|it| it.answers).filter(|it| it.is_right).collect();
+    let [yes, no] = [Choice::Yes, Choice::No]
+        .map(|choice| right.iter().filter(|it| it.choice == choice).count());
+    assert!(0 < yes && yes.abs_diff(no) <= 2, "{yes} yes, {no} no");
+}

@@ -260,7 +260,10 @@ fn what_no_link_can_hold_is_not_made_into_one() {
     };
     let heal = || LinkAct::Heal().into();
     let wrong = [
-        (acts(vec![at(2, heal()), at(1, heal())]), "act 2 of the link has an act before"),
+        (
+            acts(vec![at(2, heal()), at(1, heal())]),
+            "action 2 of the link contains actions that are out",
+        ),
         (
             acts(vec![at(1, ServerAct::Crash(server(6)).into())]),
             "a server that the cluster does not",
@@ -274,7 +277,7 @@ fn what_no_link_can_hold_is_not_made_into_one() {
                 at(3, ServerAct::Crash(server(6)).into()),
                 at(4, ServerAct::Crash(server(7)).into()),
             ]),
-            "act 4 of the link has a server that the cluster does not",
+            "action 4 of the link contains a server that the cluster does not",
         ),
         (acts(vec![at(1, groups(&[]))]), "a partition without a group"),
         (acts(vec![at(1, groups(&[&[1, 2], &[2]]))]), "in two groups"),
@@ -284,19 +287,19 @@ fn what_no_link_can_hold_is_not_made_into_one() {
         (acts(vec![at(1, ClientAct::Get("a b".into(), Target::Leader).into())]), "not one word"),
         (
             acts(vec![at(1, set("network loss", Amount::Share(1_000_001)))]),
-            "says of network loss something else than a share from 0% to 100%",
+            "sets network loss to a value outside a percentage from 0% to 100%",
         ),
         (
             acts(vec![at(1, set("servers", Amount::Number(3)))]),
             "cannot change while the cluster runs",
         ),
-        (with(Settings { servers: 26, ..Settings::default() }), "says of servers something else"),
+        (with(Settings { servers: 26, ..Settings::default() }), "sets servers to a value outside"),
         (
             with(Settings {
                 link: sim::Link { latency: SpanRange::ms(2, 1), ..sim::Link::default() },
                 ..Settings::default()
             }),
-            "says of network latency something else than a range",
+            "sets network latency to a value outside a range",
         ),
     ];
     for (script, told) in wrong {

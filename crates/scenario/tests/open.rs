@@ -116,11 +116,11 @@ fn what_cannot_be_opened_says_why() {
     assert_eq!(why("lesson/none"), "There is no lesson “none”.");
     assert_eq!(
         why("servers=many"),
-        "The address says servers=many: expected a number, found \"many\"."
+        "Invalid address: servers=many: expected a number, found \"many\"."
     );
     assert_eq!(
         why("raft-scenario 1\nservers many\nseed x\n"),
-        "line 2, column 9: expected a number, found \"many\". Mistakes after this one: 1."
+        "line 2, column 9: expected a number, found \"many\". Further errors: 1."
     );
     let (text, _) = linked(7);
     let damaged = open(text.replacen('A', "B", 1).as_bytes());

@@ -158,7 +158,7 @@ fn a_headline_tells_of_elections_then_of_commits_before_all_else() {
         let told = headline(record, Language::ENGLISH);
         if fired(Rule::WinsElection) {
             won += 1;
-            assert!(told.contains("became the leader of term"), "{told}");
+            assert!(told.contains("became leader in term"), "{told}");
         } else if fired(Rule::Commits) {
             committed += 1;
             assert!(told.contains("committed index"), "{told}");

@@ -269,12 +269,15 @@ const WRONG: &[(&str, &str)] = &[
         "network latancy 5ms",
         "line 2, column 9: expected one of latency, tail, tail-length, loss, twice, in-order, overtaken, bandwidth, found \"latancy\" (did you mean \"latency\"?)",
     ),
-    ("network loss 101%", "line 2, column 14: expected a share from 0% to 100%, found \"101%\""),
+    (
+        "network loss 101%",
+        "line 2, column 14: expected a percentage from 0% to 100%, found \"101%\"",
+    ),
     ("heartbeat 0us", "line 2, column 11: expected a time from 100us to 3600s, found \"0us\""),
     ("raft eager-commit yes", "line 2, column 19: expected on or off, found \"yes\""),
     (
         "rules off commitz",
-        "line 2, column 11: expected a rule that can be off, such as keeps-vote, found \"commitz\" (did you mean \"commits\"?)",
+        "line 2, column 11: expected a rule that can be disabled, such as keeps-vote, found \"commitz\" (did you mean \"commits\"?)",
     ),
     (
         "at 1ms set servers 3",
@@ -282,7 +285,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "at 1ms set network loss 200%",
-        "line 2, column 25: expected a share from 0% to 100%, found \"200%\"",
+        "line 2, column 25: expected a percentage from 0% to 100%, found \"200%\"",
     ),
     ("at 1ms set raft batch 1 2", "line 2, column 25: expected the end of the line, found \"2\""),
     (
@@ -299,11 +302,11 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "at 1ms kill S1",
-        "line 2, column 8: expected an act such as crash S1, put x 1 or heal, found \"kill\" (write crash)",
+        "line 2, column 8: expected an action such as crash S1, put x 1 or heal, found \"kill\" (write crash)",
     ),
     (
         "at 1ms crahs S1",
-        "line 2, column 8: expected an act such as crash S1, put x 1 or heal, found \"crahs\" (did you mean \"crash\"?)",
+        "line 2, column 8: expected an action such as crash S1, put x 1 or heal, found \"crahs\" (did you mean \"crash\"?)",
     ),
     ("at 1ms crash S9", "line 2, column 14: expected a server from S1 to S5, found \"S9\""),
     (
@@ -317,11 +320,11 @@ const WRONG: &[(&str, &str)] = &[
     ("at 1ms crash S1 S2", "line 2, column 17: expected the end of the line, found \"S2\""),
     (
         "at 2ms heal\nat 1ms heal",
-        "line 3, column 4: expected a time that is not before 2ms, found \"1ms\" (acts stand in the order of their times)",
+        "line 3, column 4: expected a time that is not before 2ms, found \"1ms\" (actions must be in chronological order)",
     ),
     (
         "at 1ms partition S1 | S1",
-        "line 2, column 23: expected a server that is in no group yet, found \"S1\"",
+        "line 2, column 23: expected a server that is not in a group yet, found \"S1\"",
     ),
     (
         "at 1ms partition S1 | | S2",
@@ -329,7 +332,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "at 1ms partition S1 S2 S3 S4 S5",
-        "line 2, column 32: expected \"|\" and another group, found the end of the line (this is every server there is)",
+        "line 2, column 32: expected \"|\" and another group, found the end of the line (this group contains every server)",
     ),
     (
         "at 1ms drop S1->S1 #1",
@@ -337,7 +340,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "at 1ms drop S1->S2 #0",
-        "line 2, column 20: expected the number of a message, such as #12, found \"#0\"",
+        "line 2, column 20: expected a message number such as #12, found \"#0\"",
     ),
     (
         "at 1ms put x",
@@ -353,7 +356,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "at 1ms heal\nseed 2",
-        "line 3, column 1: expected at, note, expect or end, found \"seed\" (settings come before what happens)",
+        "line 3, column 1: expected at, note, expect or end, found \"seed\" (settings must come before actions)",
     ),
     ("expect S1 is leader", "line 2, column 8: expected one of at, finally, always, found \"S1\""),
     (
@@ -371,7 +374,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "expect finally request 0 failed",
-        "line 2, column 24: expected the number of a request, from 1, found \"0\"",
+        "line 2, column 24: expected a request number, from 1, found \"0\"",
     ),
     (
         "expect always election-safty",
@@ -379,7 +382,7 @@ const WRONG: &[(&str, &str)] = &[
     ),
     (
         "end 1s\nat 2s heal",
-        "line 2, column 5: expected a time that is not before 2s, found \"1s\" (something happens later than this end)",
+        "line 2, column 5: expected a time that is not before 2s, found \"1s\" (an action or note comes after this end)",
     ),
 ];
 
@@ -413,7 +416,7 @@ fn every_limit_is_an_error_that_names_it() {
         parse(&format!("raft-scenario 1\n{acts}")).unwrap().script.acts.len(),
         limits::MOST_ACTS
     );
-    assert!(told(&(acts + "at 1ms heal")).contains("at most 10000 acts, found one more"));
+    assert!(told(&(acts + "at 1ms heal")).contains("at most 10000 actions, found one more"));
     assert!(told(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));
     assert!(told(&" ".repeat(1 << 20)).contains("a text of at most 1048576 bytes"));
     let expects = "expect always all\n".repeat(1_001);
@@ -571,6 +574,6 @@ fn what_broke_is_told_as_it_is() {
         let broken = sim::Violation { property, server, other, term, index };
         scenario::explain_violation(&broken, Language::ENGLISH)
     };
-    assert_eq!(told(None), "S2 forgot its vote of term 3, and can vote once more.");
+    assert_eq!(told(None), "S2 forgot its vote in term 3 and can vote again.");
     assert_eq!(told(NodeId::new(1)), "S2 voted twice in term 3.");
 }

@@ -61,7 +61,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
     let task = asked(store.update(Msg::Drawer(Ask::Find(rule)))).flatten().expect("a task");
     assert_eq!(view(&store).off.len(), 1);
     let found = search(&mut store, task);
-    assert!(found.breaks.ends_with("breaks") && found.after.ends_with('s'), "{found:?}");
+    assert!(found.breaks.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
     let reached = view(&store).reached;
     let rules = reached.split(' ').find_map(|word| word.parse::<u32>().ok());
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
@@ -91,7 +91,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
         let told = view::found::with_notes(found.clone(), Language::ENGLISH);
         let notes: Vec<&str> =
             told.notes.iter().map(|it| it.text.read(Language::ENGLISH)).collect();
-        assert!(notes[0].contains("is off: a server "), "{notes:?}");
+        assert!(notes[0].contains("is disabled: a server "), "{notes:?}");
         let effects = notes.iter().flat_map(|note| note.match_indices(" this, ")).count();
         assert!(0 < effects && effects <= found.script.acts.len(), "{notes:#?}");
         assert_eq!(scenario::check(&told), [], "the notes change nothing of the run");

@@ -86,7 +86,7 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
     let first = pair.first.unwrap();
     assert_eq!(
         first.did,
-        ["S5 started an election for term 2.", "S5 asked for pre-votes for term 2."]
+        ["S5 started an election for term 2.", "S5 requested pre-votes for term 2."]
     );
     assert_eq!(first.rule, Some(Rule::AsksForPreVotes));
     let elections = &pair.figures[1];
@@ -175,7 +175,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
     tell(&mut store, [Msg::Drawer(Ask::Differ(Change::Setting(setting_of_rules, off)))]);
-    assert_eq!(row(&store).choosing.unwrap().title, "The same with up-to-date-log off");
+    assert_eq!(row(&store).choosing.unwrap().title, "Compare with up-to-date-log off");
     tell(&mut store, [Msg::Drawer(Ask::Compare)]);
     assert_eq!(pair(&store).names.sides, ["on", "off"]);
 
@@ -188,13 +188,13 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     let open = view(&store).choosing.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),
-        ("The same with Servers 3", None, true)
+        ("Compare with Servers 3", None, true)
     );
     tell(&mut store, [Msg::Drawer(Ask::Compare), Msg::Seek(Time::ms(1_500)), TURN]);
     assert_eq!(Frame::of(&store).cluster.servers.len(), 3);
     // Nobody can be cut off who is not there.
     let left_out = pair(&store).left_out;
-    assert!(left_out[0].starts_with("Servers 3 left out partition"), "{left_out:?}");
+    assert!(left_out[0].starts_with("Servers 3 skipped partition"), "{left_out:?}");
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
     let rings = |store: &Store| {
         told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
     };
-    assert_eq!(told(&store).large, "Who may win the next election?");
+    assert_eq!(told(&store).large, "Who can win the next election?");
     assert_eq!(rings(&store)[..2], [None, Some(Ring::Asked)]);
     press(&mut store, 4);
     play(&mut store);
@@ -138,10 +138,10 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
         Store::embedded("https://a.example/", run, options, Language::ENGLISH)
     };
     let mut store = embed("lesson/leader-crashes");
-    assert_eq!(told(&store).large, "S1 crashed right after it had sent put x 2.");
+    assert_eq!(told(&store).large, "S1 crashed right after it sent put x 2.");
     store.update(Msg::Seek(Time::ms(1_200)));
     press(&mut store, 4);
-    assert_eq!(told(&store).large, "S4 leads term 2.");
+    assert_eq!(told(&store).large, "S4 is leader in term 2.");
     assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
     let crowd = embed("servers=12");
     assert!(Telling::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");

@@ -98,7 +98,7 @@ fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_le
 
     start.update(Msg::Act);
     start.update(Msg::Write);
-    assert_eq!(View::of(&start).sentence[0], "Nobody leads, so nobody takes your x = 3.");
+    assert_eq!(View::of(&start).sentence[0], "There is no leader to accept your x = 3.");
     for _ in 0..4_000 {
         start.update(Msg::Tick(16.0));
     }
@@ -151,7 +151,7 @@ fn check(start: &Start, view: &View) {
     let standing = |id: NodeId| world.server(id).map(sim::Server::standing);
     let up = view.stage.servers.iter().filter(|it| it.lane != Lane::Down).count();
     if let Some(id) = named(text) {
-        if text.contains("leads") {
+        if text.contains("is the leader") {
             assert_eq!(standing(id), Some(Standing::Leader), "{text}");
         } else if text.contains("asks for votes") {
             assert_eq!(standing(id), Some(Standing::Candidate), "{text}");
@@ -166,13 +166,13 @@ fn check(start: &Start, view: &View) {
             assert_ne!(standing(id), Some(Standing::Down), "{text}");
         }
     }
-    if text.starts_with("Nobody leads") {
+    if text.starts_with("There is no leader") {
         assert!(view.stage.leader().is_none(), "{text}");
     }
     if text.contains("are left") {
         assert!(up < 3 && text.starts_with(&up.to_string()), "{text} {up}");
     }
-    if text.ends_with("one of them leads.") {
+    if text.ends_with("one of them is the leader.") {
         assert!(view.stage.leader().is_some() && 3 <= up, "{text}");
     }
     if text == "The network is cut." {

@@ -815,7 +815,7 @@ fn what_was_done_last_is_undone_by_a_branch_back() {
     let undo = keys::message("u", &Situation::of(&store)).expect("u undoes");
     store.update(undo.clone());
     let after = Frame::of(&store);
-    assert_eq!(after.header.undo.as_deref(), Some("Undo: S2 pauses"));
+    assert_eq!(after.header.undo.as_deref(), Some("Undo: S2 freezes"));
     assert_eq!(after.timeline.branches.len(), 2, "the branch with the crash stays");
     store.update(undo);
     let back = Frame::of(&store);
@@ -873,9 +873,9 @@ fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
         let inspector = Frame::of(store).inspector.expect("a server is shown");
         inspector.doings.into_iter().map(|doing| doing.label).collect()
     };
-    assert_eq!(doings(&store), ["Crash", "Pause", "Isolate"]);
+    assert_eq!(doings(&store), ["Crash", "Freeze", "Isolate"]);
     store.update(Msg::Act(LinkAct::Cut(sim::Ways::around(server(2))).into()));
-    assert_eq!(doings(&store), ["Crash", "Pause", "Rejoin"]);
+    assert_eq!(doings(&store), ["Crash", "Freeze", "Reconnect"]);
 }
 
 /// The followers say that they have what their slow disks do not have yet; one crashes, and the
@@ -903,10 +903,8 @@ fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
         play_on(&mut store);
     }
     let told = Frame::of(&store).broken.expect("it broke");
-    let entries = [
-        "S1 holds index 2 in its snapshot.",
-        "S3 holds noop of term 4 at index 2, but not on its disk.",
-    ];
+    let entries =
+        ["S1 has index 2 in its snapshot.", "S3 has noop from term 4 at index 2, but not on disk."];
     assert_eq!(told.entries, entries);
 }
 
@@ -931,23 +929,23 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     assert!(Frame::of(&store).broken.is_none());
     store = broken();
     let told = Frame::of(&store).broken.expect("it broke");
-    assert!(told.title.ends_with(": Committed entries are kept"), "{}", told.title);
+    assert!(told.title.ends_with(": Durable commits"), "{}", told.title);
     // Playing on leads to the next one, and to the one after.
     play_on(&mut store);
     play_on(&mut store);
     let frame = Frame::of(&store);
     let told = frame.broken.expect("it broke again");
-    assert_eq!(told.title, "Broken at 2.440 s: Leader Completeness");
-    assert_eq!(told.says, "S3 leads term 4 without the committed entry at index 2.");
+    assert_eq!(told.title, "Violated at 2.440 s: Leader Completeness");
+    assert_eq!(told.says, "S3 is leader in term 4 without the committed entry at index 2.");
     assert_eq!(told.section, "§5.4");
     let entries = [
-        "S1 holds x=7 of term 1 at index 2.",
-        "S3 holds noop of term 4 at index 2, but not on its disk.",
+        "S1 has x=7 from term 1 at index 2.",
+        "S3 has noop from term 4 at index 2, but not on disk.",
     ];
     assert_eq!(told.entries, entries);
     assert!(told.steps.last().is_some_and(|step| step.is_here && step.kind == StepKind::Break));
     let off = told.steps.iter().find_map(|step| step.off.clone()).expect("a rule was missed");
-    assert_eq!(off.0, "entries-on-disk is off");
+    assert_eq!(off.0, "entries-on-disk is disabled");
     // The same numbers stand at the servers and at the entries.
     let of = |number: u8| {
         let is_it = |it: &&view::frame::ServerView| it.id == server(number);
@@ -1042,12 +1040,12 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.update(Msg::Drawer(Ask::Open(Tool::Status)));
     let frame = Frame::of(&store);
     assert!(view::frame::Annex::of(&store).has_left);
-    assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "No member");
-    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("No member"));
+    assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "Not a member");
+    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("Not a member"));
     let Some(Content::Status(Some(status))) = frame.drawer.map(|it| it.content) else {
         panic!("the status is open")
     };
-    assert!(status.facts.iter().any(|(_, value)| value == "No member"), "{:?}", status.facts);
+    assert!(status.facts.iter().any(|(_, value)| value == "Not a member"), "{:?}", status.facts);
 }
 
 #[test]
@@ -1108,7 +1106,7 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let safety = rules.chapters.iter().find(|chapter| chapter.section == "§5.4").expect("§5.4");
     assert!(!safety.is_open);
     let [row] = safety.rules.as_slice() else { panic!("{safety:?}") };
-    assert!(row.is_off && row.fired == "disregarded ×2", "{row:?}");
+    assert!(row.is_off && row.fired == "skipped ×2", "{row:?}");
     let (record, told, _) = row.last.clone().expect("it was passed over");
     assert!(told.starts_with("last 0.602 s, S"), "{told}");
     store.update(Msg::SeekRecord(record));
@@ -1293,7 +1291,7 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     };
     let mistakes = view(&store).mistakes;
     assert_eq!(mistakes.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 5]);
-    assert_eq!(mistakes[0].correction.as_deref(), Some("Write 1.5s"));
+    assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));
     let mut presses = 0;
     while !view(&store).mistakes.is_empty() {
         store.update(Msg::Drawer(Ask::Correct(0)));

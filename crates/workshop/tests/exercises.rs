@@ -108,10 +108,10 @@ fn with_line(line: &str) -> String {
 #[test]
 fn the_vote_fails_in_three_ways_each_at_its_line() {
     let mut page = Page::open("own", None);
-    page.says(Msg::Run, "Two leaders! S3 cannot say no. Your line 5 let S3 vote twice in term 1: for S1, and then for S2");
+    page.says(Msg::Run, "Two leaders! S3 cannot say no. Your line 5 let S3 vote twice in term 1: first for S1, then for S2");
     let knew = [
-        ["candidate", "\"S2\"", "who asks"],
-        ["this.votedFor", "null", "whom it chose before. It is not written down!"],
+        ["candidate", "\"S2\"", "the requesting server"],
+        ["this.votedFor", "null", "its earlier vote, which was never recorded"],
     ];
     assert_eq!(page.sheet().proof.unwrap().values, knew);
     page.chooses_wrongly();
@@ -121,7 +121,7 @@ fn the_vote_fails_in_three_ways_each_at_its_line() {
     page.says(Msg::Search, "S3 crashed, and forgot its vote.");
     assert!(page.marked().starts_with("memory"));
     page.chooses_wrongly();
-    page.says(Msg::Choose(0), "S2 leads, but it lacks");
+    page.says(Msg::Choose(0), "S2 is the leader, but it lacks");
     assert_eq!(page.marked(), "return { voteGranted: true }");
     page.chooses_wrongly();
     page.clusters = 100;
@@ -139,7 +139,7 @@ fn the_vote_fails_in_three_ways_each_at_its_line() {
 #[test]
 fn the_log_fails_by_a_late_message_and_without_the_consistency_check() {
     let mut page = Page::open("own/2", None);
-    page.says(Msg::Run, "S3 spoiled a log that was right.");
+    page.says(Msg::Run, "S3 truncated a correct log.");
     assert!(page.marked().starts_with("this.log.splice"));
     page.chooses_wrongly();
     page.says(Msg::Choose(0), "The old message did no harm.");
@@ -161,7 +161,7 @@ fn counting_copies_fails_as_in_figure_8() {
     page.says(Msg::Run, "Copies were not enough.");
     assert!(page.marked().starts_with("if (copies"));
     page.chooses_wrongly();
-    page.says(Msg::Choose(0), "S5 leads, and nothing that was saved is lost.");
+    page.says(Msg::Choose(0), "S5 is the leader, and no committed entry is lost.");
     page.clusters = 100;
     page.says(Msg::Search, "100 clusters");
 }
@@ -176,7 +176,7 @@ fn the_whole_server_holds_and_an_edit_ends_what_the_search_said() {
         Msg::Type(0, with_line("return { voteGranted: false }")),
         "What does your code do now?",
     );
-    page.says(Msg::Run, "Nobody leads.");
+    page.says(Msg::Run, "No leader is elected.");
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn a_link_has_code_result_and_moment_and_never_replaces_ones_own_code() {
             (other.sheet().sentence, other.sheet().scene),
             (page.sheet().sentence, page.sheet().scene)
         );
-        assert!(other.sheet().notice.contains("somebody’s own code"));
+        assert!(other.sheet().notice.contains("runs shared code"));
         other.tell(Msg::Type(0, "theirs".into()));
         assert!(!other.requests.iter().any(|it| matches!(it, Request::Keep(_))));
     }

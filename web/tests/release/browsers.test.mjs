@@ -61,7 +61,7 @@ for (const [name, { skip, launch }] of Object.entries(OTHERS)) {
     t.after(() => page.close().then(dist.close));
     await page.goto(dist.url + OWN_LINK);
     const said = () => page.run(() => document.querySelector('.own main')?.textContent ?? '');
-    assert.match(await becomes(said, (text) => text.includes('Two leaders!'), LONG), /runs somebody’s own code/);
+    assert.match(await becomes(said, (text) => text.includes('Two leaders!'), LONG), /runs shared code/);
   });
 
   test(`in ${name} a page of another origin shows a run and acts on it`, { skip }, async (t) => {

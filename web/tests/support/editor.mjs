@@ -1,6 +1,7 @@
 // The code editor of the exercises, as a user works with it.
 
 import { readFileSync } from 'node:fs';
+import { drawn } from './browser.mjs';
 
 /** @param {import('playwright-core').Page} page */
 export function editorOf(page) {
@@ -9,6 +10,8 @@ export function editorOf(page) {
     field,
     /** The whole file, with its closed sections. */
     async code() {
+      // The button saves the code as it was last drawn.
+      await drawn(page);
       const save = page.getByRole('button', { name: 'Save the file' });
       const [file] = await Promise.all([page.waitForEvent('download'), save.dispatchEvent('click')]);
       return readFileSync(await file.path(), 'utf8');

@@ -15,7 +15,7 @@ export async function finding(browser, url) {
     const watched = await openPage(browser, url, { ready: '.stage .server' });
     const { page } = watched;
     await page.getByRole('button', { name: 'Find', exact: true }).click();
-    const choice = page.getByRole('combobox', { name: 'Without which rule?' });
+    const choice = page.getByRole('combobox', { name: 'Rule to disable' });
     const start = performance.now();
     await choice.selectOption(rule);
     await page.locator('.found .breaks').waitFor({ timeout: 60_000 });

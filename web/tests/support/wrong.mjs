@@ -31,7 +31,7 @@ export async function wrong(browser, url) {
     const until = (text) => page.waitForFunction((it) => !new RegExp(it).test(document.querySelector('h1').textContent), text, { timeout: LONGEST_MS, polling: 20 })
       .then(() => Date.now() - begin, () => undefined);
     const found = await until('no failure yet');
-    const shown = found && await until('One cluster failed|run your code');
+    const shown = found && await until('One cluster failed|running your code');
     const [rule] = await page.locator('.own-proof > p b').allTextContents();
     rows.push({ line: code.split('\n')[0].slice(3), found, shown, rule });
   }

@@ -52,9 +52,10 @@ impl Finding {
             Failure::Broken(it) => {
                 (it.property.id(), scenario::explain_violation(it, Language::ENGLISH))
             }
-            Failure::Stuck => {
-                ("agreement", "The servers never agree, although nothing disturbs them.".to_owned())
-            }
+            Failure::Stuck => (
+                "agreement",
+                "The servers never converge, although all faults have stopped.".to_owned(),
+            ),
         };
         Self { found, kind, says, blame: None }
     }

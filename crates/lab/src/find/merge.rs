@@ -31,7 +31,7 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
                 Ok(line) => line,
                 // A part that was ended while it wrote leaves half a line.
                 Err(_) if !is_whole && number == last => {
-                    eprintln!("{}: left out, since it is not finished", place());
+                    eprintln!("{}: skipped, because the line is incomplete", place());
                     continue;
                 }
                 Err(why) => {

@@ -82,7 +82,7 @@ fn property(found: &Found) -> &'static str {
 
 /// `0.3 s  5 acts  leader-completeness: …`.
 pub(super) fn news(Finding { found, kind, says, .. }: &Finding, after: Duration) -> String {
-    format!("{:.1} s  {} acts  {kind}: {says}", after.as_secs_f64(), found.script.acts.len())
+    format!("{:.1} s  {} actions  {kind}: {says}", after.as_secs_f64(), found.script.acts.len())
 }
 
 pub(super) fn line(finding: &Finding, after: Duration, code: &str) -> String {
@@ -119,7 +119,7 @@ fn json(value: &impl Serialize) -> String {
 /// The end of a search. Which rules decided says nothing about another program.
 pub(super) fn tally(result: &Result, jobs: usize, is_own: bool) -> String {
     if result.worlds == 0 && result.shortest.is_some() {
-        return "a prepared run did not pass, so no random clusters were played".to_owned();
+        return "an exercise test did not pass, so no random clusters were played".to_owned();
     }
     let rate = u128::from(result.worlds) * 1_000 / result.took.as_millis().max(1);
     let clusters = format!("{} clusters, {rate} per second with --jobs {jobs}", result.worlds);
@@ -133,13 +133,13 @@ pub(super) fn tally(result: &Result, jobs: usize, is_own: bool) -> String {
     let missing: Vec<&str> = result.reached.missing().map(Rule::id).collect();
     let missing = match missing.is_empty() {
         true => String::new(),
-        false => format!("; these rules decided nowhere: {}", missing.join(", ")),
+        false => format!("; these rules never fired: {}", missing.join(", ")),
     };
     format!("nothing found; {clusters}{missing}")
 }
 
 pub(super) fn table_head() -> String {
-    "| rule off | first run after | breaks | acts of the shortest |\n| --- | --- | --- | --- |\n"
+    "| disabled rule | first failure after | violates | actions in the shortest run |\n| --- | --- | --- | --- |\n"
         .to_owned()
 }
 

@@ -16,7 +16,7 @@ pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
         let record = world.record();
         behaviour.follow(record, world).map_err(|why| {
             let said = scenario::headline(record, Language::ENGLISH);
-            format!("record {} ({said}) is no step of raft.tla: {why}", record.number)
+            format!("record {} ({said}) is not a step of raft.tla: {why}", record.number)
         })?;
     }
     Ok(behaviour.spec.steps)

@@ -54,7 +54,7 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
     if kind == "loop" {
         let name = if handler.is_empty() { OWN } else { handler };
         let says = format!(
-            "The code that runs for `{name}` never comes to its end: it ran for ten million steps or 1.5 s. Return from the handler; no message arrives while it runs."
+            "`{name}` did not return within ten million steps or 1.5 s. Return from the handler; no message arrives while it runs."
         );
         // The stack of an interrupt does not name the loop: of several, none is blamed, only the function.
         let is_loop =

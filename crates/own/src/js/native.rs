@@ -70,7 +70,7 @@ impl QuickJs {
                                 Some("out of memory".into())
                             }
                             CaughtError::Value(value) => Some(value.get().map_or(
-                                "a value that is no valid text".into(),
+                                "a value that is not valid text".into(),
                                 |Coerced(text)| text,
                             )),
                             CaughtError::Error(_) | CaughtError::Exception(_) => None,

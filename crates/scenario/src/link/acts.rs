@@ -110,10 +110,10 @@ impl<'a> Acts<'a> {
         let at = delta.and_then(|delta| last.0.0.checked_add(delta)).map(Time);
         let at = at.filter(|at| *at <= LATEST).ok_or(bad("a time later than a day"))?;
         let after = self.after.code(self.coder, known.map_or(0, |cue| u64::from(cue.after)))?;
-        let after = u32::try_from(after).map_err(|_| bad("a place among too many ties"))?;
+        let after = u32::try_from(after).map_err(|_| bad("too many events at the same time"))?;
         let given = known.map_or((at, after), |cue| (cue.at, cue.after));
         if given.min((at, after)) < last {
-            return Err(bad("an act before the one before it"));
+            return Err(bad("actions that are out of order"));
         }
         let act = self.said(known.map(|cue| &cue.act))?;
         Ok(Cue { at, after, act })
@@ -136,7 +136,7 @@ impl<'a> Acts<'a> {
         }
         let values: Vec<Value> = values.into_iter().flatten().collect();
         self.note(verb.usual.leaves, &values);
-        let act = Act::of(verb, &values).ok_or(bad("an act that does not fit its verb"))?;
+        let act = Act::of(verb, &values).ok_or(bad("an action that does not match its verb"))?;
         self.servers = self.servers.or(act.joins().into_iter().collect());
         Ok(act)
     }
@@ -181,7 +181,11 @@ impl<'a> Acts<'a> {
                 let known = known!(Setting, known);
                 let (dial, amount) = self.setting(known)?;
                 let is_dial = dial.section == Section::Network;
-                Value::Setting(is_dial.then_some((dial, amount)).ok_or(bad("a dial of no way"))?)
+                Value::Setting(
+                    is_dial
+                        .then_some((dial, amount))
+                        .ok_or(bad("a link setting without a link"))?,
+                )
             }
             Kind::Several => Value::Several(self.several(known!(Several, known))?),
             Kind::Ways => Value::Ways(self.ways(known!(Ways, known))?),
@@ -216,7 +220,7 @@ impl<'a> Acts<'a> {
         let place = u64::from(known.number() - 1);
         let place = evenly::<32>(u64::from(ClientId::MAX)).code(self.coder, place)?;
         let client = u8::try_from(place + 1).ok().and_then(ClientId::new);
-        client.ok_or(bad("a client that there is not"))
+        client.ok_or(bad("an unknown client"))
     }
 
     fn request(&mut self, known: u64) -> Result<RequestId, LinkError> {
@@ -235,26 +239,26 @@ impl<'a> Acts<'a> {
         let act = self.said(known.as_ref())?;
         let (number, values) = act.apart();
         let asks = if let Act::Client(_) = act { Some(Value::Asks(number, values)) } else { None };
-        asks.ok_or(bad("a client that asks for nothing"))
+        asks.ok_or(bad("a client without a request"))
     }
 
     fn span(&mut self, known: u64) -> Result<Span, LinkError> {
         let span = Span(self.amount.code(self.coder, known)?);
         let fits = Span::ZERO < span && span <= LONGEST;
-        fits.then_some(span).ok_or(bad("a time of nothing, or too long"))
+        fits.then_some(span).ok_or(bad("a duration that is zero or too long"))
     }
 
     fn share(&mut self, least: u32, most: u32, known: u64) -> Result<u32, LinkError> {
         let share = u32::try_from(self.amount.code(self.coder, known)?).ok();
         let share = share.filter(|share| (least..=most).contains(share));
-        share.ok_or(bad("a share out of its bounds"))
+        share.ok_or(bad("a percentage that is out of range"))
     }
 
     /// A bit for each of these words.
     fn choices(&mut self, words: &[&str], known: u64) -> Result<u32, LinkError> {
         let bits = u32::try_from(self.amount.code(self.coder, known)?).ok();
         let bits = bits.filter(|bits| 0 < *bits && bits >> words.len() == 0);
-        bits.ok_or(bad("kinds that there are not"))
+        bits.ok_or(bad("unknown fault types"))
     }
 
     fn choice(
@@ -264,7 +268,7 @@ impl<'a> Acts<'a> {
     ) -> Result<&'static str, LinkError> {
         let place = words.iter().position(|it| *it == known).unwrap_or(0) as u64;
         let place = evenly::<32>(words.len() as u64).code(self.coder, place)?;
-        words.get(place as usize).copied().ok_or(bad("a choice that there is not"))
+        words.get(place as usize).copied().ok_or(bad("an unknown choice"))
     }
 
     /// A server by its place among the `sensible` ones, or among the others.
@@ -357,7 +361,7 @@ impl<'a> Acts<'a> {
         let known = known.unwrap_or(Ways::ALL);
         let (from, to) = (self.end(known.from)?, self.end(known.to)?);
         let ways = Ways { from, to, both: self.coder.even_bit(known.both)? };
-        ways.is_proper().then_some(ways).ok_or(bad("ways that lead nowhere"))
+        ways.is_proper().then_some(ways).ok_or(bad("an empty set of links"))
     }
 
     /// 0 for all, 1 for those to a server, then the kinds. Those on a link are far behind, so that

@@ -48,27 +48,30 @@ pub enum LinkError {
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::TooLong => f.write_str("the link is longer than a link may be"),
+            Self::TooLong => f.write_str("this link exceeds the maximum length"),
             Self::NotBase64 { at } => {
-                write!(f, "this link is damaged: its character {at} cannot be there")
+                write!(f, "this link is damaged: character {at} is invalid")
             }
-            Self::Truncated => f.write_str("this link is cut off: its end may be missing"),
-            Self::Typo => f.write_str(
-                "this link is damaged: a character was changed, lost or added on its way",
-            ),
-            Self::Trailing => f.write_str("the link goes on after its end"),
+            Self::Truncated => f.write_str("this link is truncated: its end may be missing"),
+            Self::Typo => {
+                f.write_str("this link is damaged: a character was changed, lost or added")
+            }
+            Self::Trailing => f.write_str("this link has extra data at its end"),
             Self::NewerFormat(version) => write!(
                 f,
-                "the link is of format {version}, and this playground reads up to {LINK_VERSION}"
+                "this link uses format {version}, but this playground only reads up to {LINK_VERSION}"
             ),
             Self::Newer { what, number } => {
-                write!(f, "the link needs a newer playground: it has a {what} of number {number}")
+                write!(
+                    f,
+                    "this link needs a newer playground: {what} number {number} is unknown here"
+                )
             }
             Self::OutOfBounds(why) => {
-                write!(f, "the link says of {} something else than {}", why.setting, why.bounds)
+                write!(f, "the link sets {} to a value outside {}", why.setting, why.bounds)
             }
-            Self::Bad { what, act: 0 } => write!(f, "the link holds {what}"),
-            Self::Bad { what, act } => write!(f, "act {act} of the link has {what}"),
+            Self::Bad { what, act: 0 } => write!(f, "the link contains {what}"),
+            Self::Bad { what, act } => write!(f, "action {act} of the link contains {what}"),
         }
     }
 }

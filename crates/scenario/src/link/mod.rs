@@ -128,7 +128,7 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     };
     let mut writer = Writer::new(alloc::vec![version]);
     if walk(&mut writer, version, Some(link))? != *link {
-        let what = "something that no link can say";
+        let what = "a value that links cannot encode";
         return Err(LinkError::Bad { what, act: 0 });
     }
     let mut bytes = writer.finish();
@@ -153,7 +153,7 @@ pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
     let (version, body) = bytes.split_first().ok_or(LinkError::Truncated)?;
     match *version {
         WITHOUT_LESSON..=LINK_VERSION => {}
-        0 => return Err(LinkError::Bad { what: "format 0, which never was", act: 0 }),
+        0 => return Err(LinkError::Bad { what: "the invalid format 0", act: 0 }),
         newer => return Err(LinkError::NewerFormat(newer)),
     }
     let mut reader = Reader::new(body)?;

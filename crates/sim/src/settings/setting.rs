@@ -312,14 +312,14 @@ impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Number(least, most) => write!(f, "a number from {least} to {most}"),
-            Self::Share => f.write_str("a share from 0% to 100%"),
+            Self::Share => f.write_str("a percentage from 0% to 100%"),
             Self::Span(least, most) => write!(f, "a time from {least} to {most}"),
             Self::Range(Span::ZERO, most) => write!(f, "a range of at most {most}, shortest first"),
             Self::Range(least, most) => {
                 write!(f, "a range from {least} to {most}, shortest first")
             }
             Self::Switch => f.write_str("on or off"),
-            Self::Rules => f.write_str("rules that can be off"),
+            Self::Rules => f.write_str("rules that can be disabled"),
         }
     }
 }

@@ -285,7 +285,7 @@ mod tests {
         let found: Vec<Rule> =
             Rule::ALL.iter().copied().filter(|rule| is_listed(&store, *rule)).collect();
         assert_eq!(found, [Rule::LogNotUpToDate]);
-        store.drawer.rules.words = "counting copies".to_owned();
+        store.drawer.rules.words = "counting replicas".to_owned();
         assert!(is_listed(&store, Rule::OldTermNotCounted), "as the lessons say it");
     }
 

@@ -38,7 +38,7 @@ fn every_plot_counts_what_happened_up_to_now() {
     let won = history.changes().iter().filter(|it| it.to == Standing::Leader).count();
     assert_eq!(sum(elections, |series| series == Series::Begun), begun as u64);
     assert_eq!(sum(elections, |series| matches!(series, Series::Won(_))), won as u64);
-    assert_eq!(elections.total, format!("{begun} begun, {won} won"));
+    assert_eq!(elections.total, format!("{begun} started, {won} won"));
 
     assert_eq!(sum(messages, |_| true), history.flights().count() as u64);
     let all: u64 = history.flights().map(|flight| u64::from(flight.bytes)).sum();
