@@ -43,7 +43,7 @@ fn said(amount: Amount, of: &Setting) -> String {
 }
 
 fn settings() -> String {
-    let seed = ["`seed 7`", "0", "a number below 2^64", "", "all chance follows from it"];
+    let seed = ["`seed 7`", "0", "a number below 2^64", "", "determines every random choice"];
     let rows = Setting::ALL.iter().map(|row| {
         let means = Language::ENGLISH.part("setting", &row.id(), 1).to_owned();
         let refers = Language::ENGLISH.part("setting", &row.id(), 2);
@@ -53,7 +53,7 @@ fn settings() -> String {
         vec![code(&line), unsaid, row.bounds.to_string(), live.into(), means]
     });
     let rows = std::iter::once(seed.map(String::from).to_vec()).chain(rows);
-    table(&["line", "if not said", "may be", "can be `set`", "means"], rows)
+    table(&["Example", "Default", "Allowed values", "Live", "Meaning"], rows)
 }
 
 fn profiles() -> String {
@@ -64,7 +64,7 @@ fn profiles() -> String {
             vec![code(&format!("profile {}", profile.id)), code(&line), real, source]
         })
     });
-    table(&["profile", "says", "really", "source"], rows)
+    table(&["Profile", "Setting", "Real value", "Source"], rows)
 }
 
 fn act(verb: &Verb) -> Act {
@@ -114,7 +114,7 @@ fn verbs() -> String {
         let does = Language::ENGLISH.part("act", &verb.id(), 3).to_owned();
         vec![code(&written(&act(verb))), does]
     });
-    table(&["verb", "does"], rows)
+    table(&["Action", "Effect"], rows)
 }
 
 fn facts() -> String {
@@ -122,7 +122,7 @@ fn facts() -> String {
         let means = Language::ENGLISH.part("fact", fact.id(), 0).to_owned();
         vec![code(&fact.to_string()), means]
     });
-    table(&["fact", "means"], rows)
+    table(&["Fact", "Meaning"], rows)
 }
 
 fn properties() -> String {
@@ -130,7 +130,7 @@ fn properties() -> String {
         let says = Language::ENGLISH.part("property", property.id(), 3).to_owned();
         vec![code(property.id()), says]
     });
-    table(&["property", "says"], rows)
+    table(&["Property", "Definition"], rows)
 }
 
 fn fields() -> String {
@@ -143,11 +143,11 @@ fn fields() -> String {
             Bounds::Span(..) => "H, in µs",
             Bounds::Range(..) => "H, H: shortest and longest in µs",
             Bounds::Switch => "even(1)",
-            Bounds::Rules => "H, how many, then H for each, the numbers of `docs/rules.md`",
+            Bounds::Rules => "H for the count, then H for each [rule number](rules.md)",
         };
         vec![format!("{} {}", row.number, row.name), said(row.unsaid, row), value.into()]
     });
-    table(&["field", "unnamed", "value"], rows)
+    table(&["Field", "Default", "Encoding"], rows)
 }
 
 fn weights() -> String {
@@ -155,7 +155,7 @@ fn weights() -> String {
         let usual = verb.usual;
         let weight = match (usual.while_down, usual.while_divided) {
             (Some(down), _) => format!("{down} if a server is down, else {}", usual.weight),
-            (None, Some(divided)) => format!("{divided} if divided, else {}", usual.weight),
+            (None, Some(divided)) => format!("{divided} if partitioned, else {}", usual.weight),
             (None, None) => usual.weight.to_string(),
         };
         // The target comes first.
@@ -164,27 +164,27 @@ fn weights() -> String {
         let needs: Vec<&str> = takes
             .iter()
             .map(|kind| match kind {
-                Kind::Server(sim::Which::Up) => "server, of those up",
-                Kind::Server(sim::Which::Down) => "server, of those down",
-                Kind::Server(sim::Which::New) => "server, or the next new one",
+                Kind::Server(sim::Which::Up) => "running server",
+                Kind::Server(sim::Which::Down) => "crashed server",
+                Kind::Server(sim::Which::New) => "new or existing server",
                 Kind::Message => "message",
                 Kind::Groups => "groups",
-                Kind::Members => "who votes, who listens",
+                Kind::Members => "members",
                 Kind::Key => "key",
                 Kind::Content => "value",
                 Kind::Target => "target",
                 Kind::Setting => "setting",
-                Kind::Dial => "setting, of the network",
+                Kind::Dial => "setting",
                 Kind::Several => "messages",
-                Kind::Ways => "ways",
+                Kind::Ways => "links",
                 Kind::Span => "H, in µs",
                 Kind::Share(..) => "H, in millionths",
                 Kind::Index => "H",
                 Kind::Choice(_) => "choice",
                 Kind::Client => "client",
                 Kind::Request => "request",
-                Kind::Asks => "what it asks",
-                Kind::Choices(_) => "H, a bit for each",
+                Kind::Asks => "client action",
+                Kind::Choices(_) => "H, as a bit set",
             })
             .collect();
         vec![format!("{} {}", verb.number, verb.id()), weight, needs.join(", ")]
@@ -192,8 +192,8 @@ fn weights() -> String {
     let mut rows: Vec<_> = rows.collect();
     rows.sort_by_key(|row| row[0].split(' ').next().and_then(|it| it.parse::<u8>().ok()));
     let next = Act::verbs().map(|verb| verb.number).max().map_or(0, |last| last + 1);
-    rows.push(vec![format!("{next} to 63"), "1".into(), "unknown: a newer playground".into()]);
-    table(&["verb", "weight", "needs"], rows)
+    rows.push(vec![format!("{next} to 63"), "1".into(), "reserved for newer versions".into()]);
+    table(&["Verb", "Weight", "Arguments"], rows)
 }
 
 fn rules() -> String {
@@ -209,7 +209,7 @@ fn rules() -> String {
             property.to_owned(),
         ]
     });
-    table(&["number", "rule", "section", "sentence", "can be off", "protects"], rows)
+    table(&["Number", "Rule", "Section", "Statement", "Can be disabled", "Protects"], rows)
 }
 
 fn words() -> String {
@@ -218,7 +218,7 @@ fn words() -> String {
         let korean = word.forms(Language::KOREAN).next().unwrap_or_default().to_owned();
         vec![name, korean, word.says(Language::ENGLISH).to_owned()]
     });
-    table(&["word", "in Korean", "means"], rows)
+    table(&["Term", "Korean", "Definition"], rows)
 }
 
 #[test]
