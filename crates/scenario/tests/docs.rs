@@ -174,7 +174,7 @@ fn weights() -> String {
                 Kind::Content => "value",
                 Kind::Target => "target",
                 Kind::Setting => "setting",
-                Kind::Dial => "setting",
+                Kind::Dial => "network setting",
                 Kind::Several => "messages",
                 Kind::Ways => "links",
                 Kind::Span => "H, in µs",
