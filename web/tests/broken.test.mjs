@@ -34,7 +34,7 @@ test('a broken property stops play and says what broke, where, and by which step
   ]);
   const steps = page.locator('.broken li.step');
   assert.equal(await steps.count(), 11);
-  assert.match(await page.locator('.broken .missed').textContent(), /^entries-on-disk is off: /);
+  assert.match(await page.locator('.broken .missed').textContent(), /^entries-on-disk is disabled: /);
   // One number a step, the same everywhere.
   assert.deepEqual(await page.locator('.stage .number').allTextContents(), ['6', '11']);
   assert.deepEqual(await page.locator('.entry.is-concerned .place').allTextContents(), ['6', '11']);

@@ -242,9 +242,9 @@ test('what cannot be is said, and the last value stays in force', async (t) => {
   for (const [name, typed, told] of [
     ['Loss', '101%', 'allowed: 0% to 100%'],
     ['Loss', 'some', 'allowed: 0% to 100%'],
-    ['Election timeout', '300ms..150ms', 'can be 100us to 3600s, shortest first'],
-    ['Servers', '26', 'can be 1 to 25'],
-    ['Seed', '-1', 'can be 0…2⁶⁴−1'],
+    ['Election timeout', '300ms..150ms', 'allowed: 100us to 3600s, shortest first'],
+    ['Servers', '26', 'allowed: 1 to 25'],
+    ['Seed', '-1', 'allowed: 0…2⁶⁴−1'],
   ]) {
     await type(page, name, typed);
     assert.equal(await page.locator('.setting [role=alert]').textContent(), told);
