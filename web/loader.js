@@ -147,7 +147,8 @@ try {
   const { pressed } = root.dataset;
   if (pressed) document.querySelectorAll('.front button')[pressed]?.click();
   if (rest) complete(whole || load());
-  if (files.ko && !isKorean) fetchTexts('ko').then(() => globalThis.loadTexts('ko'), () => {});
+  // An embed has no language menu, and loads other texts on demand.
+  if (files.ko && !isKorean && !('embed' in root.dataset)) fetchTexts('ko').then(() => globalThis.loadTexts('ko'), () => {});
   // Without a network next time. Where it is forbidden, or the host is no safe one, there is none.
   if (window.parent === window && !run) navigator.serviceWorker?.register(address('worker.js')).catch(() => {});
 } catch (error) {

@@ -84,14 +84,22 @@ test('a word explains itself, and Present has large text that a remote turns', a
   await watched.assertClean();
 });
 
-test('an embedded stage fits 600×400, and plays at a press', async (t) => {
-  const { watched, page, button } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 400 });
-  const says = () => page.locator('h1').textContent();
+test('an embedded stage has its title, fits 600×460, and plays from its footer', async (t) => {
+  const { watched, page } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 460 });
+  const says = () => page.locator('.is-embedded h2').textContent();
+  assert.equal(await page.locator('h1').textContent(), 'The leader crashes');
   assert.match(await says(), /^S1 crashed right after/);
-  assert.ok((await page.locator('.embed').boundingBox()).height <= 400);
-  await button('Play').click();
+  assert.ok((await page.locator('.embed').boundingBox()).height <= 460);
+  await page.locator('.scrub').getByRole('button', { name: 'Play' }).click();
   await becomes(says, (text) => !text.startsWith('S1 crashed'), 30_000);
   await watched.assertClean();
+});
+
+test('with reduced motion, an embed that would play shows its outcome', async (t) => {
+  const { page } = await open(t, '?embed&panels=stage&autoplay&controls=no#lesson/leader-crashes', { width: 360, height: 600, reducedMotion: 'reduce' });
+  assert.equal(await page.locator('.scene .log', { hasText: /y\s=\s3/ }).count(), 5);
+  // The host page provides the landmarks.
+  assert.deepEqual((await faults(page)).filter((it) => !/^(landmark-one-main|region):/.test(it)), []);
 });
 
 test('the first screen leads to the tool for logs', async (t) => {

@@ -229,3 +229,23 @@ fn no_message_is_drawn_to_a_crashed_server() {
     let flights = told(&after("up-to-date-log", 3)).scene.stage.flights;
     assert!(!flights.is_empty() && flights.iter().all(|it| it.id.to.number() != 1), "{flights:?}");
 }
+
+#[test]
+fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
+    let embed = |start: &str, run: &str| {
+        let options = Embed::of(&format!("embed&panels=stage&start={start}")).unwrap();
+        told(&Store::embedded("https://a.example/", run, options, Language::ENGLISH))
+    };
+    let sentence =
+        format!("The leader has x = 1 after a very long{}: so has everybody.", " story".repeat(10));
+    let run = format!(
+        "raft-scenario 1\nservers 3\nseed 7\nat 400ms put x 1\nat 600ms\nnote {sentence} More."
+    );
+    let Telling { large, scene, .. } = embed("600ms", &run);
+    assert_eq!((large, scene.button), (sentence, None));
+    let lit = |scene: &view::stage::Scene| {
+        scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count()
+    };
+    assert_eq!(lit(&embed("600ms", &run).scene), 3);
+    assert_eq!(lit(&embed("229ms", "lesson/clean-election").scene), 3, "by its mark line");
+}

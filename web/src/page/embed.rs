@@ -4,7 +4,6 @@
 use super::app::App;
 use super::notice::notice;
 use crate::markup::html;
-use crate::panel::button::button;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
 use crate::panel::scrubber::{EMBED, Scrubber};
@@ -45,9 +44,10 @@ impl App {
             language,
             dispatch: dispatch.clone(),
         };
-        if let Some(telling) = &self.telling {
-            return self.embedded_stage(embed, telling, title);
-        }
+        // The stage takes the place of the cluster and of the last event.
+        let stage = self.telling.as_ref();
+        let first = first.filter(|_| stage.is_none());
+        let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">
@@ -56,48 +56,32 @@ impl App {
                     { self.way_out(embed) }
                 </header>
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
+                { for stage.map(|telling| self.embedded_stage(telling)) }
                 { for first.map(|panel| self.panel(panel)) }
                 { self.menu() }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }
-                } else if !has_why {
+                } else if !has_why && stage.is_none() {
                     { why_line(frame, language) }
                 }
                 if embed.has_controls { { drawn("scrubber", scrubber) } }
-                { for others.iter().map(|panel| self.panel(*panel)) }
+                { for others.map(|panel| self.panel(*panel)) }
                 { self.dialog() }
                 <footer class="embed-foot">{ self.way_out(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">
-                    <span key={frame.announcement.clone()}>{ &frame.announcement }</span>
+                    <span key={frame.announcement.clone()}>if stage.is_none() { { &frame.announcement } }</span>
                 </p>
             </article>
         }
     }
 
-    /// The stage with its one sentence, and any other panels below it.
-    fn embedded_stage(&self, embed: &EmbedView, telling: &Telling, title: &str) -> Html {
-        let (frame, language) = (&self.frame, self.frame.language);
-        let others = embed.panels.iter().filter(|panel| **panel != Panel::Cluster);
+    /// The stage with its one sentence.
+    fn embedded_stage(&self, telling: &Telling) -> Html {
         html! {
-            <article key={format!("{} stage", language.code())} data-name={EMBED} aria-label={title.to_owned()}
-                class={classes!("embed", embed.is_readonly.then_some("is-readonly"))}>
-                { notice("notice".to_owned(), frame.notice.as_ref(), language, &self.dispatch) }
-                <div class="front is-embedded">
-                    <h1 class={telling.is_long().then_some("is-long")} aria-live="polite">{ &telling.large }</h1>
-                    { scene(&telling.scene, &self.intend.reform(Intent::Press)) }
-                    <footer>
-                        if embed.has_controls {
-                            { button("plain", say!(language, "start-again"), Msg::ToStart, &self.dispatch) }
-                            if frame.timeline.is_playing { { button("plain", say!(language, "pause"), Msg::PlayOrPause, &self.dispatch) } }
-                        }
-                        if !frame.header.is_standard { <span class="badge is-modified">{ &frame.header.raft }</span> }
-                        <span class="front-spring" />
-                        { self.way_out(embed) }
-                    </footer>
-                </div>
-                if frame.broken.is_some() && !embed.panels.contains(&Panel::Tab(Tab::Why)) { { self.panel(Panel::Tab(Tab::Why)) } }
-                { for others.map(|panel| self.panel(*panel)) }
-            </article>
+            <div class="front is-embedded">
+                <h2 class={telling.is_long().then_some("is-long")} aria-live="polite">{ &telling.large }</h2>
+                { scene(&telling.scene, &self.intend.reform(Intent::Press)) }
+            </div>
         }
     }
 

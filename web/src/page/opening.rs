@@ -30,7 +30,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
         store.update(Msg::Drawer(Ask::OpenLog(name, log.into_bytes())));
     }
     if store.is_moving() && ports::prefers_stillness() {
-        store.update(Msg::PlayOrPause);
+        store.hold_still();
     }
     store
 }

@@ -4,7 +4,7 @@ use super::cluster::Stage;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
-use scenario::{Marked, Word, say};
+use scenario::{Marked, Note, Word, say};
 use sim::{MessageKind, World};
 
 /// Frames the entries that the sentence names, and gives a refusal its word.
@@ -26,9 +26,8 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
     }
 }
 
-/// Carries out the `mark` lines of the current note, which replace what its sentence names.
-pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, world: &World) {
-    let Some(note) = lesson.scenario.notes.get(lesson.place) else { return };
+/// Carries out the `mark` lines of a note, which replace what its sentence names.
+pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &World) {
     let marks = lesson.scenario.teaching.marks_at(note.moment);
     let marks: Vec<&Marked> = marks.filter(|it| **it != Marked::Indexes).collect();
     if marks.is_empty() {

@@ -12,7 +12,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Index;
-use scenario::{Aim, Word, say};
+use scenario::{Aim, Note, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,10 +45,11 @@ impl Telling {
         let scene = Scene { is_free: store.takes_faults(), ..Scene::of(play, plan, language) };
         let [above, large, rest, status] = Default::default();
         let mut told = Self { scene, number: None, above, large, rest, word: None, status };
-        if let Some(embed) = &frame.embed {
+        if frame.embed.is_some() {
             told.large = caption(play, &told.scene.stage, language);
-            if embed.has_controls && !store.is_moving() {
-                told.scene.offer(say!(language, "play").to_owned(), Kind::Mends);
+            if let Some((lesson, note)) = current_note(play) {
+                light(&mut told.scene.stage, &told.large, language);
+                mark(&mut told.scene.stage, lesson, note, play.timeline().world());
             }
             return Some(told);
         }
@@ -57,8 +58,8 @@ impl Telling {
         told.number = place.map(|place| place + 1);
         told.word = store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
         told.tell(lesson, view, play);
-        if play.is_at_note() {
-            mark(&mut told.scene.stage, lesson, play.timeline().world());
+        if let Some(note) = lesson.scenario.notes.get(lesson.place).filter(|_| play.is_at_note()) {
+            mark(&mut told.scene.stage, lesson, note, play.timeline().world());
         }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
@@ -167,18 +168,8 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
 /// leads. The note after a question begins with its answer, which says nothing by itself.
 #[must_use]
 pub fn caption(play: &Playback, stage: &Stage, language: Language) -> String {
-    let now = play.now();
-    let noted = play.lesson().filter(|_| !play.lesson_is_left()).and_then(|lesson| {
-        let notes = &lesson.scenario.notes;
-        let place = notes.iter().rposition(|note| note.moment.at <= now)?;
-        let is_since = |at| notes[place].moment.at < at && at <= now;
-        let is_old = lesson.scenario.script.acts.iter().any(|cue| is_since(cue.at))
-            || play.history().changes().iter().any(|change| is_since(change.time));
-        let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
-        let (first, _) = first_sentence(notes[place].text.read(language));
-        (!is_old && !is_answer && !first.is_empty()).then(|| first.to_owned())
-    });
-    noted.unwrap_or_else(|| {
+    let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
+    noted.filter(|it| !it.is_empty()).map(str::to_owned).unwrap_or_else(|| {
         let leads =
             stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
         let leads: Vec<String> = leads.collect();
@@ -190,11 +181,28 @@ pub fn caption(play: &Playback, stage: &Stage, language: Language) -> String {
     })
 }
 
+/// The last note, if nothing has changed since and it is not the answer to a question.
+fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
+    let (lesson, now) = (play.lesson().filter(|_| !play.lesson_is_left())?, play.now());
+    let notes = &lesson.scenario.notes;
+    let place = notes.iter().rposition(|note| note.moment.at <= now)?;
+    let is_since = |at| notes[place].moment.at < at && at <= now;
+    let is_old = lesson.scenario.script.acts.iter().any(|cue| is_since(cue.at))
+        || play.history().changes().iter().any(|change| is_since(change.time));
+    let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
+    (!is_old && !is_answer).then_some((lesson, &notes[place]))
+}
+
+/// The first sentence of a note.
+fn whole_sentence(note: &str) -> &str {
+    let ends = [". ", "? ", "! "].into_iter().filter_map(|end| note.find(end));
+    &note[..ends.min().map_or(note.len(), |at| at + 1)]
+}
+
 /// The first sentence, and the rest. A very long one ends at its colon.
 fn first_sentence(note: &str) -> (&str, &str) {
     const LONGEST: usize = 90;
-    let ends = [". ", "? ", "! "].into_iter().filter_map(|end| note.find(end));
-    let end = ends.min().map_or(note.len(), |at| at + 1);
+    let end = whole_sentence(note).len();
     let colon = note[..end].find(": ").filter(|_| LONGEST < note[..end].chars().count());
     let (first, rest) = note.split_at(colon.map_or(end, |at| at + 1));
     (first, rest.trim_start())

@@ -2,6 +2,7 @@
 
 use crate::state::choice::{Panel, Tab};
 use crate::state::embed::{Embed, Embedded, OptionError};
+use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::state::window::Window;
@@ -55,6 +56,23 @@ impl Store {
         }
         self.window_shows_now();
         self.note_link();
+    }
+
+    /// Pauses for a reader who prefers reduced motion. An embed that would show an empty cluster, or that
+    /// has no controls to go on with, shows its outcome instead; Play then starts it again.
+    #[doc(hidden)]
+    pub fn hold_still(&mut self) {
+        if self.is_moving() {
+            self.update(Msg::PlayOrPause);
+        }
+        let (end, is_empty) = (self.scenario().end, self.play.now() == Time::ZERO);
+        let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
+        if is_empty || !embed.has_controls {
+            let end = *embed.end.get_or_insert(end);
+            self.seek(end.max(self.play.now()));
+            self.window_shows_now();
+            self.note_link();
+        }
     }
 
     /// Applies the consequences of changed options: the end of a loop, and the open tool.
