@@ -11,13 +11,18 @@
     speed: '1/20', lang: null, autoplay: null, start: null, end: null,
   };
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`
-    :host { display: block; position: relative; margin: 1em 0 }
-    :host([hidden]), slot { display: none }
-    iframe { display: block; width: 100%; border: 0; border-radius: 8px; color-scheme: inherit }
-    .drawn + iframe:not(.ready) { position: absolute; inset: 0; height: 100%; opacity: 0; pointer-events: none }
-    .drawn:not(:has(+ .ready)) { display: block }
-    @media print { slot.drawn { display: block } .drawn + iframe { display: none } }`);
+  sheet.replaceSync([
+    ':host { display: block; position: relative; margin: 1em 0 }',
+    ':host([hidden]), slot { display: none }',
+    'iframe { display: block; width: 100%; border: 0; border-radius: 8px; color-scheme: inherit }',
+    '.drawn + iframe:not(.ready) { position: absolute; inset: 0; height: 100%; opacity: 0; pointer-events: none }',
+    '.drawn:not(:has(+ .ready)) { display: block }',
+    '@media print { slot.drawn { display: block } .drawn + iframe { display: none } }',
+    'p { margin: 0; padding: 0.7em 1em; border: 2px solid #d33; border-radius: 8px; overflow-wrap: anywhere }',
+  ].join(''));
+  const HEADER = /^\s*raft-scenario\b/im;
+  // The start of a scenario line that is unlikely to begin a sentence.
+  const SCENARIO_LINE = /^\s*(raft-scenario \d|(at|end) [\d.]+ ?[mu]?s\b|expect (at|finally|always) |(servers|seed) \d)/;
 
   // The book's colours may change by a class of it, or with the reader's system.
   const watching = new Set();
@@ -39,6 +44,9 @@
     #theme;
     #home;
     #broken;
+    /** The scenario file that `src` names: `{ src, text }`, without the text while it loads. */
+    #file;
+    #alert = Object.assign(document.createElement('p'), { role: 'alert' });
     #height = 360;
 
     constructor() {
@@ -72,6 +80,17 @@
       this.#tell('error', { says });
     }
 
+    /** Shows an error in place of the run. */
+    #refuse(says) {
+      this.#frame?.remove();
+      this.#port?.close();
+      removeEventListener('message', this.#greet);
+      this.#frame = this.#port = undefined;
+      this.#alert.textContent = `Raft Playground: ${says}`;
+      this.shadowRoot.append(this.#alert);
+      this.#break(says);
+    }
+
     /** What was asked of a frame that is gone has no answer. */
     #lose(why) {
       for (const [id, { no }] of this.#calls) {
@@ -84,17 +103,49 @@
     attributeChangedCallback(name, old, value) {
       if (old === value) return;
       if (name === 'src') {
-        const [home] = this.#run();
-        this.#link = this.#time = undefined;
-        // Another playground is another frame; another run of the same one is not.
-        if (this.#port && home === this.#home) this.open(this.#run()[1]).catch(this.#fails);
-        else this.#point();
+        this.#link = this.#time = this.#file = this.#broken = undefined;
+        this.#show();
       } else if (!this.#frame) return;
       else if (name === 'height') this.#frame.height = value ?? this.#height;
       else if (name === 'theme' && this.#auto()) {
         this.#theme = undefined;
         this.follow();
       } else if ((value ?? OPTIONS[name]) !== null) this.#set(name, value ?? OPTIONS[name]).catch(this.#fails);
+    }
+
+    #show() {
+      if (this.#frame && !this.#hasFile()) return;
+      const [home, run] = this.#run();
+      // Another playground is another frame; another run of the same one is not.
+      if (this.#port && home === this.#home) this.open(run).catch(this.#fails);
+      else this.#point();
+    }
+
+    /** True unless `src` names a scenario file that has yet to arrive. Starts its download. */
+    #hasFile() {
+      const src = this.getAttribute('src');
+      if (!/^(?!scenario\/)[^#?]*\.raft(\?[^#]*)?$/i.test(src)) return true;
+      if (this.#file?.src === src) return 'text' in this.#file;
+      const file = (this.#file = { src });
+      download(src).then((text) => {
+        file.text = text;
+        if (file === this.#file) this.#show();
+      }, ({ message }) => {
+        if (file !== this.#file) return;
+        this.#file = undefined;
+        this.#refuse(message);
+      });
+      return false;
+    }
+
+    /** True if the element's text is only a part of a scenario, which would be a different run. */
+    #isMangled() {
+      if (this.getAttribute('src') || this.querySelector('script, pre')) return false;
+      if (!this.#text() && SCENARIO_LINE.test(this.textContent)) return true;
+      // Markdown ends a paragraph at a blank line, and the HTML parser then closes this element too.
+      const paragraph = this.closest('p');
+      const next = paragraph && !this.nextSibling ? paragraph.nextElementSibling : this.nextElementSibling;
+      return Boolean(next?.matches('p, script, h1')) && SCENARIO_LINE.test(next.matches('h1') ? next.nextElementSibling?.textContent : next.textContent);
     }
 
     #set = (name, value) => this.#ask('set', `${name}=${value}`, false);
@@ -132,14 +183,26 @@
 
     #begin = () => {
       if (this.#frame || !this.isConnected) return;
-      const frame = document.createElement('iframe');
+      this.#alert.remove();
+      if (!this.#hasFile()) return;
       const url = this.#address();
-      if (!url) {
-        this.#break('Expected the address of a playground in src, such as "https://HOST/#lesson/clean-election", because embed.js was imported by another script.');
+      const problem = this.dataset.error
+        ?? (!url && 'Expected the address of a playground in src, such as "https://HOST/#lesson/clean-election", because embed.js was imported by another script.'
+        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP, for example with "python3 -m http.server".'
+        || this.#isMangled() && 'This scenario is incomplete: it lacks its first line, or Markdown moved a part of it. Use a raft code block, or src="FILE.raft".');
+      if (problem) {
+        this.#refuse(problem);
         return;
       }
+      const frame = document.createElement('iframe');
+      // Only a page of the same origin can be inspected.
+      frame.onload = () => {
+        if (frame.contentDocument?.querySelector('html:not([data-run])') && frame.contentDocument.URL !== 'about:blank') {
+          this.#refuse(`There is no player at ${url.pathname}. Copy it there with "npx raft-playground copy FOLDER".`);
+        }
+      };
       this.shadowRoot.firstChild.className = this.querySelector('svg, img') ? 'drawn' : '';
-      Object.assign(frame, { title: this.title || 'Raft Playground', loading: 'lazy', allow: 'clipboard-write', src: url });
+      Object.assign(frame, { title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });
       frame.height = this.getAttribute('height') ?? this.#height;
       if (url.origin !== location.origin) {
         frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
@@ -154,9 +217,9 @@
 
     /** The playground's address, and the run: a link, a lesson, parameters, or the text inside. */
     #run() {
-      const src = this.getAttribute('src') ?? '';
+      const src = this.#file ? '' : this.getAttribute('src') ?? '';
       const at = src.indexOf('#');
-      const text = this.#text();
+      const text = this.#file?.text ?? this.#text();
       return [(0 < at && src.slice(0, at)) || HOME, src.slice(at + 1) || (text && `scenario/${encodeURIComponent(text)}`)];
     }
 
@@ -169,7 +232,7 @@
       inside.querySelectorAll('svg, style').forEach((it) => it.remove());
       inside.querySelectorAll('h1, h2, h3').forEach((it) => it.prepend('# '));
       const text = inside.textContent;
-      return /^\s*raft-scenario\b/im.test(text) ? text : '';
+      return HEADER.test(text) ? text : '';
     }
 
     #address() {
@@ -254,5 +317,51 @@
     }
   }
 
-  if (!customElements.get('raft-playground')) customElements.define('raft-playground', RaftPlayground);
+  /** The text of a scenario file. Rejects with a message for the page's author. */
+  async function download(src) {
+    const response = await fetch(src).catch(() => {
+      const fix = location.protocol === 'file:' ? 'Serve this site over HTTP.' : 'Check the network, and that this page may fetch it.';
+      throw new Error(`Cannot load ${src}. ${fix}`);
+    });
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    const text = new TextDecoder({ 255: 'utf-16le', 254: 'utf-16be' }[bytes[0]]).decode(bytes);
+    if (response.ok && HEADER.test(text) && !/^\s*</.test(text)) return text;
+    const found = response.ok ? 'does not start with "raft-scenario 1"' : `returned HTTP ${response.status}`;
+    throw new Error(`${response.url} ${found}. Check that src is relative to this page, and that the site publishes the file.`);
+  }
+
+  /** Replaces the `raft` code blocks that a documentation tool has rendered. Options come from their attributes
+   * and from a line `# embed: …`. */
+  function replaceBlocks() {
+    const names = [...RaftPlayground.observedAttributes, 'title'];
+    for (const block of document.querySelectorAll('pre.raft, pre > code.language-raft, div.highlight-raft')) {
+      const text = (block.querySelector('pre') ?? block).textContent;
+      const element = document.createElement('raft-playground');
+      for (const part of [block, ...block.children]) {
+        for (const name of names) if (part.hasAttribute(name)) element.setAttribute(name, part.getAttribute(name));
+      }
+      const [line = '', options = ''] = /^[ \t]*#[ \t]*embed:(.*)$/im.exec(text) ?? [];
+      for (const [, name, value = ''] of options.matchAll(/([^\s=]+)(?:=("[^"]*"|\S*))?/g)) {
+        if (names.includes(name)) element.setAttribute(name, value.replaceAll('"', ''));
+        else if (name !== 'moving') element.dataset.error = `Unknown option "${name}". Expected one of ${names.join(', ')}.`;
+      }
+      if (text.replace(line, '').trim()) {
+        if (element.hasAttribute('src')) element.dataset.error = 'Expected src or a scenario, found both.';
+        if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
+        element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
+      }
+      (block.closest('pre') ?? block).replaceWith(element);
+    }
+  }
+
+  if (!customElements.get('raft-playground')) {
+    customElements.define('raft-playground', RaftPlayground);
+    // Sites with client-side navigation add blocks later. A block that is still being parsed is incomplete.
+    const watch = () => {
+      replaceBlocks();
+      new MutationObserver(replaceBlocks).observe(document.documentElement, { childList: true, subtree: true });
+    };
+    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', watch);
+    else watch();
+  }
 })();

@@ -11,11 +11,11 @@ import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, 
 
 const here = together();
 
-test('the script is at most four kilobytes as it is sent', async (t) => {
+test('the script is at most five kilobytes as it is sent', async (t) => {
   const script = await readFile(join(DIST, 'embed.js'));
   const sent = { raw: script.length, gzip: gzipSync(script).length, brotli: brotliCompressSync(script).length };
   t.diagnostic(`embed.js ${JSON.stringify(sent)}`);
-  assert.ok(sent.gzip <= 4_000, JSON.stringify(sent));
+  assert.ok(sent.gzip <= 5_000, JSON.stringify(sent));
 });
 
 /** What a careful host allows: its own files, and the playground's script and frame. */

@@ -30,7 +30,7 @@ impl Chapter<'_> {
                 written += line;
                 written.push('\n');
             }
-            match Shown::of(&fence, self.book) {
+            match Shown::of(&fence, self.book, self.file) {
                 // A blank line before and after, and none within: then Markdown leaves it as it is.
                 Ok(shown) => {
                     let indent = " ".repeat(fence.indent);

@@ -5,6 +5,7 @@ use crate::attribute::attribute;
 use crate::fence::Fence;
 use picture::{Passage, Picture};
 use scenario::ParseError;
+use std::path::Path;
 use view::choice::{Panel, Tab};
 use view::embed::Embed;
 use view::frame::Frame;
@@ -37,12 +38,21 @@ pub(crate) struct Mistake {
 }
 
 impl Shown {
-    pub(crate) fn of(fence: &Fence, book: &Book) -> Result<Self, Vec<Mistake>> {
+    pub(crate) fn of(fence: &Fence, book: &Book, chapter: &str) -> Result<Self, Vec<Mistake>> {
         let first = |says: String| vec![Mistake { line: 0, column: fence.indent + 1, says }];
-        let (embed, options) = options(&fence.info).map_err(first)?;
+        let more = fence.text.lines().find_map(options_line).unwrap_or_default();
+        let (embed, options) = options(&format!("{} {more}", fence.info)).map_err(first)?;
         let src = options.iter().find(|(name, _)| name == "src").map(|(_, value)| value.as_str());
-        let has_text = !fence.text.trim().is_empty();
+        let has_text =
+            fence.text.lines().any(|line| !line.trim().is_empty() && options_line(line).is_none());
+        let is_file =
+            src.is_some_and(|it| !it.contains('#') && it.to_lowercase().ends_with(".raft"));
         let run = match (src, has_text) {
+            (Some(src), false) if is_file => {
+                let file = Path::new(chapter).with_file_name(src);
+                read(&book.root, &file)
+                    .map_err(|all| all.into_iter().flat_map(first).collect::<Vec<_>>())?
+            }
             (Some(src), false) => src.split_once('#').map_or(src, |(_, run)| run).to_owned(),
             (None, true) => {
                 let mistake = |error: &ParseError| Mistake {
@@ -67,7 +77,7 @@ impl Shown {
             picture.draw_on(&store, stage(&store, &embed)).map_err(|why| first(why.to_string()))?
         };
         // A text inside would be too long for many an address; the link says the same.
-        let run = if has_text {
+        let run = if has_text || is_file {
             store.link().map_err(|_| {
                 first("expected a run that a link can hold, found a longer one".into())
             })?
@@ -102,6 +112,25 @@ impl Shown {
         }
         format!("<raft-playground {attributes}>\n{}\n</raft-playground>\n", self.picture)
     }
+}
+
+/// The options in a line `# embed: …`, which works in every documentation tool.
+fn options_line(line: &str) -> Option<&str> {
+    let (name, options) = line.trim_start().strip_prefix('#')?.split_once(':')?;
+    name.trim_start().eq_ignore_ascii_case("embed").then_some(options)
+}
+
+/// The text of a valid scenario file, or its errors.
+fn read(root: &Path, file: &Path) -> Result<String, Vec<String>> {
+    let name = file.display();
+    let bytes = std::fs::read(root.join(file)).map_err(|why| {
+        vec![format!("cannot read {name}: {why}; src is relative to the chapter")]
+    })?;
+    let located =
+        |error: &ParseError| format!("{name}:{}:{}: {}", error.line, error.column, told(error));
+    let text = scenario::decode(&bytes).map_err(|error| vec![located(&error)])?;
+    scenario::parse_all(&text).map_err(|errors| errors.iter().map(located).collect::<Vec<_>>())?;
+    Ok(text.to_string())
 }
 
 /// The picture of the run from its start to its end, as it plays.

@@ -181,3 +181,24 @@ fn a_mistake_below_an_include_is_told_with_the_line_that_was_written() {
     );
     assert!(mistakes[1].starts_with("text/deep/two.md:5:4: expected"), "{mistakes:#?}");
 }
+
+#[test]
+fn a_file_and_an_options_line_show_the_same_as_an_inline_scenario() {
+    let root = std::env::temp_dir().join(format!("raft-book-files-{}", std::process::id()));
+    std::fs::create_dir_all(root.join("text/deep")).unwrap();
+    let scenario = "raft-scenario 1\nservers 3\nat 700ms put x 5\n";
+    std::fs::write(root.join("text/run.raft"), scenario).unwrap();
+    std::fs::write(root.join("text/deep/bad.raft"), "raft-scenario 1\nat noon heal\n").unwrap();
+    let mut context = context("html", &json!("https://a.example/"));
+    context["root"] = json!(root);
+    let build = |info: &str, text: &str| {
+        let fence = format!("```raft {info}\n{text}```\n");
+        mdbook_raft::preprocess(&json!([context, book(&fence)]).to_string())
+    };
+    let inline = build("start=1s", scenario).unwrap();
+    assert_eq!(build("", &format!("# embed: start=1s\n{scenario}")).unwrap(), inline);
+    assert_eq!(build("start=1s", "# embed: src=../run.raft\n").unwrap(), inline);
+    assert!(build("src=bad.raft", "").unwrap_err()[0].contains("text/deep/bad.raft:2:4: expected"));
+    assert!(build("src=gone.raft", "").unwrap_err()[0].contains("cannot read text/deep/gone.raft"));
+    std::fs::remove_dir_all(&root).unwrap();
+}
