@@ -280,6 +280,9 @@ fn the_page_and_a_run_are_written_into_one_file() {
     let place = folder.to_str().expect("UTF-8");
     let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
     assert_eq!((code, errors.contains("found no index.html")), (2, true), "{errors}");
+    fs::write(folder.join("index.html"), "<html>Another project").expect("written");
+    let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
+    assert_eq!((code, errors.contains("another site's index.html")), (2, true), "{errors}");
     let index = r#"<html data-run="" data-home=""><script src="./a.js"></script>"#;
     fs::write(folder.join("index.html"), index).expect("written");
     let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
