@@ -13,12 +13,13 @@ const OLDER = [
   'web/tests/{address,axe,broken,drawer,embed,fit,keys,mechanisms,offline}.test.mjs',
   'web/tests/{page,start,support,survive,timeline}.test.mjs',
   'web/tests/release/{book,package,parity}.test.mjs',
-  'web/tests/{measure,recipes}.mjs',
+  'web/tests/measure.mjs',
   'web/tests/support/{broken,browser,server,sizes}.mjs',
 ];
 
 const NODE = {
   Buffer: 'readonly',
+  TextDecoder: 'readonly',
   URL: 'readonly',
   clearTimeout: 'readonly',
   console: 'readonly',

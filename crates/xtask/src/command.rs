@@ -14,8 +14,12 @@ pub(crate) enum Command {
     Setup,
     /// Builds the page into `dist/` for publication.
     Build,
-    /// Builds the npm package and the archive of `raft-lab` into `target/package`.
+    /// Builds the npm packages and the archives into `target/package`.
     Package,
+    /// Installs `raft-lab` with the page.
+    Install,
+    /// Builds and tests the example documentation sites.
+    Sites,
     /// Regenerates the screenshots in `docs/`.
     Screenshots,
     /// Puts the styles of the page into one file; Trunk asks for it.
@@ -45,6 +49,8 @@ impl Command {
             "setup" => nothing_more("setup", &rest).map(|()| Command::Setup),
             "build" => nothing_more("build", &rest).map(|()| Command::Build),
             "package" => nothing_more("package", &rest).map(|()| Command::Package),
+            "install" => nothing_more("install", &rest).map(|()| Command::Install),
+            "sites" => nothing_more("sites", &rest).map(|()| Command::Sites),
             "screenshots" => nothing_more("screenshots", &rest).map(|()| Command::Screenshots),
             "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
             "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
@@ -55,7 +61,7 @@ impl Command {
             "test" => steps(&rest).map(Command::Test),
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
             found => Err(format!(
-                "expected help, setup, build, package, screenshots, styles, offline, later, circles, words, serve, test or measure, found {found:?}"
+                "expected help, setup, build, package, install, sites, screenshots, styles, offline, later, circles, words, serve, test or measure, found {found:?}"
             )),
         }
     }
@@ -66,7 +72,9 @@ pub(crate) fn help() -> String {
     let mut text = String::from(
         "cargo xtask setup            installs the tools to build and test the page
 cargo xtask build            builds the page into dist/ for publishing
-cargo xtask package          builds the npm package and the raft-lab archive
+cargo xtask package          builds the npm packages and the archives
+cargo xtask install          installs raft-lab together with the page
+cargo xtask sites            builds and tests all example documentation sites
 cargo xtask screenshots      regenerates the screenshots in docs/
 cargo xtask styles           concatenates the stylesheets (called by Trunk)
 cargo xtask offline          splits the wasm and lists files (called by Trunk)

@@ -70,6 +70,8 @@ fn obey(command: Command) -> Outcome<ExitCode> {
             setup::editor::bundle_into(&offline::stage()?)?;
             notices::write("web", setup::wasm_target()?, &offline::stage()?)?;
         }
+        Command::Install => package::install()?,
+        Command::Sites => test::sites()?,
         Command::Screenshots => screenshots::write()?,
         Command::Later => parts::list()?,
         Command::Circles => circles::check()?,

@@ -1,26 +1,85 @@
-//! Building what is published besides the page: the npm package into `target/package/engine`, and the
-//! archive of `raft-lab` into `target/package`.
+//! The packages in `target/package`: the engine and the player for npm, and the archives of the page and
+//! of `raft-lab`.
 
-use crate::{Outcome, notices, project, run, setup};
+use crate::page::{self, Size};
+use crate::{Outcome, notices, project, run, setup, tell};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The name of the bindings, which the package's files use.
 const ENGINE: &str = "engine";
+/// The folder of the page, relative to the one that contains `bin/raft-lab`.
+const LAB_PAGE: &str = "share/raft-lab/page";
 
 /// The folder of the built package.
 pub(crate) fn folder() -> PathBuf {
     project::root().join("target/package").join(ENGINE)
 }
 
-/// Sets up what is missing and builds both packages.
+/// Builds the page and all packages.
 pub(crate) fn build() -> Outcome {
+    page::build(Size::Smallest)?;
+    from_dist()
+}
+
+/// Builds all packages, with the page that is in `dist/`.
+pub(crate) fn from_dist() -> Outcome {
+    if !project::dist().join("index.html").is_file() {
+        return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
+    }
     engine()?;
+    player()?;
     lab()
 }
 
-/// The program `raft-lab` with its man pages and completions, and with the page if it is built.
+/// Installs `raft-lab` as `cargo install` does, and the page where it looks for it.
+pub(crate) fn install() -> Outcome {
+    let named = ["CARGO_INSTALL_ROOT", "CARGO_HOME"].into_iter().find_map(env::var_os);
+    let root = named.map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let root = root.and_then(|it| std::path::absolute(it).ok());
+    let root = root.ok_or("expected a folder in CARGO_INSTALL_ROOT, CARGO_HOME or HOME")?;
+    page::build(Size::Smallest)?;
+    let mut install = run::cargo(&["install", "--locked", "--force", "--path", "crates/lab"]);
+    run::succeed(install.arg("--root").arg(&root))?;
+    let page = root.join(LAB_PAGE);
+    empty(&page)?;
+    copy(&project::dist(), &page)?;
+    tell::note(&format!("installed raft-lab and its page in {}", root.display()));
+    Ok(())
+}
+
+/// The page as an npm package with its command and plugins, and as a plain archive.
+fn player() -> Outcome {
+    let packages = project::root().join("target/package");
+    let player = packages.join("player");
+    empty(&player)?;
+    written_files("web/player", &player)?;
+    copy(&project::dist(), &player.join("page"))?;
+    empty(&player.join(ENGINE))?;
+    for file in ["engine.js", "engine_bg.wasm", "licenses.txt"] {
+        let copied = fs::copy(folder().join(file), player.join(ENGINE).join(file));
+        copied.map_err(|why| format!("{file}: {why}"))?;
+    }
+    setup::node()?;
+    for package in [&player, &folder()] {
+        let mut pack = run::program("npm");
+        run::answer(pack.current_dir(package).args(["pack", "--pack-destination"]).arg(&packages))?;
+    }
+    let name = format!("raft-playground-{}", env!("CARGO_PKG_VERSION"));
+    empty(&packages.join(&name))?;
+    copy(&project::dist(), &packages.join(&name))?;
+    archive(&name)
+}
+
+/// Packs a folder of `target/package` as a `.tar.gz` beside it.
+fn archive(name: &str) -> Outcome {
+    let mut tar = run::program("tar");
+    tar.current_dir(project::root().join("target/package"));
+    run::succeed(tar.arg("-czf").arg(format!("{name}.tar.gz")).arg(name))
+}
+
+/// The program `raft-lab` with its man pages, its completions and the page.
 fn lab() -> Outcome {
     run::succeed(&mut run::cargo(&["build", "--release", "--package", "raft-lab"]))?;
     let root = project::root();
@@ -35,12 +94,8 @@ fn lab() -> Outcome {
     fs::copy(&built, folder.join("bin").join(&program)).map_err(failed)?;
     run::succeed(run::program(&built).arg("generate").arg(folder.join("share")))?;
     notices::write("raft-lab", "host-tuple", &folder)?;
-    if project::dist().join("index.html").is_file() {
-        copy(&project::dist(), &folder.join("share/raft-lab/page"))?;
-    }
-    let mut tar = run::program("tar");
-    tar.current_dir(root.join("target/package")).arg("-czf").arg(format!("{name}.tar.gz"));
-    run::succeed(tar.arg(&name))
+    copy(&project::dist(), &folder.join(LAB_PAGE))?;
+    archive(&name)
 }
 
 /// Copies a folder with all that is in it.
@@ -75,7 +130,7 @@ fn engine() -> Outcome {
     run::succeed(shrink.arg(&bound).arg("-o").arg(&bound))?;
     without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
     notices::write("playground", target, &folder)?;
-    written_files(&folder)
+    written_files("crates/playground/package", &folder)
 }
 
 /// Cuts the types of the loading functions: they name types of the browser, and `index.d.ts` has the
@@ -88,11 +143,14 @@ fn without_browser(types: &Path) -> Outcome {
 }
 
 /// Copies the package's hand-written files, with the workspace's version.
-fn written_files(folder: &Path) -> Outcome {
-    let source = project::root().join("crates/playground/package");
+fn written_files(source: &str, folder: &Path) -> Outcome {
+    let source = project::root().join(source);
     let failed = |place: &Path, why: std::io::Error| format!("{}: {why}", place.display());
     for file in fs::read_dir(&source).map_err(|why| failed(&source, why))?.flatten() {
         let from = file.path();
+        if from.is_dir() {
+            continue;
+        }
         let text = fs::read_to_string(&from).map_err(|why| failed(&from, why))?;
         let text = text.replace("\"VERSION\"", &format!("{:?}", env!("CARGO_PKG_VERSION")));
         let to = folder.join(file.file_name());

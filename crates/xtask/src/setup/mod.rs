@@ -13,6 +13,7 @@ mod others;
 mod path;
 pub(crate) mod quickjs;
 mod rust;
+mod sites;
 pub(crate) mod stand_in;
 mod tables;
 mod wasm_opt;
@@ -24,6 +25,7 @@ pub(crate) use node::{node, test_packages};
 pub(crate) use others::{firefox, webkit};
 pub(crate) use path::find_any;
 pub(crate) use rust::{bare_target, components, crates, no_std_target, wasm_target};
+pub(crate) use sites::site_tools;
 pub(crate) use tables::tables;
 pub(crate) use wasm_opt::wasm_opt;
 
@@ -70,6 +72,7 @@ pub(crate) fn for_release() -> Outcome {
     had("firefox", firefox().map(shown));
     had("webkit", webkit().map(shown));
     had("mdbook", mdbook().map(shown));
+    had("site tools", site_tools().map(shown));
     for (what, place) in clusters() {
         had(what, place.map(shown));
     }

@@ -28,12 +28,26 @@ pub(super) fn published(counts: &mut Counts) -> Outcome {
     if let Ok(folder) = setup::mdbook() {
         node.env("MDBOOK", folder.join("mdbook"));
     }
-    for (name, place) in [("FIREFOX", setup::firefox()), ("WEBKIT", setup::webkit())] {
+    for (name, place) in [
+        ("FIREFOX", setup::firefox()),
+        ("WEBKIT", setup::webkit()),
+        ("SITE_TOOLS", setup::site_tools()),
+    ] {
         if let Ok(place) = place {
             node.env(name, place);
         }
     }
     run::read(&mut node, |line| counts.read_node(line))
+}
+
+/// Builds and opens all four example sites. The release tests leave out Sphinx and Docusaurus.
+pub(crate) fn sites() -> Outcome {
+    package::build()?;
+    setup::test_packages()?;
+    let mut node = run::program("node");
+    node.args(["--test", "--test-reporter=spec", "web/tests/release/sites.test.mjs"]);
+    node.env("CHROME", setup::chromium()?).env("SITE_TOOLS", setup::site_tools()?);
+    run::succeed(node.env("SITES", "mkdocs,sphinx,vitepress,docusaurus"))
 }
 
 /// Node with the tests of this folder, for this Chromium.

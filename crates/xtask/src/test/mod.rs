@@ -11,6 +11,7 @@ mod released;
 mod step;
 mod verdict;
 
+pub(crate) use browser::sites;
 pub(crate) use count::Counts;
 pub(crate) use step::Step;
 

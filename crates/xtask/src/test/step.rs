@@ -133,21 +133,21 @@ impl Step {
             Step::Others => "the logs of real clusters, and another Raft's tables",
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
-            Step::Package => "builds the npm package, and the archive of raft-lab",
+            Step::Package => "builds the npm packages and the archives",
             Step::Again => "a second build, in another folder, makes the same bytes",
-            Step::Browsers => "the package, books, digests in wasm; Firefox and WebKit",
+            Step::Browsers => "packages, books, sites, digests in wasm; Firefox and WebKit",
         }
     }
 
     /// The step without which this one would say nothing.
     pub(super) fn needs(self) -> Option<Step> {
         match self {
-            Step::Browser | Step::Again => Some(Step::Page),
+            Step::Browser | Step::Again | Step::Package => Some(Step::Page),
             Step::Browsers => Some(Step::Package),
             Step::Setup | Step::Format | Step::Circles | Step::Words | Step::Native => None,
             Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,
-            Step::Planted | Step::Package | Step::Macro => None,
+            Step::Planted | Step::Macro => None,
         }
     }
 
@@ -171,7 +171,7 @@ impl Step {
             Step::Others => native::others(counts),
             Step::Peers => native::peers(counts),
             Step::Planted => planted::find(counts),
-            Step::Package => package::build(),
+            Step::Package => package::from_dist(),
             Step::Again => again.map_or_else(Again::begin, Ok)?.compare(),
             Step::Browsers => browser::published(counts),
         }

@@ -1,0 +1,55 @@
+#!/usr/bin/env node
+// The `raft-playground` command: serves the built page, or copies it into a site.
+
+import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import sirv from 'sirv';
+
+const PAGE = fileURLToPath(new URL('./page', import.meta.url));
+const USAGE = `Usage:
+  raft-playground serve [--port N]   serves the playground at 127.0.0.1:N (default: 8080)
+  raft-playground copy FOLDER        copies it into a site's static files, such as docs/raft`;
+/** The files whose names change with each build. */
+const HASHED = /^(raft-playground|page)-[0-9a-f]{8,}[._]/;
+
+/** @param {string} message @returns {never} */
+function fail(message) {
+  console.error(message);
+  process.exit(2);
+}
+
+/** @param {string} port */
+function serve(port) {
+  if (!/^\d+$/.test(port) || 65_535 < Number(port)) fail(`--port: expected a number from 0 to 65535, found "${port}"`);
+  const server = createServer(sirv(PAGE, { etag: true }));
+  server.on('error', (error) => fail(`${error.message}; choose another port with --port`));
+  server.listen(Number(port), '127.0.0.1', () => {
+    console.log(`http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`);
+  });
+}
+
+/** Copies the page into a folder that is new, empty, or holds an earlier copy. @param {string} folder */
+function copy(folder) {
+  const present = existsSync(folder) ? readdirSync(folder).filter((name) => !name.startsWith('.')) : [];
+  const isEarlierCopy = present.includes('index.html') && /<html[^>]* data-run=/.test(readFileSync(join(folder, 'index.html'), 'utf8'));
+  if (present.length && !isEarlierCopy) {
+    fail(`${folder}: expected a new or empty folder, found other files; use a subfolder such as ${join(folder, 'raft')}`);
+  }
+  for (const name of present.filter((it) => HASHED.test(it))) rmSync(join(folder, name));
+  cpSync(PAGE, folder, { recursive: true });
+  console.log(`Copied the playground to ${folder}. Add its embed.js to your site's scripts.`);
+}
+
+try {
+  const options = /** @type {const} */ ({ port: { type: 'string' }, help: { type: 'boolean', short: 'h' } });
+  const { values, positionals: [command, ...rest] } = parseArgs({ options, allowPositionals: true });
+  if (values.help || command === 'help') console.log(USAGE);
+  else if (command === 'serve' && rest.length === 0) serve(values.port ?? '8080');
+  else if (command === 'copy' && rest.length === 1) copy(rest[0]);
+  else fail(USAGE);
+} catch (error) {
+  fail(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);
+}

@@ -1,0 +1,117 @@
+// The example sites in web/sites, each built from the packed player outside the checkout.
+// `SITES` selects them; `cargo xtask sites` runs all four.
+
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cp, mkdir, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { openPage, serveDist, together } from '../support/browser.mjs';
+
+const path = (relative) => fileURLToPath(new URL(`../../../${relative}`, import.meta.url));
+const [SCENARIO, PACKAGES] = [path('web/sites/quorum.raft'), path('target/package')];
+const { SITES = 'mkdocs,vitepress', SITE_TOOLS, SCREENSHOTS } = process.env;
+
+const ALL = {
+  mkdocs: { copy: 'docs/raft', pages: 'docs', build: 'python3 -m mkdocs build --strict', output: 'site', isPython: true },
+  sphinx: { copy: '_static/raft', pages: '.', build: 'python3 -m sphinx -W -D exclude_patterns=node_modules . site', output: 'site', isPython: true, reloads: true },
+  vitepress: { copy: 'public/raft', pages: '.', build: 'npx vitepress build', output: '.vitepress/dist', validates: true },
+  docusaurus: { copy: 'static/raft', pages: 'docs', build: 'npx docusaurus build', output: 'build', validates: true },
+};
+
+const here = together();
+const shell = (command, cwd, env = {}) => promisify(execFile)('sh', ['-c', command], { cwd, env: { ...process.env, ...env }, maxBuffer: 1 << 26 });
+
+/** A new folder with the player installed. */
+async function project(t, template) {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-site-'));
+  t.after(() => rm(folder, { recursive: true }));
+  await writeFile(join(folder, 'package.json'), '{ "private": true }');
+  if (template) await cp(path(`web/sites/${template}`), folder, { recursive: true });
+  const packed = (await readdir(PACKAGES)).find((name) => /^raft-playground-player-.*\.tgz$/.test(name));
+  await shell(`npm install --prefer-offline --no-audit --no-fund "${join(PACKAGES, packed)}"`, folder);
+  return folder;
+}
+
+/** Checks the embed of the current page, and returns its digest at the end of the scenario. */
+async function digestOf(page, name, panel) {
+  const frame = page.frameLocator('raft-playground iframe');
+  await frame.locator(panel).waitFor();
+  for (const width of SCREENSHOTS ? [390, 1280] : []) {
+    await page.setViewportSize({ width, height: 844 });
+    await page.waitForTimeout(1000);
+    await page.screenshot({ path: join(SCREENSHOTS, `${width}-${name}.png`) });
+  }
+  return page.locator('raft-playground').evaluate(async (embed) => {
+    const { time } = await embed.state();
+    await embed.seek(1200);
+    return [time, (await embed.state()).digest];
+  });
+}
+
+for (const name of SITES.split(',')) {
+  const { copy, pages, build, output, isPython, reloads, validates } = ALL[name];
+  const skip = isPython && !SITE_TOOLS && 'MkDocs and Sphinx are not installed';
+  test(`${name} shows the run that raft-lab plays, from a code block and from a file`, { skip }, async (t) => {
+    const folder = await project(t, name);
+    await cp(SCENARIO, join(folder, pages, 'quorum.raft'));
+    await shell(`npx raft-playground copy ${copy}`, folder);
+    const host = await serveDist(join(folder, output));
+    t.after(() => host.close());
+    await shell(build, folder, { SITE_URL: host.url, PYTHONPATH: [SITE_TOOLS, process.env.PYTHONPATH].filter(Boolean).join(delimiter) });
+    await writeFile(join(folder, output, 'favicon.ico'), '');
+    const { digest } = JSON.parse((await shell(`"${path('target/release/raft-lab')}" run --json "${SCENARIO}"`)).stdout);
+
+    const watched = await openPage(here.browser, host.url, { width: 1280, height: 844 });
+    t.after(() => watched.close());
+    const { page } = watched;
+    assert.deepEqual(await digestOf(page, `${name}-block`, '.scene'), [1000, digest]);
+    await page.evaluate(() => { window.hasStayed = true; });
+    await page.getByRole('link', { name: 'A scenario file', exact: true }).last().click();
+    await page.getByRole('heading', { name: 'A scenario file' }).waitFor();
+    assert.deepEqual(await digestOf(page, `${name}-file`, '.is-readonly .logs'), [1000, digest]);
+    assert.equal(await page.evaluate(() => !window.hasStayed), Boolean(reloads), 'client-side navigation');
+    assert.deepEqual([watched.consoleErrors, watched.pageErrors], [[], []]);
+
+    if (!validates) return;
+    await writeFile(join(folder, pages, 'bad.md'), '---\ntitle: Bad\n---\n\n```raft\nraft-scenario 1\nservers seven\n```\n');
+    await assert.rejects(shell(build, folder), ({ stdout, stderr }) => /bad\.md:7:9: expected a number/.test(stdout + stderr) || assert.fail(stdout + stderr));
+  });
+}
+
+test('the command serves the page, and copies it without overwriting other files', async (t) => {
+  const folder = await project(t);
+  await mkdir(join(folder, 'docs'));
+  await writeFile(join(folder, 'docs/index.html'), 'mine');
+  await assert.rejects(shell('npx raft-playground copy docs', folder), /expected a new or empty folder/);
+  assert.equal(await readFile(join(folder, 'docs/index.html'), 'utf8'), 'mine');
+  await shell('npx raft-playground copy raft && touch raft/page-0123456789ab.css raft/mine.raft && npx raft-playground copy raft', folder);
+  assert.deepEqual((await readdir(join(folder, 'raft'))).sort(), [...await readdir(path('dist')), 'mine.raft'].sort());
+
+  const server = spawn('node', ['node_modules/.bin/raft-playground', 'serve', '--port', '0'], { cwd: folder });
+  t.after(() => server.kill());
+  const [address] = await once(server.stdout, 'data');
+  const watched = await openPage(here.browser, `${String(address).trim()}#lab`, { ready: '.stage .server' });
+  t.after(() => watched.close());
+  assert.deepEqual([watched.consoleErrors, watched.pageErrors], [[], []]);
+});
+
+test('a plugin rejects an invalid block with its file and line', async (t) => {
+  const folder = await project(t);
+  await writeFile(join(folder, 'bad.raft'), Buffer.from('\uFEFFraft-scenario 1\r\nat 1s crush S1\r\n', 'utf16le'));
+  const { attributesOf } = await import(join(folder, 'node_modules/@raft-playground/player/block.js'));
+  const open = (info, text = '') => attributesOf({ info, text, file: join(folder, 'a.md'), line: 10 });
+  assert.throws(() => open('src=bad.raft'), /bad\.raft:2:7: expected/);
+  assert.throws(() => open('src=gone.raft'), /a\.md:10:1: cannot read/);
+  assert.throws(() => open('src=lesson/nothing'), /a\.md:10:1: .*lesson/);
+  assert.throws(() => open('pannels=logs'), /a\.md:10:1: expected one of/);
+  assert.throws(() => open('src=lesson/snapshots', 'raft-scenario 1'), /found both/);
+  assert.throws(() => open('', 'servers 3'), /a\.md:11:1: expected "raft-scenario 1"/);
+  for (const src of ['lesson/snapshots', 'servers=3&seed=7', 'https://a.example/#lesson/snapshots']) {
+    assert.deepEqual(open(`src=${src} loop title="A run"`), { src, loop: 'true', title: 'A run' });
+  }
+});
