@@ -358,6 +358,17 @@ fn the_parts_of_a_search_are_merged() {
     let (code, merged, _) = lab(&["find", "--merge", files[0], files[1]], "");
     assert_eq!(code, 1);
     assert_eq!(merged.matches("raft-scenario 1").count(), 1, "{merged}");
+    let clean = lab(&["find", "--records", "1000", "--json"], "").1;
+    for (text, exit, says) in [
+        (clean.as_str(), 0, "nothing found in "),
+        ("", 2, "did not finish"),
+        ("{\"t\":1,\"node\":1}\n", 2, "line 1: expected a line of raft-lab find --json"),
+    ] {
+        let file = folder.join("c.jsonl");
+        fs::write(&file, text).expect("written");
+        let (code, _, errors) = lab(&["find", "--merge", file.to_str().expect("UTF-8")], "");
+        assert_eq!((code, errors.contains(says)), (exit, true), "{errors}");
+    }
     let (code, _, errors) = lab(&["find", "--shard", "2/2"], "");
     assert_eq!((code, errors.contains("such as 2/10")), (2, true), "{errors}");
 }

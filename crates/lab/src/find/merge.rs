@@ -14,12 +14,16 @@ struct Line {
     acts: Option<usize>,
     #[serde(default)]
     scenario: String,
+    /// The number of clusters, which only the summary has.
+    worlds: Option<u64>,
 }
 
-/// Prints the shortest run for each set of rules that are off.
+/// Prints the shortest run for each set of rules that are off. Finding nothing needs every part's summary.
 pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
     let mut shortest: BTreeMap<Vec<String>, (usize, String)> = BTreeMap::new();
+    let (mut clusters, mut unfinished) = (0_u64, Vec::new());
     for file in files {
+        let mut has_summary = false;
         let text =
             std::fs::read_to_string(file).map_err(|why| format!("{}: {why}", file.display()))?;
         let lines = text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty());
@@ -41,12 +45,30 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
                     ));
                 }
             };
-            let Some(acts) = line.acts else { continue };
+            if let Some(worlds) = line.worlds {
+                (clusters, has_summary) = (clusters.saturating_add(worlds), true);
+                continue;
+            }
+            let Some(acts) = line.acts else {
+                return Err(format!("{}: expected a line of raft-lab find --json", place()));
+            };
             let best = shortest.entry(line.off).or_insert((usize::MAX, String::new()));
             if acts < best.0 {
                 *best = (acts, line.scenario);
             }
         }
+        if !has_summary {
+            let name = file.display();
+            unfinished
+                .push(format!("{name}: no summary, so this shard did not finish; run it again"));
+        }
+    }
+    if shortest.is_empty() && !unfinished.is_empty() {
+        return Err(unfinished.join("\n"));
+    }
+    unfinished.iter().for_each(|it| eprintln!("{it}"));
+    if shortest.is_empty() {
+        eprintln!("nothing found in {clusters} clusters");
     }
     let texts: Vec<&str> = shortest.values().map(|(_, text)| text.as_str()).collect();
     say(&texts.join("\n"))?;
