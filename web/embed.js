@@ -142,10 +142,11 @@
     #isMangled() {
       if (this.getAttribute('src') || this.querySelector('script, pre')) return false;
       if (!this.#text() && SCENARIO_LINE.test(this.textContent)) return true;
-      // Markdown ends a paragraph at a blank line, and the HTML parser then closes this element too.
+      // A blank line or a <pre> ends the paragraph around this element, which closes the element too.
       const paragraph = this.closest('p');
-      const next = paragraph && !this.nextSibling ? paragraph.nextElementSibling : this.nextElementSibling;
-      return Boolean(next?.matches('p, script, h1')) && SCENARIO_LINE.test(next.matches('h1') ? next.nextElementSibling?.textContent : next.textContent);
+      const isCut = paragraph && !this.nextSibling;
+      const next = (isCut ? paragraph : this).nextElementSibling;
+      return Boolean(next?.matches(isCut ? 'p, script, h1, pre' : 'script')) && SCENARIO_LINE.test(next.matches('h1') ? next.nextElementSibling?.textContent : next.textContent);
     }
 
     #set = (name, value) => this.#ask('set', `${name}=${value}`, false);

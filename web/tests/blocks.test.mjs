@@ -48,6 +48,7 @@ test('a missing file, a mangled scenario and a bad block show an error instead o
     ['<raft-playground src="page.raft"></raft-playground>', /does not start with "raft-scenario 1"/],
     [`<p><raft-playground></p>\n<script type="text/plain">${SCENARIO}</script><p></raft-playground></p>`, /Markdown moved/],
     ['<p><raft-playground>raft-scenario 1\nservers 3</p>\n<p>at 700ms crash S2</raft-playground></p>', /Markdown moved/],
+    [`<p><raft-playground><pre>${SCENARIO}</pre></raft-playground></p>`, /Markdown moved/],
     ['<raft-playground>servers 3</raft-playground>', /lacks its first line/],
     ['<pre class="raft">servers 3</pre>', /Expected "raft-scenario 1"/],
     [`<pre class="raft"># embed: pannels=logs\n${SCENARIO}</pre>`, /Unknown option "pannels"/],
