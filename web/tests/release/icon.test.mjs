@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, servePages, together } from '../support/browser.mjs';
+import { becomes, openPage, servePages, together } from '../support/browser.mjs';
 
 const here = together();
 
@@ -14,5 +14,7 @@ test('the page has its icon, and one that is not there is seen', async (t) => {
   t.after(() => host.close());
   const without = await openPage(here.browser, host.url);
   t.after(() => without.close());
+  // A busy browser asks for the icon late.
+  await becomes(() => without.consoleErrors.length, Boolean);
   await assert.rejects(() => without.assertClean(), /consoleErrors[^]*favicon\.ico/);
 });
