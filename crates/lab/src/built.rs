@@ -24,7 +24,9 @@ pub(crate) fn folder(asked: &Built) -> Outcome<PathBuf> {
     let global = commands.map(|it| it.with_file_name("page"));
     let mut places = beside.chain(local).chain(global).chain([here.join("dist")]);
     places.find(|it| is_page(it)).ok_or_else(|| {
-        format!("this command needs the web page, which is not installed. {}", advice(&program))
+        let others = "Or install the player's npm package, or pass the page's folder with --page.";
+        let advice = advice(&program);
+        format!("this command needs the web page, which is not installed. {advice}\n{others}")
     })
 }
 
@@ -45,8 +47,6 @@ fn advice(program: &Path) -> String {
             checkout.display(),
             root.display()
         ),
-        None => {
-            "Run `cargo xtask install` in a checkout, or pass its folder with --page.".to_owned()
-        }
+        None => "Run `cargo xtask install` in a checkout.".to_owned(),
     }
 }
