@@ -198,9 +198,12 @@
       const frame = document.createElement('iframe');
       // Only a page of the same origin can be inspected.
       frame.onload = () => {
-        if (frame.contentDocument?.querySelector('html:not([data-run])') && frame.contentDocument.URL !== 'about:blank') {
-          this.#refuse(`There is no player at ${url.pathname}. Copy it there with "npx raft-playground copy FOLDER".`);
-        }
+        const page = frame.contentDocument;
+        if (!page?.querySelector('html:not([data-run])') || page.URL === 'about:blank') return;
+        // Vite's development server answers a folder's URL with the site itself.
+        const next = new URL(frame.src);
+        if (next.pathname.endsWith('/')) frame.src = Object.assign(next, { pathname: `${next.pathname}index.html` });
+        else this.#refuse(`There is no player at ${next.pathname}. Copy all of the player's files there.`);
       };
       this.shadowRoot.firstChild.className = this.querySelector('svg, img') ? 'drawn' : '';
       Object.assign(frame, { title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });

@@ -1,15 +1,15 @@
 // Embeds from code blocks and scenario files, and the errors that replace a run that cannot be shown.
 
 import assert from 'node:assert/strict';
-import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { DIST, becomes, openPage, serveDist, together } from './support/browser.mjs';
+import { DIST, becomes, openPage, serveDist, servePages, together } from './support/browser.mjs';
 
 const here = together();
-const SCENARIO = 'raft-scenario 1\ntitle Three\nservers 3\n\nat 700ms crash S2\n';
+const SCENARIO = 'raft-scenario 1\ntitle Three\nservers 3\nnetwork loss 1%\n# 5%25; a=b 주석\n\nat 700ms crash S2\n';
 
 /** Opens a site that has the player in `raft/`, this body and these files. */
 async function site(t, body, files = {}, { isOnDisk = false } = {}) {
@@ -64,6 +64,18 @@ test('a missing file, a mangled scenario and a bad block show an error instead o
   await embeds.first().evaluate((it) => it.setAttribute('src', 'a.raft'));
   assert.equal((await state(0)).title, 'Three');
   assert.equal(await embeds.first().getByRole('alert').count(), 0);
+});
+
+test('the player is found on a server that answers folders with the site itself', async (t) => {
+  const files = Object.fromEntries(await Promise.all((await readdir(DIST)).map(async (name) => {
+    const response = await fetch(here.dist.url + name);
+    return [`/raft/${name}`, { type: response.headers.get('content-type'), body: Buffer.from(await response.arrayBuffer()) }];
+  })));
+  const index = '<!doctype html><script src="/raft/embed.js"></script><raft-playground src="servers=7"></raft-playground>';
+  const host = await servePages({ ...files, '/': index, '/raft/': '<!doctype html><p>Not found' });
+  const watched = await openPage(here.browser, host.url);
+  t.after(() => watched.close().then(host.close));
+  assert.equal(await watched.page.locator('raft-playground').evaluate(async (it) => (await it.state()).servers.length), 7);
 });
 
 test('ordinary text in and after an embed is not mistaken for a scenario', async (t) => {
