@@ -31,6 +31,17 @@ function difference(old, text) {
   return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
 }
 
+/** Types over a selection without the browser, whose own editing skips closed sections and adds inline styles. */
+const typeOver = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, isComposing, cancelable }, view) {
+    const { from, to } = view.state.selection.main;
+    if (inputType !== 'insertText' || !data || isComposing || !cancelable || from === to) return false;
+    const insert = () => view.state.update(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    if (!view.state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+    return true;
+  },
+});
+
 export class Editor {
   host = document.createElement('div');
   root = this.host.attachShadow({ mode: 'open' });
@@ -55,7 +66,7 @@ export class Editor {
       root: this.root,
       extensions: [
         javascriptLanguage, theme, decorations, labels.of([]), lineNumbers(), history(), indentOnInput(), bracketMatching(),
-        closeBrackets(), completion(() => this.contents.api), keymap.of(keys), EditorState.tabSize.of(2),
+        closeBrackets(), typeOver, completion(() => this.contents.api), keymap.of(keys), EditorState.tabSize.of(2),
         // On focus by keyboard, the browser would put the caret before the first heading.
         EditorView.domEventObservers({ focus: (_, view) => view.focus() }),
         EditorView.updateListener.of((update) => this.#changed(update)),

@@ -90,7 +90,7 @@ test('code that never ends is ended, and no code reaches the browser', async (t)
     ['this.requestVote({ term })', 'overflowed the stack'],
     ['new Array(1e9).fill(0)', 'no verdict'],
     ['new Array(4e9).reverse()', 'no verdict'],
-    ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'threw an error'],
+    ['throw new Error([typeof fetch, typeof document, typeof localStorage, typeof postMessage].join())', 'has an error'],
   ]) {
     await editor.fill(template.replace('\n\n', `\n${line}\n`));
     await press('Run my code');
@@ -208,6 +208,19 @@ test('typing, buttons and a pasted file share one undo history', async (t) => {
   for (const code of versions) {
     await editor.field.press('Control+z');
     assert.equal(await editor.code(), code);
+  }
+});
+
+test('typing over a selection replaces closed sections too, without a console error', async (t) => {
+  for (const address of ['#own', '#own/all']) {
+    const { page, editor, clean } = await open(t, address);
+    await editor.field.press('Control+a');
+    await page.keyboard.insertText('x');
+    assert.equal(await editor.code(), 'x');
+    await editor.field.press('Control+a');
+    await editor.field.press('(');
+    assert.equal(await editor.code(), '(x)');
+    clean();
   }
 });
 
