@@ -25,6 +25,8 @@ pub struct Page {
     pub other: Option<Rc<Frame>>,
     /// The diagnosis of an imported log, while its drawer is open.
     pub log: Option<Rc<LogReport>>,
+    /// True if an imported log violates a property; a warning is not enough.
+    pub is_violated: bool,
     /// The recent console output of user servers, within the timeline's window.
     pub console: Vec<Stamped<Note>>,
 }
@@ -55,6 +57,7 @@ impl Page {
             screen: store.screen(),
             other: has_room.then(|| store.of_other(Frame::of)).flatten().map(Rc::new),
             log: log_report(store).map(Rc::new),
+            is_violated: store.open_trace().is_some_and(|it| !it.broken().is_empty()),
             console: console(store),
             frame: Rc::new(frame),
         }

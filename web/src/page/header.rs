@@ -24,6 +24,8 @@ pub(crate) struct Header {
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.
     pub(crate) is_log: bool,
+    /// True if that log violates a property.
+    pub(crate) is_violated: bool,
     /// True if the servers run somebody's own code.
     pub(crate) is_foreign: bool,
     pub(crate) back_to_code: Callback<MouseEvent>,
@@ -32,8 +34,17 @@ pub(crate) struct Header {
 
 impl Drawing for Header {
     fn draw(&self) -> Html {
-        let Self { header, language, theme, tool, is_log, is_foreign, back_to_code, dispatch } =
-            self;
+        let Self {
+            header,
+            language,
+            theme,
+            tool,
+            is_log,
+            is_violated,
+            is_foreign,
+            back_to_code,
+            dispatch,
+        } = self;
         let offered = if *is_foreign { view::foreign::TOOLS } else { Tool::ALL };
         let tell = |msg: Msg| tells(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
@@ -65,7 +76,7 @@ impl Drawing for Header {
                     <span key={header.title.clone()} class={classes!("title", is_log.then_some("is-log"))}
                         title={header.title.clone()}>{ &header.title }</span>
                 }
-                <span key={header.raft.clone()} class={classes!("badge", (!header.is_standard).then_some(if *is_log { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
+                <span key={header.raft.clone()} class={classes!("badge", (!header.is_standard).then_some(if *is_violated { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
                     title={format!("{}. {}", header.raft, header.engine)} data-engine={header.engine.clone()}>
                     { &header.raft }
                 </span>

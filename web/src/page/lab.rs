@@ -32,6 +32,7 @@ impl App {
             theme: frame.theme,
             tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: frame.is_log,
+            is_violated: self.page.is_violated,
             is_foreign: self.page.annex.is_foreign,
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),

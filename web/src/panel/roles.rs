@@ -59,7 +59,9 @@ impl Drawing for Roles {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.roles") }</h2>
-                    <span key={majority.clone()} class="majority">{ named("majority", &majority, *language) }</span>
+                    if 0 < of {
+                        <span key={majority.clone()} class="majority">{ named("majority", &majority, *language) }</span>
+                    }
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
                     <svg viewBox={view_box} role="group" aria-label={say!(language, "panel.roles")}>

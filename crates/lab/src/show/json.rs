@@ -218,7 +218,7 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
                 line: line(trace, outage.shown_by),
             },
             findings: findings.collect(),
-            lesson: lesson(outage),
+            lesson: lesson(trace, outage),
         }
     });
     let (leader, sentence) =

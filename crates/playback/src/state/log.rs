@@ -2,7 +2,7 @@
 
 use sim::{MarkKind, Time};
 use std::rc::Rc;
-use trace::internal::{Details, Log, Options, most};
+use trace::internal::{Details, Log, Options, Status, most};
 use trace::{Broken, NoPattern, Pattern, Trace, Unit};
 
 /// A log, and the moment of it that is shown.
@@ -64,12 +64,13 @@ impl OpenLog {
         Position::of(self).restore(Self::read(self.name.clone(), text, &patterns, self.unit))
     }
 
-    /// The log at the first broken property; without one, at the first election.
+    /// The log at the first violation; without one, at its end if that has no leader, or at the first election.
     fn of(name: String, clusters: Rc<[Rc<Trace>]>, cluster: usize) -> Self {
         let trace = Rc::clone(&clusters[cluster]);
         let patterns: Vec<String> = trace.patterns().iter().map(ToString::to_string).collect();
         let election = trace.history().mark_of(MarkKind::Election, 0);
-        let first = trace.broken().first().map(record_of).or(election.map(|marker| marker.record));
+        let end = (trace.status() == Status::NoLeader).then(|| trace.records());
+        let first = trace.broken().first().map(record_of).or(end).or(election.map(|it| it.record));
         let mut log = Self {
             name,
             clusters,

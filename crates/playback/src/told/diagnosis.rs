@@ -279,7 +279,7 @@ impl Period {
             });
             findings.insert(place, Quoted::of(trace, text, outage.shown_by, language));
         }
-        let lesson = lesson(outage);
+        let lesson = lesson(trace, outage);
         let title = lessons::find(lesson).map(|it| it.title(language)).unwrap_or_default();
         Self {
             title: self::title(trace, outage, language),
@@ -327,11 +327,15 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
 
 /// The name of the lesson that comes closest to the symptoms.
 #[must_use]
-pub fn lesson(outage: &Outage) -> &'static str {
+pub fn lesson(trace: &Trace, outage: &Outage) -> &'static str {
     let has = |symptom: Symptom| findings(outage).any(|it| it.symptom == symptom);
     let is_stuck = outage.end.is_none() || 1 < outage.elections;
     let is_cut_off = has(Symptom::Unreachable) || has(Symptom::Asked);
     let disrupts = has(Symptom::HigherVote) && has(Symptom::RejectedLog);
+    let old = outage.previous.and_then(|place| trace.leaders().get(place));
+    let old = old.and_then(|old| trace.moment(old.record)).map(|it| trace.life(it.server));
+    let survives = outage.opening != Opening::Stopped
+        && old.and_then(<[_]>::last).is_some_and(|last| outage.start.time < last.time);
     let lessons = [
         (has(Symptom::LostQuorum), "cut-off-leader"),
         (has(Symptom::NotMember) || has(Symptom::RejectedMember), "changing-members"),
@@ -339,7 +343,7 @@ pub fn lesson(outage: &Outage) -> &'static str {
         (is_stuck && is_cut_off, "majorities"),
         (has(Symptom::RejectedLog), "up-to-date-log"),
         (has(Symptom::RejectedVoted), "split-votes"),
-        (outage.opening == Opening::SteppedDown, "newer-leader"),
+        (outage.opening == Opening::SteppedDown || survives, "newer-leader"),
         (outage.previous.is_some(), "leader-crashes"),
         (1 < outage.elections, "split-votes"),
     ];

@@ -7,6 +7,7 @@
 use crate::cluster::doubt::Naming;
 use crate::cluster::event::Event;
 use crate::file::Limit;
+use crate::format::symptom::Symptom;
 use crate::line::Reader;
 use crate::line::names::{Names, Roster, Slot, are_alike, numbered};
 use crate::line::report::{Basis, Number, Origin, Report};
@@ -229,6 +230,8 @@ impl Speakers {
             (report.standing, report.vote, report.log) = (None, None, None);
             (report.commit, report.applied) = (Number::default(), Number::default());
             report.basis = Basis::Mention;
+            // The writer has not stopped if it says that another server has.
+            report.symptom = report.symptom.filter(|it| *it != Symptom::Stop);
         }
         (report, naming)
     }

@@ -4,6 +4,7 @@ use super::{Line, Reader, TELLING, Unread, first_of_two, symptom, writer_of};
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Shape, Way};
+use crate::format::symptom::Symptom;
 use crate::line::prose::{self, Event};
 use crate::line::report::{Basis, Origin};
 use crate::line::values::Values;
@@ -194,7 +195,9 @@ impl Reader {
         let fields = values.clone();
         (values.origin, values.is_loose) = (Origin::General, event.is_loose);
         let own_term = values.get(Field::Term).filter(|_| values.is_structured);
+        values.symptom = event.stops.then_some(Symptom::Stop);
         let basis = match event {
+            Event { stops: true, .. } => Basis::Mention,
             Event { asks: true, .. } => Basis::Asks,
             Event { begins: true, .. } => Basis::Begins,
             Event { is_state: true, .. } => Basis::Description,
@@ -215,7 +218,11 @@ impl Reader {
         }
         let says = values.says(&OF_SENTENCES) || values.leader.is_some();
         let begins = matches!(basis, Basis::Asks | Basis::Begins) && values.says(&[Field::Term]);
-        if !says && !begins {
+        // Anything can crash, so only a server that has reported its state counts.
+        let stopped = event.subject.filter(|_| event.stops).map(|name| self.names.slot(name));
+        let stops = stopped
+            .is_some_and(|it| self.last.get(it.place()).is_some_and(|(role, _)| role.is_some()));
+        if !says && !begins && !stops {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut values, &fields);

@@ -549,3 +549,29 @@ fn a_whole_second_is_a_timestamp_like_any_other() {
         merged(&["[0.50] S1 became candidate in term 1\n[1.00] S1 became leader in term 1\n"]);
     assert_eq!(trace.counts().timeless, 0);
 }
+
+#[test]
+fn a_leader_that_crashed_is_not_the_last_known_leader() {
+    let status = |line: &str| {
+        let log = format!("S1 became leader in term 2\nS2 became follower in term 2\n{line}\n");
+        let trace = Trace::read(log, &[], None);
+        (trace.status(), trace.servers().len())
+    };
+    for line in
+        ["S1 crashed", "INFO node S1 was killed", "[test] killing S1", "leader S1 has died."]
+    {
+        assert_eq!(status(line), (Status::Unknown, 2), "{line}");
+    }
+    for line in [
+        "S2 crashed",
+        "S1 stopped its timer",
+        "the timer of S1 stopped",
+        "S1 has not crashed",
+        "not killing S1",
+        "S2 thinks S1 crashed",
+        "S1: S2 crashed",
+        "db7 crashed",
+    ] {
+        assert_eq!(status(line), (Status::Leader(0), 2), "{line}");
+    }
+}

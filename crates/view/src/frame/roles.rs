@@ -16,7 +16,7 @@ pub struct Roles {
     pub edges: Vec<EdgeView>,
     /// The roles that can occur besides those of the paper.
     pub occurs: Occurs,
-    /// The number of votes for a majority, and the number of voters.
+    /// The number of votes for a majority, and the number of voters; both are 0 for an imported log.
     pub majority: (usize, usize),
 }
 
@@ -75,7 +75,8 @@ impl Roles {
                 pre_vote: has_pre_vote || occurs(Standing::PreCandidate, Edge::StartsPreVote),
                 learners: occurs(Standing::Learner, Edge::BecomesVoter),
             },
-            majority: shown.majority,
+            // A log may lack some of its cluster's servers.
+            majority: if shown.world.is_some() { shown.majority } else { (0, 0) },
         }
     }
 }

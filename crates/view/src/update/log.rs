@@ -282,6 +282,26 @@ mod tests {
     }
 
     #[test]
+    fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
+        store.update(Msg::Drawer(Ask::OpenLog("a.log".to_owned(), log.into())));
+        assert_eq!(now(&store).0, 2);
+        assert_eq!(Frame::of(&store).roles.majority, (0, 0));
+    }
+
+    #[test]
+    fn the_lesson_about_a_crash_is_not_suggested_if_the_old_leader_logs_on() {
+        let lesson = |more: &str| {
+            let log = "S1 became leader in term 1\nS2 became candidate in term 2\nS2 became leader in term 2\n";
+            let trace = trace::Trace::read(format!("{log}{more}"), &[], None);
+            playback::internal::lesson(&trace, &trace.outages()[0])
+        };
+        assert_eq!(lesson(""), "leader-crashes");
+        assert_eq!(lesson("S1 became follower in term 2\n"), "newer-leader");
+    }
+
+    #[test]
     fn a_lesson_takes_the_place_of_a_log() {
         let mut store = open();
         store.update(Msg::OpenLesson("cut-off-leader"));

@@ -41,6 +41,8 @@ pub(crate) struct Event<'a> {
     pub(crate) asks: bool,
     /// True if the server begins an election. Some programs print the term before, some the new one.
     pub(crate) begins: bool,
+    /// True if the server crashed or was killed.
+    pub(crate) stops: bool,
 }
 
 impl<'a> Event<'a> {
@@ -88,7 +90,7 @@ const TELLING: [&[u8]; 30] = [
     b"f][",
 ];
 /// The same for a server that is down.
-const DOWN: [&[u8]; 6] = [b"closing etcd", b"down", b"dead", b"crash", b"kill", b"stop"];
+const DOWN: [&[u8]; 6] = [b"closing etcd", b"down", b"died", b"crash", b"kill", b"stop"];
 
 /// True if a line can tell an event, for a quick look.
 pub(crate) fn may_tell(line: &str) -> bool {
@@ -200,6 +202,9 @@ impl<'a> Print<'a> {
         };
         if (0..self.words.len()).any(|place| NOT_RAFT.iter().any(|it| is_at(place, it))) {
             return None;
+        }
+        if let Some(name) = self.stopped() {
+            return Some(Event { subject: Some(self.text(name)), stops: true, ..Event::default() });
         }
         let is_before_vote = self.words.iter().any(|word| is_of_prevote(word.text));
         let roles: Vec<Told> = (0..self.words.len()).filter_map(|place| self.role(place)).collect();
@@ -425,6 +430,26 @@ impl<'a> Print<'a> {
         };
         let verb = (vote.saturating_sub(6)..vote).find(verb)?;
         (!self.is_denied(verb)).then_some(verb)
+    }
+
+    /// The place of the only server in a line that ends with `S1 crashed`, `S1 was killed` or `killing S1`.
+    fn stopped(&self) -> Option<usize> {
+        let last = self.words.len().checked_sub(1)?;
+        let name = (0..=last).rev().find(|place| self.is_name(*place))?;
+        // The sentence starts before `node 1` and `leader S1`.
+        let is_noun = |place: &usize| self.is(*place, SERVERS) || self.is(*place, "leader");
+        let before = (0..name).rev().find(|place| !is_noun(place));
+        let is_said = if name == last {
+            before.is_some_and(|verb| self.is(verb, "killing killed crashing"))
+        } else {
+            self.is(last, "crashed crashes died killed stopped")
+                && (name + 1..last).all(|place| self.is(place, "has was been"))
+                && before.is_none_or(|word| {
+                    !self.gap(word + 1).trim().is_empty() || self.is(word, vocabulary::LEVELS)
+                })
+        };
+        let is_only = !(0..name).any(|it| self.is_name(it) && self.text(it) != self.text(name));
+        (is_said && is_only && !self.is_denied(name)).then_some(name)
     }
 
     /// The place at which an election begins.

@@ -1,7 +1,7 @@
 //! The words of a print that can name a server.
 
 use super::Print;
-use super::vocabulary::{CHANGES, FIELDS, NO_NAMES, OTHERS, SERVERS, is_in};
+use super::vocabulary::{CHANGES, FIELDS, LEVELS, NO_NAMES, OTHERS, SERVERS, is_in};
 use crate::line::names::numbered;
 use crate::text::words::{has_digit, is_number};
 
@@ -65,7 +65,6 @@ impl Print<'_> {
 
     /// True if the number before a verb is a server's: `1 became leader`, `[1] became leader`.
     pub(super) fn is_number_of(&self, place: usize) -> bool {
-        const LEVELS: &str = "trace debug info notice warn warning error dbg inf wrn err";
         let is_alone = self.gap(place).ends_with('[') && self.gap(place + 1).starts_with(']');
         let begins = place == 0 || self.is(place - 1, LEVELS);
         is_number(self.text(place)) && (begins || is_alone)
