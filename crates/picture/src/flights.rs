@@ -3,6 +3,7 @@
 use crate::cluster;
 use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
+use crate::stage::Look;
 use raft::{NodeId, Timer};
 use sim::{Fate, MessageId, MessageKind, Span, Standing, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
@@ -30,8 +31,7 @@ struct Seen<T> {
 struct Flight {
     id: MessageId,
     kind: MessageKind,
-    colour: &'static str,
-    is_doomed: bool,
+    look: Look,
     ends: (Point, Point),
     /// The times of sending and arriving.
     sent: (Time, Time),
@@ -68,21 +68,28 @@ impl Flights {
         Self { palette, messages: Vec::new(), timeouts: Vec::new() }
     }
 
-    /// Takes in the world at this moment.
+    /// Takes in the world at this moment. `staged` are the looks of the messages on a stage.
     pub(crate) fn see(
         &mut self,
         world: &World,
         place: &dyn Fn(NodeId) -> Option<Point>,
+        staged: &[(MessageId, Look)],
         now: Time,
     ) {
         let palette = self.palette;
         let flying = world.messages().filter(|flight| flight.fate != Fate::Waits);
         let flying = flying.filter_map(|flight| {
+            let staged = staged.iter().find(|(id, _)| *id == flight.id);
+            let plain = || Look {
+                colour: palette.term(flight.message.term).line,
+                is_lost: flight.fate == Fate::LostHalfway,
+                label: String::new(),
+                way: String::new(),
+            };
             Some(Flight {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
-                colour: palette.term(flight.message.term).line,
-                is_doomed: flight.fate == Fate::LostHalfway,
+                look: staged.map_or_else(plain, |(_, look)| look.clone()),
                 ends: (place(flight.id.from)?, place(flight.id.to)?),
                 sent: (flight.sent_at, flight.arrives_at),
             })
@@ -169,7 +176,7 @@ struct Carrier<'a>(Vec<&'a Seen<Flight>>);
 impl Carrier<'_> {
     /// True if this message looks the same, goes the same way, and comes later.
     fn can_carry(&self, next: &Seen<Flight>) -> bool {
-        let look = |it: &Flight| (it.kind, it.colour, it.is_doomed, it.ends);
+        let look = |it: &Flight| (it.kind, it.look.clone(), it.ends);
         let is_free = |last: &&Seen<Flight>| !last.is_there && last.span.1 <= next.span.0;
         self.0.last().is_some_and(|last| is_free(last) && look(&last.what) == look(&next.what))
     }
@@ -188,7 +195,7 @@ impl Carrier<'_> {
             // A message that is lost is crossed out for the last part of its way.
             let length = what.sent.1.since(what.sent.0).0 as f64 * f64::from(cluster::CROSSED_FROM);
             let lost = (what.sent.0 + Span(length as u64)).max(*begin);
-            if what.is_doomed && lost < *end {
+            if what.look.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
             }
         }
@@ -201,9 +208,13 @@ impl Carrier<'_> {
                 format!("<g visibility=\"hidden\">{cross}{shows}</g>")
             }
         };
+        let Look { colour, label, way, .. } = &what.look;
+        let way = match way.is_empty() {
+            true => String::new(),
+            false => format!("<g visibility=\"hidden\">{way}{}</g>", pace.shows(&shown)),
+        };
         format!(
-            "<g color=\"{}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{}<animateMotion path=\"{}\" keyPoints=\"{ways};{rest}\" keyTimes=\"{places};1\" calcMode=\"linear\" {}/></g>",
-            what.colour,
+            "{way}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{ways};{rest}\" keyTimes=\"{places};1\" calcMode=\"linear\" {}/></g>",
             first.size.fine(),
             cluster::shape(what.kind, first.heading),
             pace.shows(&shown),

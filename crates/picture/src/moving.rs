@@ -7,7 +7,7 @@ use crate::flights::Flights;
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
-use crate::stage::Room;
+use crate::stage::{Look, Room};
 use crate::{NoPicture, Picture, cluster, in_words, logs, palette, staged, whole};
 use scenario::Text;
 use sim::Time;
@@ -15,8 +15,9 @@ use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
+use view::internal::{Mark, marks};
 use view::msg::Msg;
-use view::stage::{Plan, Stage};
+use view::stage::Plan;
 use view::store::Store;
 
 /// The most records of a moving picture.
@@ -177,14 +178,23 @@ impl Scenes {
     /// Takes in the messages and timers of this moment.
     fn see(&mut self, frame: &Frame, now: Time) {
         let ring = cluster::ring(frame, self.picture.width);
-        let stage = self.room().map(|room| (room, Stage::of(self.store.playback())));
+        let stage = self.room().zip(self.stage.map(|plan| staged(&self.store, plan).0));
         let place = |id| match &stage {
-            Some((room, stage)) => {
-                stage.servers.iter().find(|it| it.id == id).map(|it| room.place(it))
+            Some((room, scene)) => {
+                scene.stage.servers.iter().find(|it| it.id == id).map(|it| room.place(it))
             }
             None => ring.place(id),
         };
-        self.flights.see(self.store.timeline().world(), &place, now);
+        let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
+        let mut looks = Vec::new();
+        if let Some((room, scene)) = &stage {
+            for mark in marks(scene) {
+                if let Mark::Flight(it, details) = mark {
+                    looks.push((it.id, Look::of(&pen, it, &details, *room)));
+                }
+            }
+        }
+        self.flights.see(self.store.timeline().world(), &place, &looks, now);
     }
 
     /// Draws every record up to the end.

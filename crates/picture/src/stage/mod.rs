@@ -99,10 +99,10 @@ const fn layer(mark: &Mark<'_>) -> &'static str {
 fn mark(pen: &mut Pen, scene: &Scene, (place, mark): (usize, &Mark<'_>), room: Room) {
     let (stage, palette) = (&scene.stage, pen.palette());
     match mark {
-        Mark::Lane(it, [name, _]) => lane(pen, *it, name, room.width),
+        Mark::Lane(it, texts) => lane(pen, *it, texts, room.width),
         Mark::Light(leader, borders) => light(pen, leader, *borders, room),
         Mark::Arrow(it, text, is_lit) => arrow(pen, *it, text, *is_lit),
-        Mark::Flight(it, details) => way(pen, it, details, room),
+        Mark::Flight(it, details) => pen.raw(&Look::of(pen, it, details, room).way),
         Mark::Cut(cut) => border(pen, *cut, room, bottom(stage), "1"),
         Mark::PlannedCut(cut) => border(pen, *cut, room, bottom(stage), ".35"),
         Mark::Indexes(rows) => {
@@ -132,16 +132,25 @@ fn middle(lane: Lane) -> f64 {
     TOP + f64::from(lane.height()) * PERCENT
 }
 
-fn lane(pen: &mut Pen, lane: Option<Lane>, name: &str, width: f64) {
-    let Palette { empty, ink, .. } = pen.palette();
+fn lane(pen: &mut Pen, lane: Option<Lane>, [name, caption]: &[String; 2], width: f64) {
+    let Palette { empty, ink, muted, .. } = pen.palette();
     if let Some(lane) = lane {
         let (y, width) = ((middle(lane) - 34.0).px(), (width - 2.0 * MARGIN).px());
         pen.raw(&format!(
             "<rect x=\"14\" y=\"{y}\" width=\"{width}\" height=\"68\" rx=\"10\" fill=\"{empty}\"/>"
         ));
     }
-    let at = Point::new(MARGIN + 10.0, lane.map_or(LOGS + 15.0, |it| middle(it) + 5.0));
+    let at = Point::new(MARGIN + 10.0, lane.map_or(LOGS + 15.0, |it| middle(it) - 10.0));
     write(pen, at, ink, "font-size=\"13\" font-weight=\"700\"", name);
+    for (row, line) in lines(caption, NAMES - 16.0, 9.0).iter().enumerate() {
+        write(
+            pen,
+            Point::new(at.x, at.y + 12.0 + 10.0 * row as f64),
+            muted,
+            "font-size=\"9\"",
+            line,
+        );
+    }
 }
 
 fn light(pen: &mut Pen, leader: &Actor, borders: [f32; 2], room: Room) {
@@ -164,7 +173,7 @@ fn arrow(pen: &mut Pen, arrow: Arrow, text: &str, is_lit: bool) {
         Arrow::StepsDown => {
             let [from, between, to] = [leader, candidate, follower].map(Round::px);
             let line = format!("M14 {from}H5V{to}h9m-4-3 4 3-4 3M14 {between}H5");
-            (line, Point::new(MARGIN + 10.0, follower + 19.0))
+            (line, Point::new(MARGIN + 10.0, follower + 27.0))
         }
     };
     pen.raw(&format!("<path d=\"{line}\" fill=\"none\" stroke=\"{ink}\"/>"));
@@ -194,38 +203,46 @@ fn throne(pen: &mut Pen, stage: &Stage, text: &str, is_hint: bool, room: Room) {
     write(pen, Point::new(at.x, at.y + 16.0), ink, "text-anchor=\"middle\"", text);
 }
 
-fn colour(palette: Palette, flight: &Flight, details: &[FlightMark<'_>]) -> &'static str {
-    if details.contains(&FlightMark::Wrong) {
-        palette.danger
-    } else {
-        palette.term(flight.term).line
-    }
+/// The look of a message, for still and animated pictures.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Look {
+    pub(crate) colour: &'static str,
+    pub(crate) is_lost: bool,
+    /// The markup beside the message, relative to its centre.
+    pub(crate) label: String,
+    /// The markup of the line on which it travels.
+    pub(crate) way: String,
 }
 
-/// Draws the line on which a message travels.
-fn way(pen: &mut Pen, flight: &Flight, details: &[FlightMark<'_>], room: Room) {
-    let (line, colour) =
-        (path(&flight.ends.map(|end| room.point(end))), colour(pen.palette(), flight, details));
-    pen.raw(&format!("<path d=\"{line}\" stroke=\"{colour}\" opacity=\".45\"/>"));
+impl Look {
+    pub(crate) fn of(pen: &Pen, flight: &Flight, details: &[FlightMark<'_>], room: Room) -> Self {
+        let palette = pen.palette();
+        let (mut colour, mut is_lost) = (palette.term(flight.term).line, false);
+        let mut label = Pen::new(palette, pen.language());
+        for detail in details {
+            match detail {
+                FlightMark::Lost => is_lost = true,
+                FlightMark::Wrong => colour = palette.danger,
+                FlightMark::Label(text) => {
+                    write(&mut label, Point::new(12.0, 4.0), "currentColor", "", text);
+                }
+            }
+        }
+        let line = path(&flight.ends.map(|end| room.point(end)));
+        let way = format!("<path d=\"{line}\" stroke=\"{colour}\" opacity=\".45\"/>");
+        Self { colour, is_lost, label: label.into_text(), way }
+    }
 }
 
 fn message(pen: &mut Pen, flight: &Flight, details: &[FlightMark<'_>], room: Room) {
     let ([from, to], at) = (flight.ends.map(|end| room.point(end)), room.point(flight.place()));
     let shape = shape(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees());
-    let (colour, place) = (colour(pen.palette(), flight, details), translate(at));
-    pen.raw(&format!("<g color=\"{colour}\" transform=\"{place}\">{shape}</g>"));
-    for detail in details {
-        match detail {
-            FlightMark::Lost => {
-                let cross = cross(pen.palette());
-                pen.raw(&format!("<g transform=\"{} scale(.6)\">{cross}</g>", translate(to)));
-            }
-            // `colour` has drawn this.
-            FlightMark::Wrong => {}
-            FlightMark::Label(label) => {
-                write(pen, Point::new(at.x + 12.0, at.y + 4.0), colour, "", label)
-            }
-        }
+    let (Look { colour, is_lost, label, .. }, place) =
+        (Look::of(pen, flight, details, room), translate(at));
+    pen.raw(&format!("<g color=\"{colour}\" transform=\"{place}\">{shape}{label}</g>"));
+    if is_lost {
+        let cross = cross(pen.palette());
+        pen.raw(&format!("<g transform=\"{} scale(.6)\">{cross}</g>", translate(to)));
     }
 }
 
