@@ -1,6 +1,7 @@
-//! Released entry points that only forward.
+//! Released entry points. They only forward, except [`Sheets`], which reads texts that its caller supplies.
 
 use crate::stage::Scene;
+use crate::stage::drawing::wins;
 use crate::start::View;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
@@ -8,6 +9,8 @@ use crate::state::store::{Effect, Request, Store};
 use crate::text::words::parts;
 use core::fmt::Display;
 use scenario::{Language, fill};
+
+pub use crate::host::{events as told, queries as asked};
 
 impl Store {
     /// Handles a message, and returns the requests to the browser.
@@ -57,11 +60,7 @@ impl Scene {
     /// The key of the words at the arrow to the Leader lane.
     #[must_use]
     pub const fn wins(&self) -> &'static str {
-        match (self.hides_majority, self.members.is_empty()) {
-            (true, _) => "edge-wins-enough",
-            (false, true) => "edge-wins",
-            (false, false) => "edge-wins-both",
-        }
+        wins(self).1
     }
 }
 

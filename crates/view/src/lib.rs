@@ -44,7 +44,7 @@ pub mod words {
 
 /// The names of earlier versions.
 #[doc(hidden)]
-pub use host::{events as told, queries as asked};
+pub use compat::{asked, told};
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]

@@ -29,7 +29,7 @@ impl Phrase {
 macro_rules! phrase {
     ($key:literal $(, $name:ident = $value:expr)* $(,)?) => {
         $crate::language::phrase::Phrase::new(
-            const { $crate::line($key) },
+            $crate::key!($key),
             alloc::vec![$((stringify!($name), alloc::string::ToString::to_string(&$value))),*],
         )
     };

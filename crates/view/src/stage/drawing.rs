@@ -126,7 +126,7 @@ pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
         all.push(Mark::Light(leader, [left, right]));
     }
     for (arrow, line) in [
-        (Arrow::Wins, wins(scene)),
+        (Arrow::Wins, wins(scene).0),
         (Arrow::Campaigns, key!("scene.edge-stands")),
         (Arrow::StepsDown, key!("scene.edge-falls")),
     ] {
@@ -161,11 +161,12 @@ impl Arrow {
     }
 }
 
-const fn wins(scene: &Scene) -> Line {
+/// The condition for winning an election, and its released key.
+pub(crate) const fn wins(scene: &Scene) -> (Line, &'static str) {
     match (scene.hides_majority, scene.members.is_empty()) {
-        (true, _) => key!("scene.edge-wins-enough"),
-        (false, true) => key!("scene.edge-wins"),
-        (false, false) => key!("scene.edge-wins-both"),
+        (true, _) => (key!("scene.edge-wins-enough"), "edge-wins-enough"),
+        (false, true) => (key!("scene.edge-wins"), "edge-wins"),
+        (false, false) => (key!("scene.edge-wins-both"), "edge-wins-both"),
     }
 }
 

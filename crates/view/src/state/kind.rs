@@ -27,6 +27,18 @@ impl Intent {
         matches!(self.kind(), Kind::Deed | Kind::Opens)
     }
 
+    /// True if the intent cancels a long seek. Those that no person sends, or that only explain, do not.
+    pub(crate) const fn interrupts(&self) -> bool {
+        !matches!(
+            self,
+            Self::Msg(
+                Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(Ask::Hear(..))
+            ) | Self::Explain(_)
+                | Self::Screen(_)
+                | Self::Load(_)
+        )
+    }
+
     pub(crate) const fn kind(&self) -> Kind {
         match self {
             Self::Msg(msg) => msg.kind(),

@@ -3,7 +3,7 @@
 use crate::state::choice::{Opening, Tab};
 use crate::state::intent::Intent;
 use crate::state::kind::Kind;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::request::Opened;
 use crate::state::selection::Selection;
@@ -58,15 +58,7 @@ impl Store {
         let here = (self.timeline().current(), self.play.now());
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
-        let passes_by = matches!(
-            intent,
-            Intent::Msg(
-                Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(Ask::Hear(..))
-            ) | Intent::Explain(_)
-                | Intent::Screen(_)
-                | Intent::Load(_)
-        );
-        let is_stopped = !passes_by && self.play.stop();
+        let is_stopped = intent.interrupts() && self.play.stop();
         // Play/Pause during a long seek cancels the seek.
         if is_stopped && intent == Msg::PlayOrPause.into() {
             self.player.pause();
