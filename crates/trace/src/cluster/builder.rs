@@ -79,8 +79,10 @@ impl Builder {
         let before = trace.lives[number].last().copied();
         let old = before.map_or(State::UNKNOWN, |before| before.state);
         let record = trace.records() + 1;
-        let (mut new, starts) =
-            next(&old, report, !context.assumed.contains(&Assumption::NoRestart));
+        // A server that has logged a start would log the next one too.
+        let infers_starts = !context.assumed.contains(&Assumption::NoRestart)
+            && !self.servers[number].0.logs_starts;
+        let (mut new, starts) = next(&old, report, infers_starts);
         let (sources, log) = &mut self.servers[number];
         let leads = sources.leads_in(report, record);
         new.term = leads.map_or(new.term, |(term, _)| term);

@@ -118,6 +118,8 @@ pub(crate) struct Sources {
     alone: Option<(Term, Support)>,
     /// True if a line has stated that the server starts.
     reports_starts: bool,
+    /// True if a line of the server has the field `start`.
+    pub(crate) logs_starts: bool,
 }
 
 /// The time that a restart takes at least, in microseconds.
@@ -182,6 +184,7 @@ impl Sources {
         if now.starts || new.standing == Standing::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
+            self.logs_starts |= report.starts;
         }
         let mut proof = Proof {
             term: self.take_term(report, now, here, is_complete).filter(|_| !event.is_set_back),
@@ -211,8 +214,11 @@ impl Sources {
                     || event.time - it.time < RESTART
                     || it.leads && leads && it.term == new.term
             };
+            // A restarted server may print its state before it prints that it has started.
+            let is_fresh = !is_complete && new.commit.0 == 0 && new.standing == Standing::Follower;
             let before = source.filter(is_before);
-            *proof = before.map(|it| it.support.assuming(!is_up(&it), Assumption::NoRestart));
+            *proof = before
+                .map(|it| it.support.assuming(is_fresh || !is_up(&it), Assumption::NoRestart));
             *source = Some(here).filter(|_| !now.starts);
         }
         if report.log.is_some() {

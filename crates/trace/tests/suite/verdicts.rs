@@ -25,6 +25,10 @@ fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
 const CASES: &[(&str, &[&str])] = &[
     // Values.
     (
+        "{'node':1,'start':true}\n{'node':1,'role':'follower','term':1,'commit':2}\n{'node':1,'term':1,'commit':0}\n",
+        &["commit-never-falls [2, 3] if no-restart"],
+    ),
+    (
         "S1 became candidate in term 4\nS1 became leader\nS2 became leader in term 4\n",
         &["election-safety [1, 2, 3] if unchanged"],
     ),
