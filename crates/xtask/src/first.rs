@@ -29,7 +29,8 @@ pub(crate) fn write() -> Outcome {
     let file = link.split("href=\"./").nth(1).and_then(|rest| rest.split('"').next());
     let file = stage.join(file.ok_or("the styles of index.html are no file beside it")?);
     let styles = fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
-    fs::write(&page, with_first(&text, link, &styles, minify::script)?).map_err(told)
+    fs::write(&page, minify::markup(&with_first(&text, link, &styles, minify::script)?))
+        .map_err(told)
 }
 
 /// The page with its first styles in the place of the link, which moves behind the markup.

@@ -21,8 +21,41 @@ pub(crate) fn write() -> Outcome {
             let text = fs::read_to_string(&path).map_err(told)?;
             fs::write(&path, minified(&text, "js", format)?).map_err(told)?;
         }
+        if let Some(stem) = path.to_str().and_then(|it| it.strip_suffix("_bg.wasm")) {
+            let (mut hashes, script) = (Vec::new(), format!("{stem}.js").into());
+            for file in [&path, &script] {
+                let mut bytes = fs::read(file).map_err(told)?;
+                number_imports(&mut bytes, &mut hashes);
+                fs::write(file, bytes).map_err(told)?;
+            }
+        }
     }
     Ok(())
+}
+
+/// Replaces the hash at the end of each wasm-bindgen import by its position in `hashes`. Hashes do not compress,
+/// and cost 2 KB in both the wasm and its script. The length stays, so the wasm remains valid.
+fn number_imports(bytes: &mut [u8], hashes: &mut Vec<Vec<u8>>) {
+    const PREFIX: &[u8] = b"__wbg_";
+    const LENGTH: usize = 16;
+    for start in 0..bytes.len() {
+        if !bytes[start..].starts_with(PREFIX) {
+            continue;
+        }
+        let name =
+            bytes[start..].iter().take_while(|it| it.is_ascii_alphanumeric() || **it == b'_');
+        let is_hash = |it: &[u8]| it[0] == b'_' && it[1..].iter().all(u8::is_ascii_hexdigit);
+        let Some(place) = bytes[start..start + name.count()].windows(LENGTH + 1).position(is_hash)
+        else {
+            continue;
+        };
+        let hash = &mut bytes[start + place + 1..][..LENGTH];
+        let number = hashes.iter().position(|it| it == hash).unwrap_or_else(|| {
+            hashes.push(hash.to_vec());
+            hashes.len() - 1
+        });
+        hash.copy_from_slice(format!("{number:0LENGTH$}").as_bytes());
+    }
 }
 
 /// Minifies a classic script.
@@ -35,6 +68,19 @@ pub(crate) fn styles(text: &str) -> Outcome<String> {
     minified(text, "css", &[])
 }
 
+/// Removes the comments and the indentation of a page, whose scripts and styles are minified already.
+pub(crate) fn markup(page: &str) -> String {
+    let mut parts = page.split("<!--");
+    let first = parts.next().unwrap_or_default();
+    let page = parts
+        .fold(first.to_owned(), |page, part| page + part.split_once("-->").map_or("", |it| it.1));
+    page.lines()
+        .map(str::trim_start)
+        .filter(|line| !line.is_empty())
+        .flat_map(|line| [line, "\n"])
+        .collect()
+}
+
 fn minified(text: &str, extension: &str, options: &[&str]) -> Outcome<String> {
     let esbuild = setup::editor::packages()?.join(".bin/esbuild");
     let file = project::root().join("target/minify").with_extension(extension);
@@ -44,4 +90,36 @@ fn minified(text: &str, extension: &str, options: &[&str]) -> Outcome<String> {
     let mut minify = run::program(esbuild);
     minify.arg(&file).args(["--minify", "--charset=utf8"]).args(options);
     Ok(run::answer(&mut minify)?.trim_end().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_import_gets_the_same_number_in_both_files() {
+        let mut hashes = Vec::new();
+        let mut numbered = |text: &str| {
+            let mut bytes = text.as_bytes().to_vec();
+            number_imports(&mut bytes, &mut hashes);
+            String::from_utf8(bytes).unwrap()
+        };
+        let both = "__wbg_a_0123456789abcdef __wbg_new_a_fedcba9876543210 __wbg_init";
+        assert_eq!(
+            numbered(both),
+            "__wbg_a_0000000000000000 __wbg_new_a_0000000000000001 __wbg_init"
+        );
+        assert_eq!(
+            numbered("{__wbg_new_a_fedcba9876543210:f}"),
+            "{__wbg_new_a_0000000000000001:f}"
+        );
+    }
+
+    #[test]
+    fn a_page_loses_its_comments_and_indentation() {
+        assert_eq!(
+            markup("<p>\n  <!-- a\n b -->\n  <b>x</b> y<!-- c --></p>"),
+            "<p>\n<b>x</b> y</p>\n"
+        );
+    }
 }
