@@ -23,7 +23,7 @@ function language() {
   return short.find((code) => Object.hasOwn(TEXTS, code)) ?? 'en';
 }
 // A host whose own policy forbids the page's first script has not been asked what the address names.
-if (!/^#?(start\b|$)/.test(location.hash) || window.parent !== window) root.dataset.waits = '';
+if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || window.parent !== window) root.dataset.waits = '';
 const spoken = language();
 const words = TEXTS[spoken];
 if (words.front) {

@@ -28,6 +28,8 @@ pub(crate) enum Heard {
     Frame(f64),
     /// To the laboratory, with the run that is shown.
     Lab,
+    /// The address has changed.
+    Address,
 }
 
 thread_local! {
@@ -62,7 +64,7 @@ impl Component for Front {
             start
         });
         let mut shell = Shell::new(ctx.link().callback(Heard::Frame), on_key.into());
-        let start = kept.unwrap_or_else(|| {
+        let mut start = kept.unwrap_or_else(|| {
             let mut start = Start::new(language, theme);
             if ports::prefers_stillness() {
                 start.update(Msg::Pause);
@@ -72,6 +74,7 @@ impl Component for Front {
             }
             start
         });
+        start.open_address(&ports::address().1);
         ports::wear(language, theme);
         Self { start, shell, hands_over: false }
     }
@@ -83,6 +86,7 @@ impl Component for Front {
                 let elapsed = self.shell.elapsed(now);
                 self.start.update(Msg::Tick(elapsed));
             }
+            Heard::Address => self.start.open_address(&ports::address().1),
             Heard::Lab => {
                 let visit = self.start.visit();
                 if ports::push_visit(&visit) {
@@ -188,12 +192,15 @@ impl Front {
             // On a phone the questions stand below the picture.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        let before = self.start.wears();
+        let (before, address) = (self.start.wears(), self.start.address());
         self.start.update(if let Msg::Speak(it) = msg {
             Msg::Speak(rest::usable(it))
         } else {
             msg
         });
+        if address != self.start.address() {
+            ports::go_to(&self.start.address());
+        }
         let (language, theme) = self.start.wears();
         if before != (language, theme) {
             ports::remember(language, theme);

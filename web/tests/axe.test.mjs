@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import axe from 'axe-core';
-import { becomes, drawn, inFlight, openPage, stands, together } from './support/browser.mjs';
+import { becomes, drawn, inFlight, openPage, stands, together, openTool } from './support/browser.mjs';
 import { breaks } from './support/broken.mjs';
 
 const here = together();
@@ -27,8 +27,8 @@ const STATES = {
   'with the keys': press('?'),
   'with the settings': press('o'),
   'with the scenario': tool('text'),
-  'with the status': tool('status'),
-  'with the search': tool('find'),
+  'with the status': (page) => openTool(page, 'Status'),
+  'with the search': tool('analyze'),
   'with a server frozen': press('2', 'z'),
   'with a broken property': breaks,
   'with the branches': press('b'),

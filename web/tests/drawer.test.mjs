@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, settles, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, settles, together, openTool } from './support/browser.mjs';
 
 const here = together();
 
@@ -146,7 +146,7 @@ test('a rule is found, switched off and put back; what became of it is said', as
   const watched = await open(t);
   const { page } = watched;
   await page.locator('.stage .is-leader').first().waitFor();
-  await tool(page, 'Rules').click();
+  await openTool(page, 'Rules');
   await page.locator('.drawer', { hasText: '98 rules' }).waitFor();
   assert.equal(await page.locator('.rule').count(), 0);
   // By chapter, by kind, by words.
@@ -185,7 +185,7 @@ test('the run that breaks without a rule is opened, stops where it breaks and te
   await page.locator('.stage .is-leader').first().waitFor();
   await page.keyboard.press('1');
   await page.keyboard.press('c');
-  await tool(page, 'Rules').click();
+  await openTool(page, 'Rules');
   await page.locator('.seek input').fill('up-to-date-log');
   await page.getByRole('button', { name: 'See the counterexample' }).click();
   await page.locator('.speed input').fill('30');
@@ -379,7 +379,7 @@ test('the status of a server says how it is, and is copied', async (t) => {
   // The others have to hear the new leader first.
   await page.keyboard.press(' ');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await tool(page, 'Status').click();
+  await openTool(page, 'Status');
   const fact = async (name) => {
     await drawn(page);
     return page.locator('.facts div').filter({ hasText: name }).locator('dd').textContent();
@@ -409,7 +409,7 @@ test('the cluster over time is drawn up to now, and pressing a plot goes there',
     await page.locator('[data-name=console]').blur();
     for (let steps = 0; steps < 30; steps += 1) await page.keyboard.press('ArrowRight');
   }
-  await tool(page, 'Status').click();
+  await openTool(page, 'Status');
   const plot = (name) => page.getByRole('img', { name: new RegExp(`^${name}: `) });
   assert.match(await plot('Elections').getAttribute('aria-label'), /: 2 started, 1 won$/);
   assert.match(await plot('Commit latency').getAttribute('aria-label'), /: \d+\/\d+ ms$/);

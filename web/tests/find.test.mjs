@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, together } from './support/browser.mjs';
+import { openPage, together, openTool } from './support/browser.mjs';
 
 const here = together();
 
@@ -10,7 +10,7 @@ test('a rule is switched off, and within seconds there is a run that shows what 
   const watched = await openPage(here.browser, here.dist.lab, { ready: '.stage .server' });
   t.after(() => watched.close());
   const { page } = watched;
-  await page.getByRole('button', { name: 'Find', exact: true }).click();
+  await openTool(page, 'Find');
   await page.getByRole('combobox', { name: 'Rule to disable' }).selectOption('commits');
   await page.locator('.found .breaks').waitFor();
   assert.match(await page.locator('.drawer footer p').textContent(), /clusters/);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
 import { marked } from './support/marked.mjs';
 
 const here = together();
@@ -109,7 +109,7 @@ const isInSight = (element) => {
 for (const [width, height] of [[1280, 585], [1366, 650]]) {
   test(`beside an open tool every answer is in sight, and so is a mistake, at ${width}×${height}`, async (t) => {
     const { page, button, noErrors } = await open(t, '#lesson/way-of-a-command;lab', { width, height });
-    await button('Rules').click();
+    await openTool(page, 'Rules');
     await page.locator('.answers button').first().waitFor();
     for (const answer of await page.locator('.answers button').all()) {
       assert.ok(await answer.evaluate(isInSight), await answer.textContent());

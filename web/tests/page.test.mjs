@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { drawn, inFlight, launch, openPage, serveDist } from './support/browser.mjs';
+import { drawn, inFlight, launch, openPage, serveDist, openTool } from './support/browser.mjs';
 
 const REAL_TIME = '30';
 const LEADER = '.stage .is-leader';
@@ -410,7 +410,7 @@ test('a word tells its meaning when it is pressed, and the search among the rule
   await page.locator('.notices').getByText('applied: Executed by a server\'s state machine, which happens only after the entry is committed.').waitFor();
   const inNote = page.locator('.lesson .note .word').first();
   assert.ok((await inNote.getAttribute('title')).endsWith('.'));
-  await button('Rules').click();
+  await openTool(page, 'Rules');
   await page.getByRole('searchbox').fill('noop');
   await page.locator('.explained').getByText('An entry without a command.').waitFor();
   await clean();

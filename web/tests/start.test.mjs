@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, launch, passes, servePages, stands, together } from './support/browser.mjs';
+import { becomes, launch, passes, servePages, stands, together, openTool } from './support/browser.mjs';
 
 const here = together();
 
@@ -198,7 +198,7 @@ test('what needs the rest of the program before it has arrived gets it at once',
   await page.goto(here.dist.url);
   await page.locator('.front:not(.is-painted)').waitFor();
   await page.getByRole('button', { name: 'Open the lab' }).click();
-  await page.getByRole('button', { name: 'Rules', exact: true }).click();
+  await openTool(page, 'Rules');
   await page.locator('.drawer').getByText('Leader election').waitFor();
   assert.deepEqual([asked, errors], [1, []]);
   await page.waitForFunction(() => window.retries.length === 1);
@@ -226,7 +226,7 @@ test('where the Korean texts cannot be had, who chooses Korean goes on in Englis
   await page.goto(here.dist.lab);
   await page.locator('[data-name=server-S1]').waitFor();
   await page.locator('header select').selectOption({ label: '한국어' });
-  await page.getByRole('button', { name: 'Rules', exact: true }).click();
+  await openTool(page, 'Rules');
   await page.locator('.drawer').getByText('Leader election').waitFor();
   await page.unroute('**/*_ko.wasm');
   await page.locator('header select').selectOption({ label: '한국어' });

@@ -217,7 +217,7 @@ test('two playgrounds live in one document, and nothing in them has an id', asyn
   await other.locator('[data-name=server-S2]').click();
   assert.equal(await one.locator('.inspector').count(), 0);
   assert.equal(await other.locator('.inspector h3').textContent(), 'S2');
-  for (const tool of ['settings', 'text', 'status']) {
+  for (const tool of ['settings', 'text', 'analyze']) {
     await other.locator(`[data-name=tool-${tool}]`).click();
     assert.equal(await one.locator('.drawer').count(), 0);
     assert.equal(await page.locator('.playground [id]').count(), 0, tool);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { DIST, openPage, servePages, together } from './support/browser.mjs';
+import { DIST, openPage, servePages, together, openTool } from './support/browser.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -73,7 +73,7 @@ test('saved by Share, it opens from a disk at the same moment, searches, and is 
   assert.equal(await engine(copy.page), expected);
   // A search starts threads of its own, which come out of the file too.
   await copy.page.keyboard.press('Escape');
-  await copy.page.getByRole('button', { name: 'Find', exact: true }).click();
+  await openTool(copy.page, 'Find');
   await copy.page.getByRole('combobox', { name: 'Rule to disable' }).selectOption('commits');
   await copy.page.locator('.found .breaks').waitFor();
   const second = join(made, 'second.html');

@@ -59,6 +59,12 @@ impl Attempt {
         script.acts.retain(|cue| cue.at <= at);
         let mut attempt = Self::new(script, None);
         attempt.play(at);
+        // The search needs messages and timers that happen by themselves.
+        if let Some(act) =
+            sim::internal::set_manual(false).filter(|_| attempt.run.world().settings().manual)
+        {
+            attempt.perform(act);
+        }
         let switch = Setting::ALL.iter().find(|row| matches!(row.unsaid, Amount::Rules(_)))?;
         let before = attempt.run.world().settings().raft.off;
         let off = before.iter().chain(off.iter()).collect();

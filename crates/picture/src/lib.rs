@@ -19,6 +19,7 @@ mod moving;
 mod palette;
 mod parts;
 mod pen;
+mod pins;
 #[cfg(feature = "png")]
 mod png;
 mod roles;
@@ -38,6 +39,7 @@ use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
+use view::internal::Pinned;
 use view::internal::captioned;
 use view::msg::Msg;
 use view::stage::{Plan, Scene};
@@ -120,7 +122,7 @@ impl Picture {
         self.check()?;
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
-        store.dispatch(Msg::Columns(logs::columns(width)));
+        logs::fit(&mut store, width);
         if self.panels.contains(&Panel::Timeline) {
             store.dispatch(Msg::Fit);
         }
@@ -130,6 +132,7 @@ impl Picture {
         let mut pen = Pen::new(palette, frame.language);
         let scene = stage.map(|plan| staged(&store, plan));
         self.panels(&mut pen, &frame, &motion, scene.as_ref());
+        Pinned::of(&store).iter().for_each(|it| pins::draw(&mut pen, it, width));
         let size = (width, pen.height() + 10.0);
         let said = in_words(&frame);
         Ok(whole(&frame, palette, (&motion.clock, &said), &pen.into_text(), size))

@@ -7,7 +7,9 @@ use scenario::say;
 use sim::Standing;
 use view::frame::{Cell, Frame, LogRow};
 use view::geometry::Round;
+use view::msg::Msg;
 use view::shapes::CROWN;
+use view::store::Store;
 
 /// The width of a server's name and commit index, and the minimum width of a cell.
 const NAME: f64 = 54.0;
@@ -17,9 +19,19 @@ const GAP: f64 = 3.0;
 const ROW: f64 = 28.0;
 const HEAD: f64 = 24.0;
 
-/// The number of indexes for which there is room.
-pub(crate) fn columns(width: f64) -> usize {
-    (((width - 2.0 * Picture::MARGIN - NAME - COMMIT + GAP) / (CELL + GAP)) as usize).max(3)
+/// The minimum width of a cell that shows only its term.
+const TERM: f64 = 17.0;
+/// The narrowest cell that shows a command.
+const NARROWEST_COMMAND: f64 = 42.0;
+
+/// Sets the number of columns: those for whole entries if the logs fit, otherwise narrower ones for terms.
+pub(crate) fn fit(store: &mut Store, width: f64) {
+    let count = |cell: f64| {
+        (((width - 2.0 * Picture::MARGIN - NAME - COMMIT + GAP) / (cell + GAP)) as usize).max(3)
+    };
+    let needed =
+        usize::try_from(Frame::of(store).logs.last.0).unwrap_or(usize::MAX).saturating_add(1);
+    store.dispatch(Msg::Columns(needed.clamp(count(CELL), count(TERM))));
 }
 
 pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
@@ -74,6 +86,11 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
             ),
             &held,
         );
+    }
+    if Index(1) < logs.first {
+        pen.part("hidden");
+        let look = format!("x=\"14\" y=\"{}\" fill=\"{}\"", (top + 15.0).px(), palette.muted);
+        pen.element("text", &look, &format!("‹{}", logs.first.0 - 1));
     }
     pen.part("logs end");
     pen.raw("</g>");
@@ -143,6 +160,13 @@ fn draw_cell(
     };
     let dashes = if cell.is_durable { dashes } else { "1.500 2.500" };
     pen.raw(&format!("<rect {place} fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"1.4\" stroke-dasharray=\"{dashes}\"/>"));
+    if width < NARROWEST_COMMAND {
+        let (x, y, ink) = ((x + width / 2.0).px(), (y + 17.0).px(), palette.ink);
+        let look = format!(
+            "x=\"{x}\" y=\"{y}\" text-anchor=\"middle\" font-weight=\"600\" fill=\"{ink}\""
+        );
+        return pen.element("text", &look, &cell.term.0.to_string());
+    }
     let (line, weight) = (
         if cell.conflicts { "line-through" } else { "none" },
         if cell.is_configuration { 700 } else { 400 },

@@ -8,14 +8,14 @@ use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
 use crate::stage::{Look, Room};
-use crate::{NoPicture, Picture, cluster, in_words, logs, palette, staged, whole};
+use crate::{NoPicture, Picture, cluster, in_words, logs, palette, pins, staged, whole};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
-use view::internal::{Mark, marks};
+use view::internal::{Mark, Pinned, marks};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -141,9 +141,9 @@ impl Scenes {
         let panels = order.into_iter().filter(|panel| picture.panels.contains(panel)).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
         let mut store = store.clone();
-        store.dispatch(Msg::Columns(logs::columns(width)));
         // The logs show what they show at the end.
         go(&mut store, until);
+        logs::fit(&mut store, width);
         let first = Frame::of(&store).logs.first;
         store.dispatch(Msg::ScrollLogs(Some(first)));
         go(&mut store, from);
@@ -168,6 +168,7 @@ impl Scenes {
             scene.stage.servers.iter_mut().for_each(|actor| actor.waited = None);
         }
         self.picture.panels(&mut pen, frame, motion, stage.as_ref());
+        Pinned::of(&self.store).iter().for_each(|it| pins::draw(&mut pen, it, self.picture.width));
         pen
     }
 

@@ -6,12 +6,11 @@ use sim::Standing;
 use view::decimal;
 use view::frame::{EdgeView, Frame};
 use view::geometry::{Anchor, Diagram, EdgeLine, LINE, Round, Size, Stand, text_width};
+use view::internal::{Chip, chips};
 
 /// The height of the diagram, as in an embedded playground.
 const HEIGHT: f64 = 210.0;
 const UPRIGHT: f64 = 340.0;
-/// From one chip to the next.
-const CHIP: f64 = 28.0;
 /// The sign at which a language allows a line break.
 const BREAK: char = '¶';
 
@@ -125,33 +124,24 @@ fn stand(pen: &mut Pen, stand: Stand, frame: &Frame) {
     let dashes = if stand.standing == Standing::Down { "4 4" } else { "" };
     pen.raw(&format!("<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-dasharray=\"{dashes}\"/>", rect.x.px(), rect.y.px(), rect.width.px(), rect.height.px(), palette.empty, palette.strong));
     let (x, y, anchor) = if is_low {
-        (rect.x + 12.0, rect.y + 17.5, "start")
+        (rect.x + 7.0, rect.y + 17.5, "start")
     } else {
-        (rect.x + rect.width / 2.0, rect.y + 18.0, "middle")
+        (rect.x + rect.width / 2.0, rect.y + 17.0, "middle")
     };
     let name = pen.language().part("standing", stand.standing.id(), 0);
     pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" font-size=\"13\" font-weight=\"600\" fill=\"{}\"", x.px(), y.px(), palette.ink), name);
     let here: Vec<_> =
         frame.roles.servers.iter().filter(|(_, standing, _)| *standing == stand.standing).collect();
-    let room = if is_low { (rect.width - 62.0).min(60.0) } else { rect.width - 8.0 };
-    let step = CHIP.min(room / here.len().max(1) as f64);
-    let wide = step * here.len() as f64 - 3.0;
-    let (left, top) = if is_low {
-        (rect.x + rect.width - 5.0 - wide, rect.y + (rect.height - 18.0) / 2.0)
-    } else {
-        (rect.x + (rect.width - wide) / 2.0, rect.y + 25.0)
-    };
-    for (place, (id, _, term)) in here.iter().enumerate() {
-        let x = left + step * place as f64;
-        pen.raw(&format!(
-            "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"18\" rx=\"4\" fill=\"{}\"/>",
-            x.px(),
-            top.px(),
-            (step - 3.0).px(),
-            palette.term(*term).solid
-        ));
-        if 20.0 <= step {
-            pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"11.500\" font-weight=\"700\" fill=\"{}\"", (x + (step - 3.0) / 2.0).px(), (top + 13.0).px(), palette.on_solid), &id.to_string());
-        }
+    let ids: Vec<_> = here.iter().map(|(id, ..)| *id).collect();
+    for ((.., term), Chip { rect, label }) in here.iter().zip(chips(stand, &ids)) {
+        let [x, y, width, height] = [rect.x, rect.y, rect.width, rect.height].map(Round::px);
+        let fill = palette.term(*term).solid;
+        pen.raw(&format!("<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"3\" fill=\"{fill}\"/>"));
+        let (x, y) = ((rect.x + rect.width / 2.0).px(), (rect.y + rect.height / 2.0 + 4.0).px());
+        let look = format!(
+            "x=\"{x}\" y=\"{y}\" text-anchor=\"middle\" font-size=\"11\" font-weight=\"700\" fill=\"{}\"",
+            palette.on_solid
+        );
+        pen.element("text", &look, &label);
     }
 }

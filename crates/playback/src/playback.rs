@@ -8,7 +8,7 @@ use crate::state::pair::Pair;
 use crate::state::undo::Deeds;
 use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
-use scenario::{Change, Comparison, Scenario};
+use scenario::{Change, Comparison, Moment, Pin, Scenario};
 use sim::{
     Account, Act, Amount, Bounds, BranchId, History, Script, Setting, SettingAct, Sorted, Time,
     Timeline,
@@ -26,6 +26,10 @@ pub struct Playback {
     /// The destination, while it is too far away to be reached at once.
     pub(crate) heading: Option<Heading>,
     pub(crate) lesson: Option<Lesson>,
+    /// The branch that the lesson's notes are about.
+    pub(crate) home: BranchId,
+    /// The pins that a person chose, with the moment of the `pin` line that they replace.
+    pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
     pub(crate) names: Sorted<BranchId, String>,
     pub(crate) own: Deeds,
@@ -46,6 +50,8 @@ impl Playback {
             unnamed: None,
             heading: None,
             lesson: None,
+            home: BranchId::default(),
+            pins: None,
             explanation: Explanation::default(),
             names: Sorted::new(),
             own: Deeds::default(),
@@ -142,6 +148,9 @@ impl Playback {
             return log.trace.end();
         }
         let branch = self.timeline.branch();
+        if let Some(step) = self.step_before(Time::NEVER) {
+            return step;
+        }
         let written = self.lesson.as_ref().filter(|_| !self.lesson_is_left());
         let end = written.map_or_else(
             || {

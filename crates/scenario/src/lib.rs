@@ -52,6 +52,7 @@ pub use model::cost::{Cost, Metric, cost_of_one};
 pub use model::expect::{Claim, Expect, Fact, RequestFate, SourceLine};
 pub use model::marked::Marked;
 pub use model::moment::Moment;
+pub use model::pin::{Pin, Variable};
 pub use model::scenario::{Note, Scenario};
 pub use model::teaching::{Answer, Choice, Goal, Question, Teaching};
 pub use open::{OpenError, OpenedRun, Run, open};

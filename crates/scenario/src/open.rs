@@ -114,10 +114,15 @@ pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
     // The browser's own part, which names a passage of a page.
     let fragment = plain(fragment.split(":~:").next().unwrap_or_default());
     if let Some(text) = fragment.strip_prefix(TEXT) {
+        let (mut text, mut shown) = (text, Vec::new());
+        while let Some((before, word)) = text.rsplit_once(';').filter(|(_, word)| is_option(word)) {
+            shown.insert(0, word.to_owned());
+            text = before;
+        }
         // One that was encoded as a whole has its spaces already.
         let is_plain = text.contains(char::is_whitespace) && !text.contains("%20");
         let text = if is_plain { text.replace("%25", "%") } else { unescaped(text) };
-        return Ok(OpenedRun { run: scenario(&text)?, shown: Vec::new() });
+        return Ok(OpenedRun { run: scenario(&text)?, shown });
     }
     let fragment = fragment.replace("&amp;", "&");
     let (run, shown) = fragment.split_once(';').unwrap_or((&fragment, ""));
@@ -127,6 +132,19 @@ pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
 
 /// Before a scenario's text in an address.
 const TEXT: &str = "scenario/";
+
+/// True if the word is a view option. A note can contain `;` too, so other words belong to the scenario.
+fn is_option(word: &str) -> bool {
+    const NAMES: &str =
+        "lab why logs client lesson roles settings network rules compare text status find log";
+    let is_server = |name: &str| name.strip_prefix('S').is_some_and(|it| it.parse::<u8>().is_ok());
+    let is_word = word.bytes().all(|it| it.is_ascii_alphanumeric() || b".-".contains(&it));
+    let first = word.split(['.', '-']).next().unwrap_or_default();
+    is_word
+        && (NAMES.split(' ').any(|it| it == word)
+            || word.starts_with("pin.")
+            || is_server(first) && !word.ends_with('.'))
+}
 
 /// True if `text` is a scenario, perhaps without its first line. A line of a scenario has a space
 /// behind its first word, and no address has one there.

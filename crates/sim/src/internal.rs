@@ -1,14 +1,20 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
 pub use crate::cluster::console::Stamped;
+pub use crate::cluster::manual::STEP;
+pub use crate::records::mark::is_routine;
 
+use crate::act::{Act, SettingAct};
 use crate::check::liveness;
+use crate::network::message::MessageId;
+use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::program::{Fault, Note};
 use crate::records::history::History;
 use crate::records::mark::Marker;
 use crate::server::standing::RoleChange;
 use crate::server::state::Server;
+use crate::settings::setting::{Amount, Setting};
 use crate::time::Time;
 
 /// The recent console output of user servers, oldest first.
@@ -57,4 +63,40 @@ pub fn add_change(history: &mut History, change: RoleChange) {
 /// Appends a marker to the history of an imported log.
 pub fn add_marker(history: &mut History, marker: Marker) {
     history.add_marker(marker);
+}
+
+/// The time at which manual mode was switched on; none in automatic mode.
+#[must_use]
+pub const fn manual_since(world: &World) -> Option<Time> {
+    if world.settings().manual { Some(world.cluster.manual.since) } else { None }
+}
+
+/// The acts in manual mode, each with its time and its record.
+#[must_use]
+pub fn steps(history: &History) -> &[(Time, u64)] {
+    &history.steps
+}
+
+/// The contents of a message that was sent in this record, which is replayed for that.
+#[must_use]
+pub fn sent(timeline: &Timeline, record: u64, id: MessageId) -> Option<raft::Message> {
+    let mut run = timeline.run_before(record);
+    while run.world().record().number < record {
+        run.step(timeline.branch().script(), Time::NEVER)?;
+    }
+    run.world().cluster.queue.find(id).map(|it| it.message.clone())
+}
+
+/// The mode that an act switches to, if it does: true for manual.
+#[must_use]
+pub fn switches_manual(act: &Act) -> Option<bool> {
+    let Act::Setting(SettingAct::Set((setting, amount))) = act else { return None };
+    (setting.name == "manual").then_some(*amount == Amount::Switch(true))
+}
+
+/// The act that switches manual mode on or off.
+#[must_use]
+pub fn set_manual(is_on: bool) -> Option<Act> {
+    let setting = Setting::ALL.iter().find(|it| it.name == "manual")?;
+    Some(SettingAct::Set((setting, Amount::Switch(is_on))).into())
 }

@@ -27,7 +27,9 @@ pub const WRITTEN: u64 = 20;
 const OF_RAFT: u64 = 220;
 /// The last run of Paxos. Those after it are of Raft again, and repair losses.
 const OF_PAXOS: u64 = 240;
-const RUNS: u64 = 255;
+/// The last run that is automatic throughout. Those after it start in manual mode, and switch three times.
+const AUTOMATIC: u64 = 255;
+const RUNS: u64 = 260;
 const ACTS: u64 = 100;
 
 /// The digest at [`END`] of the run of this seed.
@@ -62,6 +64,8 @@ fn script(seed: u64) -> Script {
         }
         let act = if seed <= WRITTEN {
             Some(act(run.world(), count, draw))
+        } else if AUTOMATIC < seed && count % 30 == 29 {
+            crate::internal::set_manual(!run.world().settings().manual)
         } else {
             any_act(run.world(), count, draw)
         };
@@ -97,6 +101,7 @@ fn settings(seed: u64) -> Settings {
         own: None,
         repairs_losses: false,
         revision: 0,
+        manual: false,
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
             eager_commit: nth(&[1, 0], 2) == 1,
@@ -149,6 +154,7 @@ fn any_settings(seed: u64) -> Settings {
     }
     settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
     settings.repairs_losses = OF_PAXOS < seed;
+    settings.manual = AUTOMATIC < seed;
     settings.revision = u32::from(UNREVISED < seed);
     settings
 }
@@ -204,8 +210,8 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // Three settings never change in a run, and their rows leave the older runs as they are.
-                let later = ["raft paxos", "raft repair-losses", "revision"];
+                // These rows leave the older runs as they are.
+                let later = ["raft paxos", "raft repair-losses", "revision", "manual"];
                 let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))

@@ -49,7 +49,12 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::page::{LogReport, Page};
+    pub use crate::frame::manual_keys::manual_key;
+    pub use crate::frame::pending::{Pending, PendingMessage};
+    pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
+    pub use crate::frame::table::Table;
+    pub use crate::geometry::chips::{Chip, chips};
+    pub use crate::page::{LogReport, Page, Sharing};
     pub use crate::route::{Location, Route};
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::telling::captioned;

@@ -1,6 +1,9 @@
 //! Everything that the lab shows at one moment, as one value.
 
-use crate::frame::{Annex, Frame};
+use crate::frame::pending::Pending;
+use crate::frame::pins::Pinned;
+use crate::frame::table::Table;
+use crate::frame::{Annex, Frame, seldom};
 use crate::stage::Telling;
 use crate::state::choice::Tool;
 use crate::state::staging::Screen;
@@ -27,8 +30,33 @@ pub struct Page {
     pub log: Option<Rc<LogReport>>,
     /// True if an imported log violates a property; a warning is not enough.
     pub is_violated: bool,
+    /// The events to choose from, in manual mode.
+    pub pending: Option<Rc<Pending>>,
+    /// The pinned values.
+    pub pinned: Option<Rc<Pinned>>,
+    /// The layout of the log table.
+    pub table: Table,
+    /// The same for the compared run.
+    pub other_table: Table,
+    /// The pinned values of the compared run.
+    pub other_pinned: Option<Rc<Pinned>>,
+    /// The text of the note that is being written.
+    pub note: Option<String>,
+    /// The choices in the Share dialog.
+    pub sharing: Sharing,
+    /// True if a lesson is presented in the lab.
+    pub presents_lab: bool,
     /// The recent console output of user servers, within the timeline's window.
     pub console: Vec<Stamped<Note>>,
+}
+
+/// The parts of the Share dialog that its released type lacks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sharing {
+    /// True if the link opens in the lab; none if the stage cannot show the run.
+    pub in_lab: Option<bool>,
+    /// True if the scenario editor has changes that the link lacks.
+    pub has_draft: bool,
 }
 
 /// The verdict on the cluster of an imported log.
@@ -51,17 +79,37 @@ impl Page {
         let frame = Frame::of(store);
         // The drawer and a lesson share the place of the second run.
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
+        let other = has_room.then(|| store.of_other(of_other)).flatten();
+        let (other, (other_table, other_pinned)) =
+            other.map_or_else(Default::default, |(frame, rest)| (Some(frame), rest));
         Self {
             annex: Rc::new(Annex::of(store)),
             telling: Telling::of(store, &frame),
             screen: store.screen(),
-            other: has_room.then(|| store.of_other(Frame::of)).flatten().map(Rc::new),
+            other,
+            other_table,
+            other_pinned,
+            pending: store.play.is_manual().then(|| seldom(|| Rc::new(Pending::of(store)))),
+            pinned: Pinned::of(store).map(Rc::new),
+            table: Table::of(store, &frame.logs),
+            note: store.note.clone(),
+            sharing: Sharing {
+                in_lab: (frame.dialog.is_some() && store.fits_stage()).then(|| store.shares_lab()),
+                has_draft: store.drawer.draft.is_some(),
+            },
+            presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
             log: log_report(store).map(Rc::new),
             is_violated: store.open_trace().is_some_and(|it| !it.broken().is_empty()),
             console: console(store),
             frame: Rc::new(frame),
         }
     }
+}
+
+fn of_other(store: &Store) -> (Rc<Frame>, (Table, Option<Rc<Pinned>>)) {
+    let frame = Frame::of(store);
+    let table = Table::of(store, &frame.logs);
+    (Rc::new(frame), (table, Pinned::of(store).map(Rc::new)))
 }
 
 fn log_report(store: &Store) -> Option<LogReport> {

@@ -37,7 +37,8 @@ impl Route {
         let is_alone = !is_framed && Embed::of(query).is_none();
         let ends_word =
             |rest: &str| !rest.bytes().next().is_some_and(|it| it.is_ascii_alphanumeric());
-        if is_alone && (name == start::ADDRESS || name.is_empty() && !has_run) {
+        let is_start = name == start::ADDRESS || start::question(name).is_some();
+        if is_alone && (is_start || name.is_empty() && !has_run) {
             Self::Front
         } else if fragment.strip_prefix(foreign::ADDRESS).is_some_and(ends_word) {
             Self::Exercise
@@ -65,6 +66,8 @@ mod tests {
             (Location { query: "?embed", ..at("start") }, Route::Lab),
             (at("lab;log"), Route::Lab),
             (at("lesson/clean-election"), Route::Lab),
+            (at("start/4"), Route::Front),
+            (at("start/5"), Route::Lab),
             (at("started"), Route::Lab),
             (at("owner"), Route::Lab),
             (at("own"), Route::Exercise),

@@ -9,7 +9,7 @@ use super::share::Drawn;
 use crate::dispatch::Dispatch;
 use crate::finder::Threads;
 use crate::logs::Follower;
-use crate::panel::{cluster, scrubber};
+use crate::panel::{cluster, note, scrubber};
 use crate::ports::{self, Listener};
 use crate::rest;
 use crate::shell::Shell;
@@ -134,6 +134,7 @@ impl Component for App {
                 if let (Pane::Embed, Some(host)) = (pane, &mut self.host) {
                     host.grow((size.height * ports::unit()).ceil() + FRAME_PX);
                 }
+                self.store.dispatch(Intent::LogWidth(self.sizes.logs.width as u32));
                 self.tell(ctx, Msg::Columns(self.sizes.columns()).into()) || before != self.sizes
             }
             Heard::Key(event) => self.press_key(ctx, &event),
@@ -206,6 +207,9 @@ impl App {
             .then(|| self.page.frame.inspector.as_ref()?.server)
             .flatten();
         let before = (!self.is_embedded && intent.is_deed()).then(|| self.store.visit());
+        if intent == Intent::BeginNote {
+            self.focus(ctx, note::FIELD.to_owned(), FOCUS_TRIES);
+        }
         let mut effects = self.store.dispatch(intent);
         let language = self.store.language();
         if language != self.page.frame.language && language != rest::usable(language) {

@@ -8,9 +8,12 @@ use crate::panel::button::{sign_button, tells};
 use crate::panel::part::Part;
 use crate::ports;
 use scenario::say;
+use sim::internal::set_manual;
 use std::rc::Rc;
 use view::choice::{Opening, Theme, Tool};
 use view::frame::{Annex, BranchView, Dialog};
+use view::intent::Intent;
+use view::internal::Sharing;
 use view::msg::{Ask, Msg};
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
@@ -30,6 +33,8 @@ pub(crate) struct Props {
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
     pub(crate) annex: Rc<Annex>,
+    pub(crate) sharing: Sharing,
+    pub(crate) is_manual: bool,
 }
 
 /// The one dialog element. It stays in the document, so that closing it gives the focus back to
@@ -97,7 +102,14 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
         Dialog::Lessons(view) => course(view, language, &props.dispatch),
         Dialog::Share { .. } => {
             let Props { film, engine, dispatch, .. } = props;
-            share(dialog, film.as_deref(), engine, language, dispatch, &props.annex)
+            share(
+                dialog,
+                film.as_deref(),
+                engine,
+                language,
+                dispatch,
+                (&props.annex, props.sharing),
+            )
         }
         Dialog::Text(text) => refused(text, language),
         Dialog::Help(keys) => help(keys),
@@ -110,7 +122,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
 fn menu(props: &Props) -> Html {
     let Props { language, theme, dispatch, .. } = props;
     let theme = *theme;
-    let item = |label: &'static str, lang: Option<&'static str>, msg: Msg| {
+    let item = |label: &'static str, lang: Option<&'static str>, msg: Intent| {
         let dispatch = dispatch.clone();
         let onclick = move |_: MouseEvent| {
             dispatch.emit(Msg::Close);
@@ -120,6 +132,11 @@ fn menu(props: &Props) -> Html {
     };
     let others = Language::ALL.iter().filter(|other| *other != language);
     let is_log = props.is_log;
+    let other_mode = if props.is_manual {
+        say!(language, "mode-to-auto")
+    } else {
+        say!(language, "mode-to-manual")
+    };
     let tools = if is_log {
         &[]
     } else if props.annex.is_foreign {
@@ -131,13 +148,17 @@ fn menu(props: &Props) -> Html {
         <>
             <p class="hint">{ VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>
             <ul class="choices">
-                { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
-                { item(say!(language, "log-open"), None, Msg::Drawer(Ask::Open(Tool::Log))) }
-                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(Ask::Open(*it)))) }
-                if !is_log { { item(say!(language, "branches"), None, Msg::Open(Opening::Branches)) } }
-                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help)) }
-                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme))) }
-                { for others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other))) }
+                if !is_log {
+                    { for set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into())) }
+                    { item(say!(language, "note-add"), None, Intent::BeginNote) }
+                }
+                { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
+                { item(say!(language, "log-open"), None, Msg::Drawer(Ask::Open(Tool::Log)).into()) }
+                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(Ask::Open(*it)).into())) }
+                if !is_log { { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) } }
+                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
+                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
+                { for others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into())) }
             </ul>
         </>
     }

@@ -7,6 +7,7 @@ use crate::dispatch::Dispatch;
 use crate::markup::html;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
+use crate::panel::pins::pinned;
 use crate::panel::scrubber::{EMBED, Scrubber};
 use crate::panel::why::why_line;
 use crate::scene::scene;
@@ -28,6 +29,7 @@ impl App {
         };
         let key = |place: u8| format!("{} {place}", language.code());
         let has_why = embed.panels.contains(&Panel::Tab(Tab::Why));
+        let has_logs = embed.panels.contains(&Panel::Tab(Tab::Logs));
         let class = classes!("embed", embed.is_readonly.then_some("is-readonly"));
         let raft = |place: u8| {
             let header = &frame.header;
@@ -59,6 +61,7 @@ impl App {
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
                 { for stage.map(|telling| self.embedded_stage(telling)) }
                 { for first.map(|panel| self.panel(panel)) }
+                { for self.page.pinned.as_ref().filter(|_| !has_logs).map(|it| pinned(it, language)) }
                 { self.menu() }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }

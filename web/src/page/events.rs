@@ -117,7 +117,7 @@ fn is_ours(event: &KeyboardEvent) -> bool {
     let presses = key == " " || key == "Enter";
     let slides =
         key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End";
-    let scrolls = slides && within(".log-scroll, .note, .requests, .peers");
+    let scrolls = slides && within(".log-scroll, .note, .requests, .peers, .pinned");
     !(presses && within("button, a, [role=button], summary")
         || slides && within("[type=range]")
         || scrolls)

@@ -4,6 +4,7 @@ use super::app::App;
 use crate::ports;
 use view::choice::Opening;
 use view::intent::Intent;
+use view::internal::manual_key;
 use view::keys::{self, Situation};
 use view::msg::Msg;
 use view::stage::Screen;
@@ -13,7 +14,7 @@ impl App {
     /// Handles a key. True if the page must be redrawn.
     pub(super) fn press_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         let key = self.key(event);
-        let intent = self.stage_key(&key).or_else(|| {
+        let intent = self.stage_key(&key).or_else(|| manual_key(&key, &self.store)).or_else(|| {
             // Out of the client's line, so that the page's keys work again.
             if key == "Escape" && ports::focus_is_within(".client") {
                 ports::release_focus(ports::Choosing::Left);
@@ -37,10 +38,17 @@ impl App {
 
     /// The meaning of a key that differs on the stage.
     fn stage_key(&self, key: &str) -> Option<Intent> {
-        if self.page.frame.dialog.is_some() || !self.page.annex.fits_stage {
+        let is_composing = self.page.frame.cluster.composing.is_some();
+        if self.page.frame.dialog.is_some()
+            || self.page.frame.lesson.is_none()
+            || self.is_embedded
+            || is_composing
+            || self.page.frame.menu.is_some()
+        {
             return None;
         }
-        Some(match (key, self.page.screen) {
+        let screen = if self.page.presents_lab { Screen::Present } else { self.page.screen };
+        Some(match (key, screen) {
             ("w" | "Escape", Screen::Present) => Intent::Screen(Screen::Stage),
             ("w", _) => Intent::Screen(Screen::Present),
             (_, Screen::Lab) => return None,

@@ -6,6 +6,7 @@ use super::notice::notice;
 use super::tabs;
 use crate::markup::html;
 use crate::panel::drawing::drawn;
+use crate::panel::note::note_form;
 use crate::panel::part::Part;
 use crate::panel::why::why_line;
 use view::choice::{Panel, Tab};
@@ -40,10 +41,10 @@ impl App {
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both)}>
+                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.presents_lab.then_some("is-enlarged"))}>
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
-                    { tabs::tabs(frame, &self.dispatch) }
+                    { tabs::tabs(frame, self.page.pending.is_some(), &self.dispatch) }
                     <div class="column story">
                         { self.panel(Panel::Tab(Tab::Roles)) }
                         { self.panel(Panel::Tab(Tab::Logs)) }
@@ -52,6 +53,7 @@ impl App {
                     { self.other_panels() }
                     <div class="column talk">
                         { self.panel(Panel::Tab(Tab::Lesson)) }
+                        { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }
                         { self.panel(Panel::Tab(Tab::Client)) }
@@ -59,6 +61,7 @@ impl App {
                 </main>
                 { self.panel(Panel::Timeline) }
                 { notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }
+                { for self.page.note.as_ref().map(|text| note_form(text, language, &self.dispatch)) }
                 { self.dialog() }
                 <p key={key(5)} class="unseen" role="status" aria-live="polite">
                     <span key={frame.announcement.clone()}>{ &frame.announcement }</span>

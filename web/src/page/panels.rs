@@ -12,11 +12,12 @@ use crate::panel::lesson::Lesson;
 use crate::panel::logs::Logs;
 use crate::panel::menu::Menu;
 use crate::panel::part::Part;
+use crate::panel::pending::PendingList;
 use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
 use crate::panel::why::Whys;
 use std::rc::Rc;
-use view::choice::{Panel, Tab};
+use view::choice::{Panel, Tab, Tool};
 use view::frame::Frame;
 use yew::prelude::*;
 
@@ -43,9 +44,12 @@ impl App {
                 let logs = Part::of(frame, |frame| &frame.logs);
                 let lamps = Part::of(frame, |frame| &frame.lamps);
                 let pair = Part::of(frame, |frame| &frame.pair);
+                let (page, is_other) = (&self.page, !Rc::ptr_eq(frame, &self.page.frame));
                 drawn(
                     "logs",
                     Logs {
+                        table: if is_other { &page.other_table } else { &page.table }.clone(),
+                        pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
                         logs,
                         pair,
                         lamps,
@@ -68,6 +72,8 @@ impl App {
                         words: self.page.annex.words.clone(),
                         exercise: self.page.annex.exercise.clone(),
                         fits_stage: self.page.annex.fits_stage,
+                        is_presented: self.page.presents_lab,
+                        pinned: self.page.pinned.clone(),
                     },
                 )
             }
@@ -116,13 +122,23 @@ impl App {
         )
     }
 
+    /// The pending events of manual mode.
+    pub(super) fn pending(&self) -> Html {
+        let Some(pending) = self.page.pending.clone() else { return Html::default() };
+        let pins = self.page.pinned.as_ref().map(|it| it.pins.clone()).unwrap_or_default();
+        let (language, dispatch) = (self.page.frame.language, self.dispatch.clone());
+        drawn("pending", PendingList { pending, pins, language, dispatch })
+    }
+
     pub(super) fn drawer(&self) -> Html {
         let frame = &self.page.frame;
         let (language, dispatch) = (frame.language, self.dispatch.clone());
         let drawer = Part::of(frame, |frame| &frame.drawer);
         let is_readonly = frame.embed.as_ref().is_some_and(|embed| embed.is_readonly);
         let (annex, report) = (Rc::clone(&self.page.annex), self.page.log.clone());
-        drawn("drawer", Drawer { drawer, is_readonly, language, dispatch, annex, report })
+        let offered = if annex.is_foreign { view::foreign::TOOLS } else { Tool::ALL };
+        let offered = if frame.embed.is_some() { &[] } else { offered };
+        drawn("drawer", Drawer { drawer, is_readonly, offered, language, dispatch, annex, report })
     }
 
     pub(super) fn menu(&self) -> Html {
@@ -138,7 +154,7 @@ impl App {
         html! {
             <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
-                annex={Rc::clone(&self.page.annex)}
+                annex={Rc::clone(&self.page.annex)} sharing={self.page.sharing} is_manual={self.page.pending.is_some()}
                 film={self.film.picture()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
         }
     }
@@ -155,7 +171,7 @@ impl App {
                 beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
                 console={self.page.console.clone()} size={self.sizes.tracks} strip={self.sizes.overview}
-                is_embedded={frame.embed.is_some()} {language} {dispatch} />
+                is_embedded={frame.embed.is_some()} is_log={frame.is_log} pending={self.page.pending.clone()} {language} {dispatch} />
         }
     }
 }

@@ -81,7 +81,11 @@ impl Root {
         let is_there = match &*self.shown.borrow() {
             // Each address of an exercise opens anew.
             None | Some(Shown::Own(_)) => false,
-            Some(Shown::Front(_)) => route == Route::Front,
+            Some(Shown::Front(front)) if route == Route::Front => {
+                front.send_message(front::Heard::Address);
+                true
+            }
+            Some(Shown::Front(_)) => false,
             Some(Shown::Lab(_)) => route == Route::Lab,
         };
         if !is_there {

@@ -13,6 +13,7 @@ use view::choice::{Panel, Shared, Tab, Theme};
 use view::film::Film;
 use view::frame::{Annex, Dialog, FilmView, PageFile};
 use view::intent::Intent;
+use view::internal::Sharing;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -58,7 +59,7 @@ pub(super) fn share(
     engine: &str,
     language: Language,
     dispatch: &Dispatch,
-    annex: &Annex,
+    (annex, sharing): (&Annex, Sharing),
 ) -> Html {
     let Dialog::Share { said, shared, copied, text, film, page } = dialog else {
         return Html::default();
@@ -92,7 +93,14 @@ pub(super) fn share(
                         { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), dispatch) }
                     </div>
                 }
+                if let Some(in_lab) = sharing.in_lab.filter(|_| shared != Shared::Html) {
+                    <div role="group" aria-label={say!(language, "share-view")}>
+                        { choice("", say!(language, "share-lab"), in_lab, Intent::ShareInLab(true), dispatch) }
+                        { choice("", say!(language, "share-stage"), !in_lab, Intent::ShareInLab(false), dispatch) }
+                    </div>
+                }
             </div>
+            if sharing.has_draft { <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p> }
             if let Some(view) = film {
                 { moving(view, picture, link, language, dispatch) }
             } else if let Some(page) = page {

@@ -6,6 +6,7 @@ use super::notice::notice;
 use crate::markup::html;
 use crate::panel::button::{button, tells};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
+use crate::panel::pins::pinned;
 use crate::panel::question::aims;
 use crate::panel::word::{told, word};
 use crate::scene::{AGAIN, glyph, scene};
@@ -42,6 +43,7 @@ impl App {
                     <div class="telling">
                         <h1>if let Some(number) = telling.number { <b>{ number.to_string() }</b>{ " " } }{ &lesson.title }</h1>
                         { self.text(telling, lesson) }
+                        { for self.page.pinned.as_ref().map(|it| pinned(it, language)) }
                         if !telling.status.is_empty() {
                             <p class="telling-status">{ &telling.status }</p>
                         }

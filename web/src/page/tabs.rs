@@ -11,7 +11,7 @@ use view::msg::Msg;
 use yew::prelude::*;
 
 /// The row of names. Where there is room for all panels, it is not drawn.
-pub(crate) fn tabs(frame: &Frame, dispatch: &Dispatch) -> Html {
+pub(crate) fn tabs(frame: &Frame, is_manual: bool, dispatch: &Dispatch) -> Html {
     let (shown, language, is_looking) = (frame.tab, frame.language, frame.is_looking);
     let selection = frame.inspector.as_ref().map(|inspector| {
         let name = inspector.server.map(|id| id.to_string());
@@ -21,8 +21,9 @@ pub(crate) fn tabs(frame: &Frame, dispatch: &Dispatch) -> Html {
     let tab = |tab: &Tab| {
         let tab = *tab;
         let (class, name) = (classes!("tab", class(tab)), language.part("panel", tab.id(), 0));
+        let name = if is_manual && tab == Tab::Why { say!(language, "pending-tab") } else { name };
         html! {
-            <button {class} aria-current={(tab == shown).then_some("true")}
+            <button key={name} {class} aria-current={(tab == shown).then_some("true")}
                 onclick={tells(dispatch, Msg::Show(tab))}>{ name }</button>
         }
     };

@@ -5,10 +5,12 @@ use super::drawing::Drawing;
 use super::part::Part;
 use crate::dispatch::Dispatch;
 use crate::markup::html;
+use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
-use scenario::say;
+use scenario::{Pin, say};
 use sim::{Act, ReadBy};
 use view::frame::{self, RequestState, RequestView};
+use view::intent::Intent;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -83,7 +85,7 @@ impl Drawing for Client {
 /// The choice of how a read is answered (thesis §6.4).
 fn reads(chosen: Option<ReadBy>, language: Language, dispatch: &Dispatch) -> Html {
     let all = [None].into_iter().chain(ReadBy::ALL.map(Some));
-    let button = |by: Option<ReadBy>| {
+    let one = |by: Option<ReadBy>| {
         let is_on = by == chosen;
         let says =
             by.map_or(say!(language, "through-log"), |by| language.part("choice", by.id(), 0));
@@ -93,21 +95,28 @@ fn reads(chosen: Option<ReadBy>, language: Language, dispatch: &Dispatch) -> Htm
     };
     html! {
         <div class="seek reads">
-            <div role="group" aria-label={say!(language, "answered-by")}>{ for all.map(button) }</div>
+            <div role="group" aria-label={say!(language, "answered-by")}>{ for all.map(one) }</div>
         </div>
     }
 }
 
-fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Html {
-    let class = match request.state {
+/// The classes of a request's outcome.
+pub(crate) const fn outcome_class(state: RequestState) -> &'static str {
+    match state {
         RequestState::Pending => "outcome is-pending",
         RequestState::Watching => "outcome is-watching",
         RequestState::Acknowledged => "outcome is-acknowledged",
         RequestState::Stale => "outcome is-stale",
         RequestState::Failed => "outcome is-failed",
         RequestState::Unknown => "outcome is-unknown",
+    }
+}
+
+fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Html {
+    let (class, id) = (outcome_class(request.state), request.id);
+    let pin = || {
+        button("plain small", say!(language, "pin"), Intent::Pin(Pin::Reply(Some(id.0))), dispatch)
     };
-    let id = request.id;
     let open = tells(dispatch, Msg::OpenRequest(id));
     html! {
         <li key={id.0} class={request.detail.is_some().then_some("is-open")}>
@@ -124,7 +133,7 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
             if let Some(unwatch) = &request.unwatch {
                 { action(unwatch, "×", say!(language, "unwatch"), dispatch) }
             }
-            if let Some(detail) = &request.detail { <p class="detail">{ detail }</p> }
+            if let Some(detail) = &request.detail { <p class="detail">{ detail }</p><span class="pin-it">{ pin() }</span> }
         </li>
     }
 }

@@ -29,13 +29,9 @@ pub(crate) const HEADING: &str = "drawer-heading";
 #[must_use]
 pub(crate) const fn button_of(tool: Tool) -> &'static str {
     match tool {
-        Tool::Settings => "tool-settings",
-        Tool::Rules => "tool-rules",
+        Tool::Settings | Tool::Network | Tool::Rules => "tool-settings",
         Tool::Text => "tool-text",
-        Tool::Network => "tool-network",
-        Tool::Status => "tool-status",
-        Tool::Find => "tool-find",
-        Tool::Compare => "tool-compare",
+        Tool::Find | Tool::Compare | Tool::Status => "tool-analyze",
         Tool::Log => "tool-log",
     }
 }
@@ -50,18 +46,47 @@ pub(crate) fn tools(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let tool = |tool: &Tool| {
-        let tool = *tool;
-        let is_open = open == Some(tool);
+    let button = |group: &&[Tool]| {
+        let first = group.iter().copied().find(|it| offered.contains(it))?;
+        // A second click closes the drawer, whichever tool of the group it shows.
+        let shown = open.filter(|it| group.contains(it));
+        let name = if group.contains(&Tool::Find) {
+            say!(language, "analyze")
+        } else {
+            language.part("panel", group[0].id(), 0)
+        };
+        Some(html! {
+            <button data-name={button_of(first)} class={classes!("plain", "tool", shown.map(|_| "is-open"))}
+                aria-pressed={shown.is_some().to_string()} disabled={why_not.is_some()} title={why_not}
+                onclick={tells(dispatch, Msg::Drawer(Ask::Open(shown.unwrap_or(first))))}>{ name }</button>
+        })
+    };
+    html! { <nav class="tools">{ for GROUPS.iter().filter_map(button) }</nav> }
+}
+
+/// The tools that share a button in the header. The drawer has a tab for each.
+const GROUPS: [&[Tool]; 3] = [
+    &[Tool::Settings, Tool::Network, Tool::Rules],
+    &[Tool::Text],
+    &[Tool::Find, Tool::Compare, Tool::Status],
+];
+
+fn group_of(tool: Tool) -> &'static [Tool] {
+    GROUPS.into_iter().find(|group| group.contains(&tool)).unwrap_or_default()
+}
+
+/// The tabs of the tools in the same group.
+fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatch) -> Html {
+    let group: Vec<Tool> =
+        group_of(open).iter().copied().filter(|it| offered.contains(it)).collect();
+    let tab = |tool: &Tool| {
+        let onclick = (*tool != open).then(|| tells(dispatch, Msg::Drawer(Ask::Open(*tool))));
         html! {
-            <button data-name={button_of(tool)} class={classes!("plain", "tool", is_open.then_some("is-open"))}
-                aria-pressed={is_open.to_string()} disabled={why_not.is_some()} title={why_not}
-                onclick={tells(dispatch, Msg::Drawer(Ask::Open(tool)))}>
-                { language.part("panel", tool.id(), 0) }
-            </button>
+            <button role="tab" class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
+                aria-selected={(*tool == open).to_string()} {onclick}>{ language.part("panel", tool.id(), 0) }</button>
         }
     };
-    html! { <nav class="tools">{ for offered.iter().map(tool) }</nav> }
+    html! { if 1 < group.len() { <div class="siblings" role="tablist">{ for group.iter().map(tab) }</div> } }
 }
 
 /// A card in the column of Why and Client; a sheet from below where there is no such column.
@@ -70,6 +95,8 @@ pub(crate) struct Drawer {
     pub(crate) drawer: Part<Option<DrawerView>>,
     /// True if the contents can only be read.
     pub(crate) is_readonly: bool,
+    /// The tools that can be opened.
+    pub(crate) offered: &'static [Tool],
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
     pub(crate) annex: Rc<Annex>,
@@ -90,7 +117,7 @@ impl Drawer {
         let (tool, is_wide) = (view.tool, view.is_wide);
         let tell = |msg: Msg| tells(dispatch, msg);
         html! {
-            <section class="panel drawer" aria-label={language.part("panel", tool.id(), 0)} key={tool.id()}>
+            <section class="panel drawer" aria-label={language.part("panel", tool.id(), 0)} key={button_of(tool)}>
                 <header>
                     <h2 data-name={HEADING} tabindex="-1">{ language.part("panel", tool.id(), 0) }</h2>
                     <p class="hint">{ language.part("panel", tool.id(), 1) }</p>
@@ -99,6 +126,7 @@ impl Drawer {
                         onclick={tell(Msg::Drawer(Ask::Widen(!is_wide)))}>{ "⇔" }</button>
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(Ask::Shut), dispatch) }
                 </header>
+                { siblings(tool, self.offered, *language, dispatch) }
                 { content(*is_readonly && tool != Tool::Status, match &view.content {
                     Content::Settings(view) => settings(view, *language, dispatch),
                     Content::Network(view) => network(view, *language, dispatch),

@@ -2,14 +2,17 @@
 
 use super::drawing::Drawing;
 use super::part::Part;
+use super::pins;
 use super::question::{goal, question};
 use super::word::told;
 use crate::dispatch::Dispatch;
 use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use scenario::{Word, say};
+use std::rc::Rc;
 use view::frame::LessonView;
 use view::intent::Intent;
+use view::internal::Pinned;
 use view::msg::Msg;
 use view::stage::Screen;
 use view::words::Language;
@@ -30,11 +33,16 @@ pub(crate) struct Lesson {
     pub(crate) exercise: Option<String>,
     /// True if the stage can show the lesson.
     pub(crate) fits_stage: bool,
+    /// True if it is presented in the lab.
+    pub(crate) is_presented: bool,
+    /// The pinned values, for screens on which the log table is another tab.
+    pub(crate) pinned: Option<Rc<Pinned>>,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self { lesson, language, dispatch, words, fits_stage, exercise } = self;
+        let Self { lesson, language, dispatch, words, fits_stage, exercise, is_presented, pinned } =
+            self;
         let tell = |msg: Msg| tells(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
@@ -52,12 +60,17 @@ impl Drawing for Lesson {
                     </span>
                     if *fits_stage {
                         { sign_button("plain icon small", say!(language, "stage-return"), "⤢", Intent::Screen(Screen::Stage), dispatch) }
+                    } else if *is_presented {
+                        { sign_button("plain icon small", say!(language, "stage-leave"), "⤡", Intent::Screen(Screen::Lab), dispatch) }
+                    } else {
+                        { sign_button("plain icon small present", say!(language, "stage-present"), "⤢", Intent::Screen(Screen::Present), dispatch) }
                     }
                     { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
                 <div data-name={NOTE} class={classes!("note", lesson.is_passing.then_some("is-passing"))} aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
                     if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p> }
+                    { for pinned.as_ref().map(|it| pins::pinned(it, *language)) }
                     if let Some(asked) = &lesson.question { { question(asked, *language, dispatch) } }
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {

@@ -1,10 +1,11 @@
 //! The logs: a table of servers and indexes.
 
 use super::broken::of_kind;
-use super::button::tells;
+use super::button::{choice, tells};
 use super::compare::{label, whose};
 use super::drawing::Drawing;
 use super::part::Part;
+use super::pins;
 use super::sign::sign;
 use super::word::named;
 use super::{standing_class, term_class};
@@ -13,7 +14,10 @@ use crate::markup::html;
 use raft::{Index, LogPosition, Term};
 use scenario::say;
 use sim::Standing;
+use std::rc::Rc;
 use view::frame::{self, Cell, Concern, LogRow};
+use view::intent::Intent;
+use view::internal::{Pinned, PinnedVariable, Table};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -27,6 +31,8 @@ pub(crate) struct Logs {
     pub(crate) logs: Part<frame::Logs>,
     pub(crate) pair: Part<Option<frame::Names>>,
     pub(crate) lamps: Part<frame::Lamps>,
+    pub(crate) table: Table,
+    pub(crate) pinned: Option<Rc<Pinned>>,
     /// The exception of a user server, which takes the place of the lamps.
     pub(crate) exception: Option<String>,
     /// True if they are known from a log, which tells nothing of disks and peers.
@@ -38,34 +44,77 @@ pub(crate) struct Logs {
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self { logs, pair, lamps, exception, is_log, language, back_to_code, dispatch } = self;
+        let Self {
+            logs,
+            pair,
+            lamps,
+            table,
+            pinned,
+            exception,
+            is_log,
+            language,
+            back_to_code,
+            dispatch,
+        } = self;
         let indexes = (logs.first.0..).take(logs.columns);
         let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
         // `nextIndex` and `matchIndex` are the leader's, so they have the colour of its term.
         let leaders = logs.rows.iter().filter(|row| row.standing == Standing::Leader);
         let term = leaders.map(|row| row.term).max().unwrap_or_default();
-        let row = |row: &LogRow| view(row, logs.first, term, *language);
+        let has_conflict =
+            logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
+        let variables = pinned.as_ref().map_or(&[][..], |it| &it.variables);
+        let row = |(place, row): (usize, &LogRow)| {
+            let values = variables.iter().filter_map(|it| it.values.get(place));
+            let values =
+                values.map(|it| html! { <td class="number is-pinned">{ pins::value(it) }</td> });
+            let beside = if variables.is_empty() {
+                volatile(row, *language)
+            } else {
+                html! { <>{ for values }</> }
+            };
+            let hidden = table.hidden.get(place).copied().unwrap_or_default();
+            view(row, (logs.first, hidden), term, beside, *language)
+        };
+        let pinned_head = |(it, width): (&PinnedVariable, &u32)| {
+            let class = format!("number is-pinned wide-{width}");
+            html! { <th key={it.name.clone()} {class} scope="col">{ &it.name }</th> }
+        };
+        let class = classes!(
+            table.is_compact.then_some("is-compact"),
+            (!table.has_store).then_some("lacks-store"),
+            table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
+        );
         html! {
             <section class="panel logs" aria-label={label(say!(language, "panel.logs"), pair.as_ref())}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
-                    { legend(*language, term, *is_log) }
+                    { legend(*language, term, *is_log, has_conflict) }
                     { scrolling(logs, *language, dispatch) }
+                    if table.is_crowded {
+                        { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
+                    }
+                    if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }
                 </div>
                 <div data-name={TABLE} class="log-scroll" tabindex="0" role="group" aria-label={say!(language, "panel.logs")}>
-                    <table translate="no">
+                    <table {class} translate="no">
                         <thead>
                             <tr>
                                 <td><span class="unseen">{ say!(language, "server") }</span></td>
                                 { for heads }
-                                <th class="number" scope="col">{ named("committed", say!(language, "commit"), *language) }</th>
-                                <th class="number" scope="col">{ named("applied", say!(language, "applied"), *language) }</th>
-                                <th class="stored" scope="col">{ named("store", say!(language, "store"), *language) }</th>
+                                if variables.is_empty() {
+                                    <th class="number" scope="col">{ named("committed", say!(language, "commit"), *language) }</th>
+                                    <th class="number applied" scope="col">{ named("applied", say!(language, "applied"), *language) }</th>
+                                    <th class="stored" scope="col">{ named("store", say!(language, "store"), *language) }</th>
+                                } else {
+                                    { for variables.iter().zip(&table.pinned).map(pinned_head) }
+                                }
                             </tr>
                         </thead>
-                        <tbody>{ for logs.rows.iter().map(row) }</tbody>
+                        <tbody>{ for logs.rows.iter().enumerate().map(row) }</tbody>
                     </table>
+                    { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {
                     <div class="lamps" role="alert"><button class="lamp is-broken" onclick={back_to_code.clone()}>{ "✗ " }{ says }</button></div>
@@ -78,10 +127,11 @@ impl Drawing for Logs {
 }
 
 /// The meaning of borders and marks, in the colour of the latest term.
-fn legend(language: Language, term: Term, is_log: bool) -> Html {
+fn legend(language: Language, term: Term, is_log: bool, has_conflict: bool) -> Html {
     let swatch = |class: &'static str| html! { <i class={classes!("swatch", class)} /> };
     html! {
         <p class={classes!("legend", term_class(term))}>
+            if has_conflict { <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span> }
             <span>{ swatch("is-committed") }{ named("committed", say!(language, "legend-solid"), language) }</span>
             <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
             if !is_log {
@@ -115,7 +165,14 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
     }
 }
 
-fn view(row: &LogRow, first: Index, leader: Term, language: Language) -> Html {
+/// A row. `hidden` counts its entries before and after the columns, and `beside` has the cells that follow them.
+fn view(
+    row: &LogRow,
+    (first, hidden): (Index, [u64; 2]),
+    leader: Term,
+    beside: Html,
+    language: Language,
+) -> Html {
     let compacted =
         row.snapshot.map_or(0, |last| last.index.next().0.saturating_sub(first.0)) as usize;
     let compacted = compacted.min(row.cells.len());
@@ -133,12 +190,25 @@ fn view(row: &LogRow, first: Index, leader: Term, language: Language) -> Html {
             <th scope="row">
                 { sign(row.standing, row.term, language) }
                 { row.id.to_string() }
+                if hidden != [0, 0] { { outside(hidden, language) } }
             </th>
             { for row.snapshot.filter(|_| 0 < compacted).map(|last| snapshot(last, compacted, language)) }
             { for cells }
-            { volatile(row, language) }
+            { beside }
         </tr>
     }
+}
+
+/// The number of a row's entries that are left and right of the table.
+#[inline(never)]
+fn outside([before, after]: [u64; 2], language: Language) -> Html {
+    let title = say!(language, "logs-hidden", count = before + after);
+    let text = match (before, after) {
+        (_, 0) => format!("‹{before}"),
+        (0, _) => format!("{after}›"),
+        _ => format!("‹{}›", before + after),
+    };
+    html! { <small key={text.clone()} class="outside" role="img" aria-label={title.clone()} {title}>{ text }</small> }
 }
 
 /// The entries that a snapshot replaced: one cell over their indexes, in the colour of the last
@@ -162,12 +232,12 @@ fn volatile(row: &LogRow, language: Language) -> Html {
         let gone = |class: &'static str| {
             html! { <td class={classes!(class, "is-gone")} title={say!(language, "volatile")}>{ "–" }</td> }
         };
-        return html! { <>{ gone("number") }{ gone("number") }{ gone("stored") }</> };
+        return html! { <>{ gone("number") }{ gone("number applied") }{ gone("stored") }</> };
     };
     html! {
         <>
             <td key={format!("commit {}", held.commit)} class="number">{ held.commit.0 }</td>
-            <td key={format!("applied {}", held.applied)} class="number">{ held.applied.0 }</td>
+            <td key={format!("applied {}", held.applied)} class="number applied">{ held.applied.0 }</td>
             <td key={format!("stored {}", held.store)} class="stored" title={held.store.clone()}>{ &held.store }</td>
         </>
     }

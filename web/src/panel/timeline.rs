@@ -6,10 +6,14 @@ mod transport;
 
 use crate::dispatch::Dispatch;
 use crate::markup::html;
-use crate::panel::button::{sign_button, tells};
+use crate::panel::button::{button, sign_button, tells};
+use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};
+use std::rc::Rc;
 pub(crate) use tracks::kind_class;
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon};
+use view::intent::Intent;
+use view::internal::Pending;
 
 use super::drawing::drawn;
 use super::part::Part;
@@ -53,6 +57,9 @@ pub(crate) struct Props {
     pub(crate) strip: Size,
     /// True if the page is embedded in another, which then keeps the wheel.
     pub(crate) is_embedded: bool,
+    pub(crate) is_log: bool,
+    /// The pending events, in manual mode.
+    pub(crate) pending: Option<Rc<Pending>>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
@@ -72,6 +79,8 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         size,
         strip,
         is_embedded,
+        is_log,
+        pending,
         language,
         dispatch,
     } = props;
@@ -93,8 +102,12 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
-            { transport(timeline, *language, dispatch) }
+            { transport(timeline, pending.as_deref().filter(|_| !is_embedded), *language, dispatch) }
             <div class="reach">
+                if !*is_embedded && !*is_log {
+                    { mode(pending.is_some(), *language, dispatch) }
+                    { button("small add-note", say!(language, "note-add"), Intent::BeginNote, dispatch) }
+                }
                 <Overview overview={overview.clone()} size={*strip} language={*language} dispatch={dispatch.clone()} />
                 if !timeline.branches.is_empty() {
                     <button class="small" onclick={tell(Msg::Open(Opening::Branches))}>
@@ -270,7 +283,7 @@ impl Fingers {
 fn touch(
     touch: Touch,
     surface: &NodeRef,
-    fingers: &std::rc::Rc<std::cell::RefCell<Fingers>>,
+    fingers: &Rc<std::cell::RefCell<Fingers>>,
     scale: Scale,
     width: f64,
     dispatch: &Dispatch,

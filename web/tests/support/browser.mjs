@@ -249,3 +249,14 @@ class Watch {
     return this.context.close();
   }
 }
+
+/**
+ * Opens a tool that shares its button in the header with others.
+ * @param {import('playwright-core').Page | import('playwright-core').Locator} page
+ * @param {'Network' | 'Rules' | 'Find' | 'Compare' | 'Status'} name
+ */
+export async function openTool(page, name) {
+  const group = page.locator(`[data-name=tool-${['Network', 'Rules'].includes(name) ? 'settings' : 'analyze'}]`);
+  if ((await group.getAttribute('aria-pressed')) === 'false') await group.click();
+  await page.getByRole('tab', { name, exact: true }).click();
+}

@@ -1,6 +1,6 @@
 // How soon the page finds a run that breaks what a rule is there for.
 
-import { openPage } from './browser.mjs';
+import { openPage, openTool } from './browser.mjs';
 
 const RULES = ['up-to-date-log', 'learns-commit', 'confirms-leadership', 'drops-log', 'one-change-at-a-time'];
 
@@ -14,7 +14,7 @@ export async function finding(browser, url) {
   for (const rule of RULES) {
     const watched = await openPage(browser, url, { ready: '.stage .server' });
     const { page } = watched;
-    await page.getByRole('button', { name: 'Find', exact: true }).click();
+    await openTool(page, 'Find');
     const choice = page.getByRole('combobox', { name: 'Rule to disable' });
     const start = performance.now();
     await choice.selectOption(rule);

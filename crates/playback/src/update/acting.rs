@@ -1,6 +1,7 @@
 //! Acts on the cluster, and undoing them.
 
 use crate::playback::Playback;
+use sim::internal::switches_manual;
 use sim::{Act, NotActed};
 
 /// The result of the acts that a person wished.
@@ -19,7 +20,8 @@ impl Playback {
         let (mut done, mut refused) = (Vec::new(), None);
         for act in acts {
             // Later acts of people stay, as a branch with this setting.
-            let acted = if matches!(act, Act::Setting(_)) {
+            let is_step = self.is_manual() || switches_manual(&act).is_some();
+            let acted = if matches!(act, Act::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
             } else {
                 self.timeline.act(act.clone())
@@ -28,6 +30,7 @@ impl Playback {
                 Ok(()) => {
                     done.push((self.timeline.record(), act));
                     refused = self.act_in_both().err().or(refused);
+                    self.finish_step();
                 }
                 Err(why) => refused = Some(why),
             }

@@ -47,15 +47,15 @@ impl Playback {
         }
         self.leave_passage();
         match to {
-            Destination::Time(time) => return self.head_for(time),
+            Destination::Time(time) => {
+                return self.head_for(self.step_before(time).unwrap_or(time));
+            }
             Destination::Record(record) => {
                 self.explanation.reopen();
                 self.timeline.seek_record(record);
             }
-            Destination::Next => {
-                self.timeline.step_forward();
-            }
-            Destination::Previous => self.timeline.step_back(),
+            Destination::Next => self.step_forward(),
+            Destination::Previous => self.step_back(),
             Destination::Event(kind, is_forward) => {
                 let here = self.timeline.record();
                 let found = if is_forward { self.next(kind, here) } else { self.last(kind, here) };
@@ -134,10 +134,12 @@ impl Playback {
         if let Some(log) = &mut self.log {
             return log.play_to(time);
         }
-        let done = self.timeline.play_to(time, most);
+        // After the last manual step nothing happens any more.
+        let end = self.step_before(Time::NEVER).filter(|end| *end <= time);
+        let done = self.timeline.play_to(end.unwrap_or(time), most);
         // Playing on from where a property broke is not stopped by the same again.
         let breaks = 0 < done && !self.timeline.world().record().followed.violations.is_empty();
-        self.end_passage() || breaks
+        self.end_passage() || breaks || end.is_some_and(|end| end <= self.timeline.now())
     }
 
     fn last(&self, kind: MarkKind, here: u64) -> Option<u64> {

@@ -2,10 +2,10 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::lesson::{Answered, Passage};
+use crate::state::lesson::{Answered, Lesson, Passage};
 use crate::update::opening::Opening;
-use scenario::{Choice, Goal, Language, Moment, Question, progress};
-use sim::{Act, BranchId, MarkKind, Time};
+use scenario::{Choice, Goal, Language, Moment, Question, Scenario, progress};
+use sim::{Act, MarkKind, Time};
 
 /// The effect of a press on Next.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ impl Playback {
         (lesson.passage, lesson.reached) = (None, None);
         if self.lesson_is_left() {
             self.end_comparison();
-            self.timeline.switch(BranchId::default());
+            self.timeline.switch(self.home);
         }
         self.head_for(at)
     }
@@ -90,7 +90,7 @@ impl Playback {
     /// True if the reader acted, so that another branch than the lesson's is shown.
     #[must_use]
     pub fn lesson_is_left(&self) -> bool {
-        self.own_branch() != BranchId::default()
+        self.own_branch() != self.home
     }
 
     /// Closes the panel of the lesson. One that has a name can be opened again by it; a scenario of the
@@ -145,9 +145,20 @@ impl Playback {
         lesson.scenario.notes.first()?;
         let fragment = match lesson.name {
             Some(name) => format!("lesson/{name}"),
-            None => Self::open(Opening::scenario(lesson.scenario.clone())).playback.fragment(),
+            None => Self::open(Opening::scenario(self.with_home_acts(lesson))).playback.fragment(),
         };
         (!fragment.is_empty()).then_some(fragment)
+    }
+
+    /// The lesson's scenario with the acts that its author has added since it was opened.
+    fn with_home_acts(&self, lesson: &Lesson) -> Scenario {
+        let mut scenario = lesson.scenario.clone();
+        let home = self.timeline.branches().get(self.home.0);
+        if let Some(home) = home.filter(|_| scenario.teaching.goals.is_empty()) {
+            scenario.script = home.script().clone();
+            scenario.end = scenario.end.max(scenario.last_named());
+        }
+        scenario
     }
 
     /// Notes the reader's answer to the open question. True if there is such an answer.

@@ -5,6 +5,8 @@ mod explanation;
 pub(crate) mod going;
 pub(crate) mod lesson;
 mod log;
+mod manual;
+mod notes;
 pub(crate) mod opening;
 mod own;
 mod pair;

@@ -5,6 +5,7 @@ use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use crate::state::pair::KeptPair;
 use crate::state::undo::{Deeds, KeptDeeds};
+use scenario::Pin;
 use scenario::link::{self, Reached, ShareLink};
 use serde::{Deserialize, Serialize};
 use sim::{Branch, BranchId, ENGINE_VERSION, Kept, Time, Timeline};
@@ -37,6 +38,20 @@ pub struct Visit {
     /// True if its servers ran somebody's own code, without which it is another run.
     #[serde(default)]
     pub(crate) is_foreign: bool,
+    /// The branch that the notes are about.
+    #[serde(default)]
+    pub(crate) home: usize,
+    /// The pins that a person chose, as options of an address.
+    #[serde(default)]
+    pub(crate) pins: Option<Vec<String>>,
+    /// The text in the scenario editor, if it has not been run.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub draft: Option<String>,
+    /// The text of a note that has not been saved.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub note: Option<String>,
 }
 
 /// A branch, as a link to its end.
@@ -80,6 +95,10 @@ impl Playback {
             own: self.own.keep(),
             pair: self.kept_pair(),
             is_foreign: self.timeline.world().settings().own.is_some(),
+            home: self.home.0,
+            pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
+            draft: None,
+            note: None,
         }
     }
 
@@ -112,11 +131,17 @@ impl Playback {
             .filter_map(|(branch, place)| Some((BranchId(place), branch.name.clone()?)))
             .collect();
         let named = visit.lesson.as_ref().and_then(|(name, place)| Lesson::open(name, *place));
-        let first = playback.timeline.branches().first().map(|branch| branch.script().clone());
+        playback.home = BranchId(visit.home);
+        let first =
+            playback.timeline.branches().get(visit.home).map(|branch| branch.script().clone());
         let written = visit.written.as_ref().zip(first);
         let written =
             || written.and_then(|((words, place), it)| Lesson::written(words, &it, *place));
         playback.lesson = named.or_else(written);
+        if let Some(pins) = &visit.pins {
+            let servers = playback.timeline.world().all();
+            playback.set_pins(pins.iter().filter_map(|it| Pin::of_option(it, servers)).collect());
+        }
         Some(playback)
     }
 

@@ -2,6 +2,7 @@
 
 use crate::format::parse::heads;
 use crate::language::Language;
+use crate::model::pin::Variable;
 use crate::syntax::profile::Profile;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -24,7 +25,7 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
     let before: Vec<&str> = line[..start].split_whitespace().collect();
     let mut found = match before.as_slice() {
         [] => heads().map(|word| Completion { word, means: String::new() }).collect(),
-        ["at", _] | ["at", _, "after", _] => verbs(language),
+        ["step"] | ["at", _] | ["at", _, "after", _] => verbs(language),
         ["at", _, "set"] => settings(&[], true, language),
         ["at", _, "set", head] => settings(&[head], true, language),
         ["compare"] => settings(&[], false, language),
@@ -33,6 +34,10 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
             .iter()
             .map(|it| Completion { word: it.id, means: language.part("profile", it.id, 0).into() })
             .collect(),
+        ["pin", ..] => {
+            let names = Variable::ALL.iter().map(|it| it.name()).chain(["reply", "none"]);
+            names.map(|word| Completion { word, means: String::new() }).collect()
+        }
         ["expect"] => {
             ["at", "finally", "always"].map(|word| Completion { word, means: String::new() }).into()
         }

@@ -7,6 +7,7 @@ use crate::model::aim;
 use crate::model::comparison::Comparison;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
+use crate::model::pin::Pin;
 use crate::model::teaching::{Answer, Choice, Goal, Question, Teaching};
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MOST_ANSWERS, MOST_MINUTES};
@@ -31,6 +32,7 @@ pub(crate) enum LessonLine {
     When,
     Then,
     Mark,
+    Pin,
 }
 
 /// The first words of the lines that describe a lesson. They stand before its course.
@@ -42,7 +44,7 @@ pub(crate) const DESCRIPTION: [(&str, LessonLine); 4] = [
 ];
 
 /// The first words of the lines in its course.
-pub(crate) const COURSE: [(&str, LessonLine); 7] = [
+pub(crate) const COURSE: [(&str, LessonLine); 8] = [
     ("ask", LessonLine::Ask),
     ("right", LessonLine::Answer(true)),
     ("wrong", LessonLine::Answer(false)),
@@ -50,12 +52,13 @@ pub(crate) const COURSE: [(&str, LessonLine); 7] = [
     ("when", LessonLine::When),
     ("then", LessonLine::Then),
     ("mark", LessonLine::Mark),
+    ("pin", LessonLine::Pin),
 ];
 
 impl LessonLine {
     /// True if a note, perhaps without a text, must stand at the moment of this line.
     pub(crate) const fn stops(self) -> bool {
-        matches!(self, Self::Ask | Self::Goal | Self::Mark)
+        matches!(self, Self::Ask | Self::Goal | Self::Mark | Self::Pin)
     }
 
     /// True if this line describes the lesson.
@@ -95,7 +98,8 @@ impl LessonReader {
             | LessonLine::Ask
             | LessonLine::Goal
             | LessonLine::Then
-            | LessonLine::Mark => None,
+            | LessonLine::Mark
+            | LessonLine::Pin => None,
         };
         if let (Err(_), Some(missing)) = (&read, missing) {
             *missing = None;
@@ -135,8 +139,17 @@ impl LessonReader {
             LessonLine::Ask => self.ask(words, moment),
             LessonLine::Answer(is_right) => self.answer(&words, moment, is_right, servers),
             LessonLine::Goal => self.goal(words, moment),
-            LessonLine::Mark => loop {
-                self.teaching.marks.push((moment, Marked::parse(&mut words, servers)?));
+            LessonLine::Mark | LessonLine::Pin => loop {
+                let marks = &mut self.teaching.marks;
+                if kind == LessonLine::Pin {
+                    marks.push((moment, Marked::Pin(Pin::parse(&mut words, servers)?)));
+                } else {
+                    // The canonical text has a note's marks before its pins.
+                    let is_pin =
+                        |it: &&(Moment, Marked)| it.0 == moment && matches!(it.1, Marked::Pin(_));
+                    let place = marks.len() - marks.iter().rev().take_while(is_pin).count();
+                    marks.insert(place, (moment, Marked::parse(&mut words, servers)?));
+                }
                 if words.clone().item().is_none() {
                     return Ok(());
                 }

@@ -18,7 +18,8 @@ use crate::syntax::words::Words;
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::{Cue, Setting, Settings, Time};
+use sim::internal::{STEP, switches_manual};
+use sim::{Act, Cue, Setting, Settings, Time, Value};
 
 /// The version of the text format, in its first line.
 pub const TEXT_VERSION: u32 = 1;
@@ -149,6 +150,7 @@ enum Head {
     Setting,
     Seed,
     At,
+    Step,
     Note,
     Expect,
     Require,
@@ -167,6 +169,7 @@ fn headed() -> Vec<(&'static str, Head)> {
     let before = [("title", Head::Title), ("profile", Head::Profile), ("seed", Head::Seed)];
     let course = [
         ("at", Head::At),
+        ("step", Head::Step),
         ("note", Head::Note),
         ("expect", Head::Expect),
         ("end", Head::End),
@@ -192,6 +195,8 @@ struct Reader {
     joined: NodeSet,
     /// The moment of the last line with one; none before the first.
     moment: Option<Moment>,
+    /// The mode that the last `set manual` chose.
+    switched: Option<bool>,
     /// The time of the `end` line, and that line for an error.
     end: Option<(Time, ParseError)>,
     /// The mistakes so far.
@@ -214,6 +219,7 @@ impl Default for Reader {
             profile_given: false,
             joined: NodeSet::EMPTY,
             moment: None,
+            switched: None,
             end: None,
             mistakes: Vec::new(),
             servers_unknown: false,
@@ -242,6 +248,7 @@ impl Reader {
             Head::Profile => self.profile(words),
             Head::Seed => self.seed(words),
             Head::At => self.at(words),
+            Head::Step => self.step(words),
             Head::Note => self.note(words),
             Head::Expect => self.expect(words),
             Head::Require => require::read(words, &mut self.requirements),
@@ -332,11 +339,32 @@ impl Reader {
             return Err(error.with_hint(phrase!("hint-order")));
         }
         self.moment = Some(moment);
-        if words.peek().is_none() {
-            return Ok(());
+        if words.peek().is_none() { Ok(()) } else { self.act(words, moment) }
+    }
+
+    /// An act without a time, as the next step in manual mode.
+    fn step(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        let moment = Moment::new(self.moment.unwrap_or_default().at + STEP);
+        if !self.is_manual() {
+            let error = words.error(words.beginning().peek(), phrase!("wants-manual"));
+            return Err(error.with_hint(phrase!("hint-manual")));
         }
+        self.moment = Some(moment);
+        self.act(words, moment)
+    }
+
+    fn is_manual(&self) -> bool {
+        self.switched.unwrap_or(self.scenario.script.settings.manual)
+    }
+
+    fn act(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
+        let start = words.clone();
         let act = verb::parse(&mut words, self.servers())?;
         words.end()?;
+        if names_no_message(&act) && !self.is_manual() {
+            return Err(words.error(None, phrase!("wants-message")));
+        }
+        self.switched = switches_manual(&act).or(self.switched);
         self.joined = self.joined.or(act.joins().into_iter().collect());
         if self.scenario.script.acts.len() == MOST_ACTS {
             return Err(one_more(&start, phrase!("wants-acts", most = MOST_ACTS)));
@@ -435,4 +463,10 @@ fn in_order(error: ParseError, last: Time) -> ParseError {
         }
         None => error,
     }
+}
+
+/// True if the act is on the oldest message of a link.
+fn names_no_message(act: &Act) -> bool {
+    matches!(act, Act::Message(_))
+        && act.apart().1.iter().any(|it| matches!(it, Value::Message(id) if id.number == 0))
 }

@@ -3,16 +3,19 @@
 use crate::format::parse::{PROGRAM, TEXT_VERSION};
 use crate::language::Language;
 use crate::language::text::Text;
+use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
 use crate::model::teaching::{Choice, Question, Teaching};
 use crate::syntax::setting::Said;
 use crate::syntax::value;
 use crate::syntax::verb::Written;
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use sim::Setting;
+use sim::internal::{STEP, switches_manual};
 
 /// The canonical text of a scenario: [`crate::parse`] undoes it.
 #[must_use]
@@ -84,13 +87,17 @@ fn course(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     // The place of the reader of these lines; a note belongs there.
     let mut reached = Moment::default();
     let mut after_note = true;
+    let mut is_manual = scenario.script.settings.manual;
     loop {
         let next_note = notes.peek().map(|note| note.moment);
         let before_note = |moment| next_note.is_none_or(|note| moment <= note);
         if let Some(cue) = acts.next_if(|cue| before_note(Moment::from(*cue))) {
+            let is_step = is_manual && Moment::from(cue) == Moment::new(reached.at + STEP);
             reached = Moment::from(cue);
+            is_manual = switches_manual(&cue.act).unwrap_or(is_manual);
             let gap = if after_note { "\n" } else { "" };
-            writeln!(f, "{gap}at {reached} {}", Written(&cue.act))?;
+            let head = if is_step { "step".into() } else { format!("at {reached}") };
+            writeln!(f, "{gap}{head} {}", Written(&cue.act))?;
             after_note = false;
         } else if let Some(note) = notes.next() {
             if reached < note.moment {
@@ -100,10 +107,13 @@ fn course(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             }
             reached = note.moment;
             wrapped(f, "note", &note.text)?;
-            let marks: Vec<String> =
-                scenario.teaching.marks_at(note.moment).map(ToString::to_string).collect();
-            if !marks.is_empty() {
-                writeln!(f, "mark {}", marks.join(", "))?;
+            for (head, are_pins) in [("mark", false), ("pin", true)] {
+                let all = scenario.teaching.marks_at(note.moment);
+                let all = all.filter(|it| matches!(it, Marked::Pin(_)) == are_pins);
+                let all: Vec<String> = all.map(ToString::to_string).collect();
+                if !all.is_empty() {
+                    writeln!(f, "{head} {}", all.join(", "))?;
+                }
             }
             if let Some(question) = scenario.teaching.question_at(note.moment) {
                 ask(f, question)?;

@@ -62,12 +62,15 @@ fn canonical(head: &str, said: &str) -> String {
         });
     }
     let servers = Setting::MOST_SERVERS;
-    let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{said}\n");
+    let mode = if is("step") { "manual on\n" } else { "" };
+    let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{mode}{said}\n");
     let Ok(scenario) = parse(&alone) else { return plain() };
     let printed = print(&scenario);
     let frame = |line: &&str| {
         let first = line.split(' ').next().unwrap_or_default();
-        !line.is_empty() && !["raft-scenario", "servers", "seed"].contains(&first)
+        !line.is_empty()
+            && !["raft-scenario", "servers", "seed"].contains(&first)
+            && *line != mode.trim_end()
     };
     let mut lines = printed.lines().filter(frame);
     match (lines.next(), lines.next()) {

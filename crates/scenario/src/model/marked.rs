@@ -1,6 +1,7 @@
 //! The `mark` line of a lesson: what the stage points at while a note is read.
 
 use crate::language::phrase::phrase;
+use crate::model::pin::Pin;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::verb;
@@ -23,6 +24,8 @@ pub enum Marked {
     Indexes,
     /// Nothing: `none`.
     Nothing,
+    /// An item of a `pin` line; none for `pin none`. It holds until the next such line.
+    Pin(Option<Pin>),
 }
 
 impl Marked {
@@ -75,7 +78,8 @@ impl fmt::Display for Marked {
             Self::Put(key, value) => write!(f, "{key} = {value}"),
             Self::Next(id) => write!(f, "next {id}"),
             Self::Indexes => f.write_str("index"),
-            Self::Nothing => f.write_str("none"),
+            Self::Nothing | Self::Pin(None) => f.write_str("none"),
+            Self::Pin(Some(pin)) => pin.fmt(f),
         }
     }
 }

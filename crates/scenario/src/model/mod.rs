@@ -6,6 +6,7 @@ pub(crate) mod cost;
 pub(crate) mod expect;
 pub(crate) mod marked;
 pub(crate) mod moment;
+pub(crate) mod pin;
 pub(crate) mod require;
 pub(crate) mod scenario;
 pub(crate) mod teaching;

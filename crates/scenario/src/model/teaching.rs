@@ -5,6 +5,7 @@ use crate::model::aim::Aim;
 use crate::model::comparison::Comparison;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
+use crate::model::pin::Pin;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -92,6 +93,15 @@ impl Teaching {
     /// The marks at exactly this moment.
     pub fn marks_at(&self, moment: Moment) -> impl Iterator<Item = &Marked> {
         self.marks.iter().filter(move |(at, _)| *at == moment).map(|(_, marked)| marked)
+    }
+
+    /// The pins of the last `pin` line up to this moment, with the moment of that line.
+    #[must_use]
+    pub fn pins_at(&self, moment: Moment) -> Option<(Moment, Vec<Pin>)> {
+        let is_pin = |(at, it): &&(Moment, Marked)| *at <= moment && matches!(it, Marked::Pin(_));
+        let (last, _) = self.marks.iter().rfind(is_pin)?;
+        let pin = |it: &Marked| if let Marked::Pin(pin) = it { *pin } else { None };
+        Some((*last, self.marks_at(*last).filter_map(pin).collect()))
     }
 
     /// True if there is nothing of it.

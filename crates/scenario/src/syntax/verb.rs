@@ -219,6 +219,9 @@ fn direction(words: &mut Words<'_>, servers: NodeSet) -> Result<(NodeId, NodeId)
 /// `S1->S3 #12`.
 fn message(words: &mut Words<'_>, servers: NodeSet) -> Result<MessageId, ParseError> {
     let way = direction(words, servers)?;
+    if words.peek().is_none_or(|word| value::span(word.text).is_some()) {
+        return Ok(MessageId { from: way.0, to: way.1, number: 0 });
+    }
     words.value(&phrase!("wants-message"), |word| value::message(way, word))
 }
 

@@ -541,7 +541,7 @@ fn what_could_come_next_is_what_the_rows_say() {
     assert_eq!(words("at 1s pa"), ["pause", "partition"]);
     assert_eq!(
         words("at 1s set "),
-        ["election", "heartbeat", "network", "disk", "raft", "client", "rules"]
+        ["election", "heartbeat", "manual", "network", "disk", "raft", "client", "rules"]
     );
     assert_eq!(words("at 1s set network la"), ["latency"]);
     assert_eq!(words("expect "), ["at", "finally", "always"]);

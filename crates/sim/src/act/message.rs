@@ -44,6 +44,20 @@ pub(super) fn sensible(span: Span) -> Result<(), Refusal> {
 }
 
 impl MessageAct {
+    /// The same act on the oldest message of its link, if it names none by number. Only manual mode has this.
+    pub(crate) fn on_oldest(&self, cluster: &Cluster) -> Option<Self> {
+        let oldest = |id: &MessageId| cluster.oldest(*id);
+        match self {
+            Self::Drop(id) => oldest(id).map(Self::Drop),
+            Self::Duplicate(id) => oldest(id).map(Self::Duplicate),
+            Self::Deliver(id) => oldest(id).map(Self::Deliver),
+            Self::Delay(id, by) => oldest(id).map(|id| Self::Delay(id, *by)),
+            Self::DropAll(_) | Self::DuplicateAll(_) | Self::DelayAll(..) | Self::DeliverAll(_) => {
+                None
+            }
+        }
+    }
+
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         if let Self::Delay(_, by) | Self::DelayAll(_, by) = self {
             sensible(*by)?;
@@ -113,7 +127,8 @@ impl MessageAct {
             }
             Self::DeliverAll(several) => {
                 let now = cluster.now;
-                let Cluster { queue, partition, links, .. } = cluster;
+                let Cluster { queue, partition, links, manual, settings, .. } = cluster;
+                manual.released.retain(|id| queue.find(*id).is_some());
                 let has = |one: &InFlight| {
                     let InFlight { id, .. } = one;
                     let connects = passes(partition, links, id.from, id.to);
@@ -122,6 +137,7 @@ impl MessageAct {
                 for flight in queue.take_all(&has) {
                     let id = flight.id;
                     followed.rerouted.push(Rerouted { id, ends_at: now, arrives: true });
+                    manual.released.extend(settings.manual.then_some(id));
                     queue.send(InFlight { arrives_at: now, fate: Fate::Arrives, ..flight });
                 }
             }

@@ -33,8 +33,11 @@ impl SettingAct {
         followed: &mut Consequences,
     ) -> Result<(), Refusal> {
         let Self::Set((setting, amount)) = self;
-        let before = cluster.settings.config();
+        let (before, was_manual) = (cluster.settings.config(), cluster.settings.manual);
         setting.set(&mut cluster.settings, *amount);
+        if cluster.settings.manual != was_manual {
+            cluster.switch_manual();
+        }
         let changed = cluster.settings.config() != before;
         cluster.links.read(&cluster.settings);
         // A server that is down reads its settings when it starts.

@@ -5,6 +5,7 @@ pub(crate) mod consequences;
 pub(crate) mod console;
 pub(crate) mod effects;
 pub(crate) mod faults;
+pub(crate) mod manual;
 pub(crate) mod queue;
 pub(crate) mod refusal;
 pub(crate) mod requests;

@@ -154,6 +154,11 @@ impl Queue {
         }
     }
 
+    /// True if this alarm is set.
+    pub(crate) fn is_set(&self, server: NodeId, alarm: Alarm) -> bool {
+        self.alarms[alarm.place(server)] != NEVER
+    }
+
     pub(crate) fn stop(&mut self, server: NodeId, alarm: Alarm) {
         self.stop_place(alarm.place(server));
     }

@@ -9,6 +9,7 @@ use crate::client::sessions::ClientSessions;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Console;
 use crate::cluster::faults::Trouble;
+use crate::cluster::manual::Manual;
 use crate::cluster::queue::Queue;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
@@ -47,6 +48,7 @@ pub(crate) struct Cluster {
     pub(crate) trouble: Option<Trouble>,
     /// The number of random faults so far.
     pub(crate) troubles: u64,
+    pub(crate) manual: Manual,
     pub(crate) checks: Checks,
     pub(crate) durability: Durability,
     pub(crate) leader_watch: LeaderWatch,
@@ -76,6 +78,7 @@ impl Cluster {
             sessions: ClientSessions::default(),
             trouble: None,
             troubles: 0,
+            manual: Manual::default(),
             checks: Checks::of(settings.raft.paxos),
             durability: Durability::default(),
             leader_watch: LeaderWatch::default(),

@@ -135,6 +135,12 @@ pub struct Flight {
 }
 
 impl Flight {
+    /// True if the message waits in manual mode, so that its end is not known.
+    #[must_use]
+    pub fn is_held(&self) -> bool {
+        !self.arrived && self.arrives_at == self.sent_at && self.ended_at == self.sent_at
+    }
+
     /// The time in flight, also of a lost message.
     pub(crate) fn length(&self) -> Span {
         self.arrives_at.max(self.ended_at).since(self.sent_at)

@@ -35,12 +35,13 @@ impl MessageId {
     }
 }
 
-/// `S1->S2 #12`, or of a copy `S1->S2 copy#3`.
+/// `S1->S2 #12`, or of a copy `S1->S2 copy#3`. The number 0, for the oldest message, is not written.
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { from, to, number } = self;
         match self.as_copy() {
             Some(copy) => write!(f, "{from}->{to} copy#{copy}"),
+            None if *number == 0 => write!(f, "{from}->{to}"),
             None => write!(f, "{from}->{to} #{number}"),
         }
     }

@@ -107,7 +107,8 @@ impl Timeline {
         self.turn();
         self.retreat_to((cue.at, cue.after));
         let later = if keeps { self.to_come().to_vec() } else { Vec::new() };
-        let done = self.act_before(cue.act, later);
+        let is_step = self.world().settings().manual && self.now() < cue.at && later.is_empty();
+        let done = self.act_before(cue.act, is_step.then_some(cue.at), later);
         self.turn();
         done
     }

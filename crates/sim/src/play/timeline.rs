@@ -1,6 +1,7 @@
 //! A script being played: seek, act, branch.
 
 use crate::act::Act;
+use crate::cluster::manual::STEP;
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Beside, Branch, BranchId, Kept, copy_of};
 use crate::play::run::{Cue, Run, Script};
@@ -102,10 +103,15 @@ impl Timeline {
     /// Does the next thing unless it is later than `until`; then the clock shows `until`.
     fn advance(&mut self, until: Time) -> Option<&Record> {
         let branch = &mut self.branches[self.current.0];
+        let was_manual = self.run.world().settings().manual;
         let stepped = self.run.step(&branch.script, until).is_some();
         branch.end = branch.end.max(self.run.world().now());
         let record = stepped.then(|| self.run.world().record())?;
-        branch.history.take_in(record);
+        let world = self.run.world();
+        match [was_manual, world.settings().manual] {
+            [false, false] => branch.history.take_in(record),
+            modes => branch.history.take_in_manual(record, modes, world.messages()),
+        }
         if record.is_notable() {
             self.recent.push_back(record.clone());
             if Self::MOST_RECENT < self.recent.len() {
@@ -246,7 +252,8 @@ impl Timeline {
         self.seek_record(self.record().saturating_sub(1));
     }
 
-    /// A person does something now. In the past it starts a branch, and the old one stays.
+    /// A person does something now, or in manual mode as the next step. In the past it starts a branch, and
+    /// the old one stays.
     ///
     /// # Errors
     /// Says why not; then nothing changed.
@@ -258,7 +265,8 @@ impl Timeline {
 
     /// An impossible act changes nothing, but stays in the script.
     pub(super) fn act_anyway(&mut self, act: Act) -> Result<(), NotActed> {
-        self.act_before(act, Vec::new())
+        let step = self.world().settings().manual.then(|| self.now() + STEP);
+        self.act_before(act, step, Vec::new())
     }
 
     /// A person changes something now, and the acts to come stay. In the past it starts a branch, and
@@ -269,7 +277,7 @@ impl Timeline {
     pub fn change(&mut self, act: impl Into<Act>) -> Result<(), NotActed> {
         let act = act.into();
         self.world().allows(&act).map_err(NotActed::Refused)?;
-        self.act_before(act, self.to_come().to_vec())
+        self.act_before(act, None, self.to_come().to_vec())
     }
 
     /// The acts to come.
@@ -277,9 +285,14 @@ impl Timeline {
         self.branch().script.acts.get(self.run.acts_done()..).unwrap_or_default()
     }
 
-    /// Performs an act now, before these acts.
-    pub(super) fn act_before(&mut self, act: Act, later: Vec<Cue>) -> Result<(), NotActed> {
-        let (at, after) = self.run.moment();
+    /// Performs an act now or at the time of a step, before these acts.
+    pub(super) fn act_before(
+        &mut self,
+        act: Act,
+        step: Option<Time>,
+        later: Vec<Cue>,
+    ) -> Result<(), NotActed> {
+        let (at, after) = step.map_or(self.run.moment(), |at| (at, 0));
         let branch = self.branch();
         let is_played = self.record() < branch.last_record || self.now() < branch.end;
         // Before anything was played, the acts to come can stay on this branch.
@@ -291,7 +304,8 @@ impl Timeline {
         acts.truncate(done);
         acts.push(Cue { at, after, act });
         acts.extend(later);
-        self.advance(at);
+        // The last step's disk writes may come first.
+        while self.run.acts_done() == done && self.advance(at).is_some() {}
         Ok(())
     }
 
@@ -356,13 +370,19 @@ impl Timeline {
         let acts = || self.acts_back().take_while(|(_, record, _)| from <= *record);
         let is_setting = acts().all(|(act, ..)| matches!(act, Act::Setting(_)));
         let Some((_, number, time)) = acts().last() else { return Ok(()) };
-        let before = (time, number - 1);
+        let mut before = (time, number - 1);
+        let steps = &self.branch().history().steps;
+        let is_step = steps.iter().any(|it| it.1 == number);
         let later = if is_setting { self.to_come().to_vec() } else { Vec::new() };
-        let left = self.branch().parent.filter(|(_, time, record)| (*time, *record) == before);
+        let left = self.branch().parent.filter(|it| it.2 == before.1 && (is_step || it.1 == time));
         if let Some((parent, ..)) = left {
             self.current = parent;
         } else if Self::MOST_BRANCHES <= self.branches.len() {
             return Err(NotActed::TooManyBranches);
+        }
+        if is_step {
+            self.seek_record(before.1);
+            before.0 = self.now();
         }
         self.seek_moment(before.0, before.1);
         if left.is_some() { Ok(()) } else { self.branch_off_before(later) }
@@ -401,7 +421,11 @@ impl Timeline {
             script,
             keyframes: old.keyframes.iter().take_while(|it| is_past(&it.run)).cloned().collect(),
             interval: old.interval,
-            history: old.history.up_to(record, self.world().messages()),
+            history: old.history.up_to(
+                record,
+                self.world().messages(),
+                self.world().settings().manual,
+            ),
             end: now,
             last_record: record,
         }

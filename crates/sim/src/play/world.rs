@@ -58,7 +58,7 @@ impl World {
     /// record.
     pub fn step(&mut self, action: impl Into<Action>) -> &Record {
         let action = match action.into() {
-            Action::Act(act) => Action::Act(act.by_role(self).unwrap_or(act)),
+            Action::Act(act) => Action::Act(self.resolve(&act).unwrap_or(act)),
             event @ Action::Event(_) => event,
         };
         self.record.begin(self.cluster.now, action);
@@ -97,9 +97,21 @@ impl World {
         &self.record
     }
 
+    /// The act with the servers and the message that it names indirectly; none if it names none that way.
+    fn resolve(&self, act: &Act) -> Option<Act> {
+        let named = act.by_role(self);
+        if let (Act::Message(it), true) = (named.as_ref().unwrap_or(act), self.settings().manual) {
+            return it.on_oldest(&self.cluster).map(Act::Message).or(named);
+        }
+        named
+    }
+
     /// The next event, with its time.
     #[must_use]
     pub fn next(&self) -> Option<(Time, Event)> {
+        if self.cluster.settings.manual {
+            return self.cluster.next_in_manual().map(|event| (self.now(), event));
+        }
         let (at, next) = self.cluster.queue.first()?;
         let event = match next {
             Next::Message(flight) => match flight.fate {
@@ -120,6 +132,9 @@ impl World {
 
     /// The time of the next event.
     pub(crate) fn next_at(&self) -> Option<Time> {
+        if self.cluster.settings.manual {
+            return self.cluster.next_in_manual().map(|_| self.now());
+        }
         self.cluster.queue.first_at()
     }
 
@@ -133,7 +148,7 @@ impl World {
     /// # Errors
     /// The reason, if not.
     pub fn allows(&self, act: &Act) -> Result<(), Refusal> {
-        act.by_role(self).as_ref().unwrap_or(act).allows(&self.cluster)
+        self.resolve(act).as_ref().unwrap_or(act).allows(&self.cluster)
     }
 
     /// The current time.

@@ -7,7 +7,7 @@ use crate::cluster::consequences::Rerouted;
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::Flight;
 use crate::network::message::{Fate, InFlight};
-use crate::records::mark::{Mark, MarkKind, Marker};
+use crate::records::mark::{Mark, MarkKind, Marker, is_routine};
 use crate::records::record::Record;
 use crate::server::standing::{Edge, RoleChange, Standing};
 use crate::time::{Span, Time};
@@ -59,6 +59,8 @@ pub struct History {
     /// The completed disk syncs, with their records.
     syncs: VecDeque<(Time, u64)>,
     left_out: Vec<LeftOut>,
+    /// The acts in manual mode, each with its time and its record.
+    pub(crate) steps: Vec<(Time, u64)>,
     /// The last record that was taken in.
     through: u64,
 }
@@ -111,6 +113,46 @@ impl History {
         self.mark(record);
     }
 
+    /// Takes in a record that begins or ends in manual mode, as [`History::take_in`] does.
+    #[inline(never)]
+    pub(crate) fn take_in_manual<'a>(
+        &mut self,
+        record: &Record,
+        [was_manual, is_manual]: [bool; 2],
+        in_flight: impl Iterator<Item = &'a InFlight>,
+    ) {
+        if record.number <= self.through {
+            return;
+        }
+        if was_manual && matches!(record.action, Action::Act(_)) {
+            self.steps.push((record.time, record.number));
+        }
+        self.take_in(record);
+        if let Action::Event(Event::Deliver(id) | Event::Hold(id) | Event::Lose(id)) = record.action
+        {
+            let arrives = !matches!(record.action, Action::Event(Event::Lose(_)));
+            self.reroute(Rerouted { id, ends_at: record.time, arrives });
+        }
+        self.plan(in_flight, is_manual);
+    }
+
+    /// Gives messages in flight their planned end. In manual mode they have none: see [`Flight::is_held`].
+    fn plan<'a>(&mut self, in_flight: impl Iterator<Item = &'a InFlight>, is_manual: bool) {
+        for planned in in_flight {
+            let Some(flight) = self.flights.iter_mut().rev().find(|it| it.id == planned.id) else {
+                continue;
+            };
+            if is_manual && planned.fate != Fate::Waits {
+                (flight.arrives_at, flight.ended_at) = (flight.sent_at, flight.sent_at);
+                flight.arrived = false;
+            } else if !is_manual || flight.is_held() {
+                flight.ended_at = planned.ends_at();
+                flight.arrived = planned.fate != Fate::LostHalfway;
+            }
+            self.longest = self.longest.max(flight.length());
+        }
+    }
+
     pub(crate) fn add(&mut self, change: RoleChange) {
         let place = self.changes.len() as u32;
         let server = usize::from(change.server.number());
@@ -134,7 +176,11 @@ impl History {
     }
 
     pub(crate) fn add_marker(&mut self, marker: Marker) {
-        let (place, kind) = (self.markers.len() as u32, marker.mark.kind());
+        let is_step = || self.steps.binary_search_by_key(&marker.record, |it| it.1).is_ok();
+        // In manual mode a delivery or a timeout is what would have happened anyway.
+        let is_routine = matches!(&marker.mark, Mark::Act(act) if is_routine(act)) && is_step();
+        let kind = if is_routine { MarkKind::Request } else { marker.mark.kind() };
+        let place = self.markers.len() as u32;
         self.of_kind[kind as usize].push(place);
         if kind != MarkKind::Commit {
             self.notable.push(place);
@@ -145,6 +191,10 @@ impl History {
     /// Updates the end of a message in flight.
     fn reroute(&mut self, Rerouted { id, ends_at, arrives }: Rerouted) {
         if let Some(flight) = self.flights.iter_mut().rev().find(|flight| flight.id == id) {
+            if flight.is_held() && !arrives {
+                // A lost message gets halfway.
+                flight.arrives_at = ends_at + Span(ends_at.since(flight.sent_at).0.max(1));
+            }
             flight.ended_at = ends_at;
             flight.arrived = arrives;
             self.longest = self.longest.max(flight.length());
@@ -185,10 +235,12 @@ impl History {
         &self,
         record: u64,
         on_their_way: impl Iterator<Item = &'a InFlight>,
+        is_manual: bool,
     ) -> Self {
         let mut past = Self {
             flights: self.flights.clone(),
             syncs: self.syncs.clone(),
+            steps: self.steps.iter().copied().take_while(|it| it.1 <= record).collect(),
             through: record,
             ..Self::default()
         };
@@ -200,13 +252,7 @@ impl History {
         past.left_out = left_out.cloned().collect();
         past.flights.retain(|flight| flight.record <= record);
         past.syncs.retain(|(_, at)| *at <= record);
-        for on_its_way in on_their_way {
-            let is_it = |flight: &&mut Flight| flight.id == on_its_way.id;
-            if let Some(flight) = past.flights.iter_mut().rev().find(is_it) {
-                flight.ended_at = on_its_way.ends_at();
-                flight.arrived = on_its_way.fate != Fate::LostHalfway;
-            }
-        }
+        past.plan(on_their_way, is_manual);
         past.longest = past.flights.iter().map(Flight::length).max().unwrap_or_default();
         past
     }

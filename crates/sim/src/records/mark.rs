@@ -1,6 +1,6 @@
 //! Marks on the timeline.
 
-use crate::act::{Act, SettingAct};
+use crate::act::{Act, MessageAct, ServerAct, SettingAct};
 use crate::check::properties::Property;
 use crate::settings::setting::Section;
 use crate::time::Time;
@@ -87,4 +87,14 @@ impl Mark {
             Self::Violation(_) => MarkKind::Violation,
         }
     }
+}
+
+/// True if the act is a delivery or a timeout, which in manual mode is no fault.
+#[must_use]
+pub const fn is_routine(act: &Act) -> bool {
+    matches!(
+        act,
+        Act::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
+            | Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
+    )
 }

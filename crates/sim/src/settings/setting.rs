@@ -175,6 +175,7 @@ impl Setting {
         2 "election timeout" Timing Live Range(SHORTEST, LONGEST) = SpanRange::ms(150, 300)
             => election_timeout;
         3 "heartbeat" Timing Live Span(SHORTEST, LONGEST) = Span::ms(50) => heartbeat;
+        39 "manual" Timing Live Switch = false => manual;
         4 "network latency" Network Live Range(Span::ZERO, LONGEST) = SpanRange::ms(10, 20)
             => link.latency;
         18 "network tail" Network Live Share = 0 => link.tail_ppm;
@@ -380,6 +381,7 @@ mod tests {
             clients: ClientSettings { sessions: _, timeout: _, retries: _ },
             repairs_losses: _,
             revision: _,
+            manual: _,
             own: _,
             raft:
                 Config {
@@ -405,7 +407,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 37, "eighteen of the world and nineteen of Raft");
+        assert_eq!(Setting::ALL.len(), 38, "nineteen of the world and nineteen of Raft");
         // Each row changes a field of its own, and reads back what it wrote.
         for setting in Setting::ALL {
             let other = match setting.unsaid {

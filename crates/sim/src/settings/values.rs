@@ -32,6 +32,8 @@ pub struct Settings {
     /// The corrections that apply although they change digests. From 1 on, a dropped message delays no
     /// later one, and a second vote in a term is sent whichever server it is for.
     pub revision: u32,
+    /// True if messages and timers wait for an act. Disk writes then complete at once.
+    pub manual: bool,
     /// The servers that run another program, if any do. No link holds it.
     pub own: Option<Own>,
 }
@@ -62,6 +64,7 @@ impl Default for Settings {
             raft: Config::new(NodeSet::EMPTY),
             repairs_losses: false,
             revision: 0,
+            manual: false,
             own: None,
         }
     }

@@ -131,7 +131,7 @@ impl PageFile {
 /// The link that is shared: a lesson's begins with it, unless the reader chose this moment.
 fn shared(store: &Store) -> String {
     let begins =
-        store.play.first_fragment().filter(|_| !store.dialogs.is_here && store.code().is_none());
+        store.link_to_beginning().filter(|_| !store.dialogs.is_here && store.code().is_none());
     begins.or_else(|| store.shared_link().ok()).unwrap_or_default()
 }
 

@@ -145,8 +145,10 @@ fn server(store: &Store, server: &Server) -> Inspector {
 fn message(store: &Store, flight: &InFlight) -> Inspector {
     let message = &flight.message;
     let mut fields = message_field_list(message);
-    fields.push(("sent", clock(flight.sent_at)));
-    fields.push(("arrives", clock(flight.arrives_at)));
+    if !store.play.is_manual() {
+        fields.push(("sent", clock(flight.sent_at)));
+        fields.push(("arrives", clock(flight.arrives_at)));
+    }
     let name = message.body.name();
     Inspector {
         title: format!("{name} {} → {}", message.from, message.to),

@@ -255,6 +255,9 @@ pub const TABLE: &[Row] = &[
         keys: &["d"],
         message: |_, _| Some(Msg::Drawer(Ask::ToDifference)),
     },
+    Row { shown: "k", means: line("key-manual"), keys: &[], message: |_, _| None },
+    Row { shown: "↑ ↓, Enter, D", means: line("key-pending"), keys: &[], message: |_, _| None },
+    Row { shown: "A", means: line("key-add-note"), keys: &[], message: |_, _| None },
     Row { shown: "w", means: line("key-present"), keys: &[], message: |_, _| None },
     Row { shown: "u", means: line("key-undo"), keys: &["u"], message: |_, _| Some(Msg::Undo) },
     Row {

@@ -1,6 +1,7 @@
 //! The log tables.
 
 use super::seldom;
+use super::table::Table;
 use crate::saved::is_safe;
 use crate::state::layout::Layout;
 use crate::state::store::Store;
@@ -90,7 +91,11 @@ impl Logs {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
         let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
         let about = told::index(&store.play);
-        let (first, columns) = Self::columns(store.layout, last, about);
+        let (first, columns) = Self::columns(
+            Layout { columns: Table::fit(store, last).columns, ..store.layout },
+            last,
+            about,
+        );
         let indexes = (first, columns);
         let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
             (Some(world), _) => {
@@ -223,7 +228,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
     servers.iter().filter_map(row).collect()
 }
 
-fn progress<'a>(leader: &'a Node, node: &Node) -> Option<&'a Progress> {
+pub(super) fn progress<'a>(leader: &'a Node, node: &Node) -> Option<&'a Progress> {
     match leader.role() {
         Role::Leader(leader) => leader.peers.iter().find(|peer| peer.id == node.id()),
         Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => None,
@@ -245,7 +250,7 @@ fn cell(node: &Node, index: Index, entry: &Entry, rival: Option<&Log>) -> Cell {
 }
 
 /// The contents of the server's state machine: keys, journal and client sessions.
-fn stored(server: &Server, language: Language) -> String {
+pub(super) fn stored(server: &Server, language: Language) -> String {
     let Some(running) = server.running() else { return String::new() };
     let (store, journal) = (running.store(), running.store().journal());
     let keys = store.iter().take(MOST_STORED).map(|(key, value)| format!("{key}={value}"));

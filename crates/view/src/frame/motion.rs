@@ -1,13 +1,16 @@
 //! The moving parts between two records.
 
 use super::clock::clock;
+use super::pending::oldest_first;
 use crate::state::store::Store;
 use playback::OpenLog;
 use raft::NodeId;
 use raft::Term;
 use raft::Timer;
+use scenario::say;
 use sim::MessageId;
-use sim::{Fate, MessageKind, Span, Time, World};
+use sim::internal::manual_since;
+use sim::{Fate, InFlight, MessageKind, Span, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,13 +47,20 @@ impl Motion {
         if let Some(log) = store.play.log() {
             return super::seldom(|| of_log(log));
         }
-        Self::of_run(store.timeline().world())
+        let mut motion = Self::of_run(store.timeline().world());
+        if let Some(number) = store.play.step_number() {
+            motion.clock = super::seldom(|| say!(store.language, "step-number", number = number));
+        }
+        motion
     }
 
     /// The same for a run without a page.
     #[must_use]
     pub fn of_run(world: &World) -> Self {
         let now = world.now();
+        if let Some(since) = manual_since(world) {
+            return super::seldom(|| of_manual(world, since));
+        }
         // Messages that wait for a frozen server move no more; the server says how many they are.
         let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Waits);
         let messages = on_their_way.map(|flight| Moving {
@@ -67,6 +77,36 @@ impl Motion {
             Some((server.node().id(), share(set_at, ends_at, now)))
         });
         Self { messages: messages.collect(), timers: timers.collect(), now, clock: clock(now) }
+    }
+}
+
+/// The messages that wait in manual mode, spread along their links with the oldest in front, and the timers as
+/// they were when the mode began.
+fn of_manual(world: &World, since: Time) -> Motion {
+    let mut all = oldest_first(world);
+    all.retain(|it| it.fate != Fate::Waits);
+    let messages = all.iter().enumerate().map(|(place, flight)| {
+        let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
+        let (ahead, count) =
+            (all[..place].iter().filter(is_on_link).count(), all.iter().filter(is_on_link).count());
+        Moving {
+            id: flight.id,
+            kind: MessageKind::from(&flight.message.body),
+            term: flight.message.term,
+            // The opposite direction has the other half of the link.
+            way: 0.6 + 0.35 * (count - ahead) as f32 / (count + 1) as f32,
+            is_doomed: false,
+        }
+    });
+    let timers = world.servers().iter().filter_map(|server| {
+        let (set_at, ends_at) = server.running()?.runs(Timer::Election)?;
+        Some((server.node().id(), share(set_at, ends_at, since)))
+    });
+    Motion {
+        messages: messages.collect(),
+        timers: timers.collect(),
+        now: world.now(),
+        clock: clock(world.now()),
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
 use crate::text::words::Language;
+use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
 use scenario::say;
 
 /// The notice.
@@ -23,6 +24,9 @@ impl NoticeView {
             }
             Notice::BadWord(word) => (true, say!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
+            Notice::NoteTooLong => {
+                (true, say!(language, "note-too-long", most = LONGEST_TEXT, notes = MOST_NOTES))
+            }
             Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
             Notice::Run(remark) => (true, remark.say(language)),

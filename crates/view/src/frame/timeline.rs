@@ -14,6 +14,7 @@ use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::say;
 use sim::MessageKind;
+use sim::internal::{is_routine, manual_since, steps, switches_manual};
 use sim::{Act, Cue, Flight, History, Mark, MarkKind, Marker, Span, Standing, Time};
 
 /// The timeline.
@@ -172,7 +173,11 @@ impl TimelineView {
             bands: servers.iter().map(|id| band(id, history, window, seen)).collect(),
             flights: flights(history, window, if is_run { until } else { end }),
             markers: if is_run { markers(store, window) } else { past.markers(window) },
-            ticks: ticks(window.from, window.to(), 14),
+            ticks: if store.play.is_manual() {
+                seldom(|| step_ticks(store))
+            } else {
+                ticks(window.from, window.to(), 14)
+            },
             branches: if is_run { BranchView::all(store) } else { Vec::new() },
             overview: Overview::of(store),
             beside: store.play.pair().and_then(|_| seldom(|| BesideView::of(store))),
@@ -193,6 +198,20 @@ impl BesideView {
             first: store.play.pair()?.parting.found().map(|found| found.at),
         })
     }
+}
+
+/// The steps of manual mode in the window, by their numbers.
+fn step_ticks(store: &Store) -> Vec<(Time, String)> {
+    let (window, timeline) = (store.window, store.timeline());
+    let since = manual_since(timeline.world()).unwrap_or_default();
+    let acts = timeline.branch().script().acts.iter().filter(|it| {
+        since < it.at || since == Time::ZERO && switches_manual(&it.act) != Some(true)
+    });
+    let shown = acts.zip(1..).filter(|(it, _)| (window.from..=window.to()).contains(&it.at));
+    let mut ticks: Vec<(Time, String)> =
+        shown.take(MOST_PIECES).map(|(it, number): (_, u32)| (it.at, number.to_string())).collect();
+    ticks.dedup_by_key(|it| it.0);
+    ticks
 }
 
 /// The number of pieces above which a band is sampled: no screen shows more.
@@ -255,7 +274,9 @@ fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {
         return Vec::new();
     }
     let sent = history.sent(first..last);
-    let is_seen = |flight: &&Flight| window.from <= flight.ended_at && flight.ended_at <= until;
+    let is_seen = |flight: &&Flight| {
+        window.from <= flight.ended_at && flight.ended_at <= until && !flight.is_held()
+    };
     sent.filter(is_seen).map(line).collect()
 }
 
@@ -302,7 +323,17 @@ impl Past<'_> {
     }
 
     fn single(self, marker: &Marker) -> Option<MarkerView> {
-        let (kind, label) = mark(&marker.mark, self.language)?;
+        let (mut kind, label) = mark(&marker.mark, self.language)?;
+        if let Mark::Act(act) = &marker.mark
+            && is_routine(act)
+            && steps(self.history).binary_search_by_key(&marker.record, |it| it.1).is_ok()
+        {
+            // The line of a delivered message shows its step.
+            if matches!(act, Act::Message(_)) {
+                return None;
+            }
+            kind = MarkerKind::Request;
+        }
         let record = Some(marker.record);
         let is_to_come = self.record < marker.record;
         Some(MarkerView { time: marker.time, record, is_to_come, count: 1, label, kind })
@@ -330,6 +361,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     // Acts of the script are decided, though the run has not come so far.
     let coming = branch.script().acts.iter();
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
+    let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.act));
     markers.extend(coming.map(|it| to_come(store, it)));
     markers.extend(store.play.pair().and_then(|_| seldom(|| first_difference(store, window))));
     let until = store.seen_until();

@@ -6,7 +6,7 @@ use crate::text::fields::message_fields;
 use playback::{OpenLog, told};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
-use sim::Record;
+use sim::{Action, Record};
 
 /// The explanation of one record.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,6 +46,9 @@ impl Why {
         if let Some(log) = store.play.log() {
             return seldom(|| of_log(log, store.language));
         }
+        if store.play.is_manual() {
+            return seldom(|| of_steps(store));
+        }
         let current = store.timeline().world().record();
         let is_told = store.is_moving() || current.number == 0 || current.is_notable();
         let current = (!is_told).then_some(current);
@@ -54,6 +57,37 @@ impl Why {
         add_console(&mut all, store.timeline().world());
         all
     }
+}
+
+/// The current step of manual mode, and the notable records before it.
+fn of_steps(store: &Store) -> Vec<Why> {
+    let timeline = store.timeline();
+    let mut records = timeline.records(timeline.now(), timeline.now(), MOST_IN_STEP);
+    records.retain(|it| it.number <= timeline.record());
+    let act = records.iter().rposition(|it| matches!(it.action, Action::Act(_)));
+    let step = &records[act.unwrap_or(records.len())..];
+    let earlier =
+        timeline.recent().rev().filter(|it| step.first().is_none_or(|act| it.number < act.number));
+    let mut all = step_why(store, step)
+        .into_iter()
+        .chain(earlier.map(|it| why(store, it)))
+        .take(MOST)
+        .collect();
+    add_console(&mut all, timeline.world());
+    all
+}
+
+/// The most records of one step that are explained.
+const MOST_IN_STEP: usize = 2_000;
+
+/// An act and the records that follow it at once, as one explanation.
+pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
+    let mut whys = records.iter().map(|it| why(store, it));
+    let mut first = whys.next()?;
+    first.reasons.extend(whys.flat_map(|it| it.reasons));
+    // The disk has completed its writes by the end of the step.
+    first.reasons.retain(|it| it.rule != Rule::WaitsForDisk || records.len() == 1);
+    Some(first)
 }
 
 /// Adds the console output of user servers: to the explanation of its record, or as one of its own.

@@ -3,6 +3,7 @@
 //! Invariant: nothing here knows the browser; sizes come in as arguments, in CSS pixels.
 
 mod axis;
+pub(crate) mod chips;
 mod diagram;
 mod lanes;
 pub mod plot;

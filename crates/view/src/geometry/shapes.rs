@@ -13,8 +13,8 @@ pub const SHAPES: &str = "\
 <g id='shape-snapshot' class='shape'><path class='solid' d='M0-11 9.5-5.5v11L0 11-9.500 5.500v-11Z'/><path class='cut' d='M-9.500-5.500 0 0l9.500-5.500M0 0v11'/></g>\
 <g id='shape-timeout-now' class='shape'><circle class='plain' r='9'/><path class='sign' d='M-4.2-3.500-.7 0l-3.500 3.500M.7-3.500 4.2 0 .7 3.500'/></g>\
 <g id='shape-heartbeat' class='shape'><path class='solid' d='M-8-7.5 10 0-8 7.5Z'/></g>\
-<g id='shape-acknowledgement' class='shape'><circle class='plain' r='8'/><path class='sign' d='m-3.5.2 2.5 2.6 4.7-5.2'/></g>\
-<g id='shape-refusal' class='shape'><circle class='plain' r='8'/><path class='sign' d='m-2.8-2.8 5.6 5.6m0-5.6-5.6 5.6'/></g>\
+<g id='shape-acknowledgement' class='shape'><rect class='plain' x='-8' y='-7' width='16' height='14' rx='2'/><path class='sign' d='m-3.5.2 2.5 2.6 4.7-5.2'/></g>\
+<g id='shape-refusal' class='shape'><rect class='plain' x='-8' y='-7' width='16' height='14' rx='2'/><path class='sign' d='m-2.8-2.8 5.6 5.6m0-5.6-5.6 5.6'/></g>\
 <g id='shape-lost'><path d='m-12-12 24 24m0-24-24 24'/></g>";
 
 /// The number of colours for terms. Term `n` and term `n + TERM_COLOURS` share one.
@@ -96,3 +96,7 @@ mod tests {
         assert_eq!(inside(MARKS, "mark-none"), "");
     }
 }
+
+/// A client, as the outline of a laptop in a box of 16 by 12.
+#[doc(hidden)]
+pub const CLIENT: &str = "M3 1h10v7H3zM.5 11h15";

@@ -29,7 +29,8 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
 /// Carries out the `mark` lines of a note, which replace what its sentence names.
 pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &World) {
     let marks = lesson.scenario.teaching.marks_at(note.moment);
-    let marks: Vec<&Marked> = marks.filter(|it| **it != Marked::Indexes).collect();
+    let marks: Vec<&Marked> =
+        marks.filter(|it| !matches!(it, Marked::Indexes | Marked::Pin(_))).collect();
     if marks.is_empty() {
         return;
     }

@@ -99,6 +99,11 @@ impl Scene {
                 language.part("standing", "no-member", 0)
             } else if matches!(actor.standing, Standing::Learner | Standing::PreCandidate) {
                 language.part("standing", actor.standing.id(), 0)
+            } else if world
+                .server(id)
+                .is_some_and(|it| it.disk().state() == sim::DiskState::Stalled)
+            {
+                say!(language, "mark.disk-stalled")
             } else if !has_borders && reached.count() < stage.needed {
                 say!(language, "stage-cut-off")
             } else {

@@ -12,7 +12,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Index;
-use scenario::{Aim, Note, Word, say};
+use scenario::{Aim, Note, Pin, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -62,12 +62,21 @@ impl Telling {
         }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
+        let has_reply = play.pins().iter().any(|it| matches!(it, Pin::Reply(_)));
         if let Some(passage) = lesson.passage {
+            // The last note no longer describes the picture.
+            if view.question.is_none() {
+                (told.above, told.rest) = Default::default();
+                told.large = leadership(&told.scene.stage, language);
+            }
             let last = lesson.scenario.script.acts.iter().rfind(|cue| cue.at <= play.now());
             let last = last.filter(|cue| passage.until < cue.at + passage.length);
             told.status = last.map(|cue| scenario::mark(&cue.act, language)).unwrap_or_default();
-        } else if let Some(last) =
-            frame.client.requests.first().filter(|_| speaks && !is_asking && has_request(lesson))
+        } else if let Some(last) = frame
+            .client
+            .requests
+            .first()
+            .filter(|_| speaks && !has_reply && !is_asking && has_request(lesson))
         {
             told.status =
                 format!("{}: {} · {}", say!(language, "panel.client"), last.text, last.outcome);
@@ -121,6 +130,8 @@ impl Telling {
         (self.large, self.rest) = (goal.text.clone(), note.to_owned());
         if let Some((key, value)) = wanted_write(play) {
             self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Mends);
+        } else if play.timeline().world().leader().is_none() {
+            self.status = say!(language, "stage-no-leader").to_owned();
         }
     }
 
@@ -168,16 +179,22 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
 #[must_use]
 pub fn caption(play: &Playback, stage: &Stage, language: Language) -> String {
     let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
-    noted.filter(|it| !it.is_empty()).map(str::to_owned).unwrap_or_else(|| {
-        let leads =
-            stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
-        let leads: Vec<String> = leads.collect();
-        match stage.servers.iter().find(|it| it.lane == Lane::Candidate) {
-            _ if !leads.is_empty() => leads.join(" "),
-            Some(candidate) => say!(language, "stage-asks", server = candidate.id),
-            None => say!(language, "stage-nobody").to_owned(),
-        }
-    })
+    noted
+        .filter(|it| !it.is_empty())
+        .map(str::to_owned)
+        .unwrap_or_else(|| leadership(stage, language))
+}
+
+/// The sentence about who leads.
+fn leadership(stage: &Stage, language: Language) -> String {
+    let leads =
+        stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
+    let leads: Vec<String> = leads.collect();
+    match stage.servers.iter().find(|it| it.lane == Lane::Candidate) {
+        _ if !leads.is_empty() => leads.join(" "),
+        Some(candidate) => say!(language, "stage-asks", server = candidate.id),
+        None => say!(language, "stage-nobody").to_owned(),
+    }
 }
 
 /// The stage of an embed or a picture, and its caption. The entries that the caption names are highlighted.

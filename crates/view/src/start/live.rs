@@ -3,10 +3,11 @@
 //! Invariant: a sentence follows from the state of the cluster. The run slows down so that each can be
 //! read, and none is skipped.
 
+use crate::saved::is_safe;
 use crate::stage::{has, saved};
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
-use raft::{NodeId, NodeSet, Term};
+use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::{Line, key};
 use sim::{Act, ClientAct, Command, LinkAct, Script, ServerAct, Span, Standing, Target, Time};
 
@@ -72,6 +73,8 @@ pub(super) struct Live {
     pub(super) value: u8,
     /// The term of the leader that was asked for the value.
     asked: Option<Term>,
+    /// The entries that leaders have appended for the value. Values repeat, so only these identify the request.
+    entries: Vec<LogPosition>,
     is_saved: bool,
     pub(super) faults: u32,
     /// Microseconds of the run for each millisecond.
@@ -99,6 +102,7 @@ impl Live {
             led: None,
             value: 1,
             asked: None,
+            entries: Vec::new(),
             is_saved: true,
             faults: 0,
             pace: Self::USUAL,
@@ -108,7 +112,7 @@ impl Live {
 
     /// True if somebody has changed something.
     pub(super) fn is_touched(&self) -> bool {
-        0 < self.faults || self.value != 1
+        0 < self.faults || self.value != 1 || !self.entries.is_empty()
     }
 
     /// True if the value in the headline is saved.
@@ -172,14 +176,14 @@ impl Live {
         let left = NodeSet::first(columns as u8);
         let groups = vec![left, NodeSet::first(all).without(left)];
         let act = if is_cut { LinkAct::Heal() } else { LinkAct::Partition(groups) };
-        self.faults += u32::from(0 < self.play.act([Act::from(act)]).count);
+        self.faults += u32::from(0 < self.play.act([Act::from(act)]).count && !is_cut);
         self.retell(language);
     }
 
     /// Asks for the next value.
     pub(super) fn write(&mut self, language: Language) {
         self.value = self.value % 9 + 1;
-        (self.asked, self.is_saved) = (None, false);
+        (self.asked, self.entries, self.is_saved) = (None, Vec::new(), false);
         self.said = if self.ask() { Said::Writing } else { Said::Waiting };
         self.plan(language);
     }
@@ -227,7 +231,7 @@ impl Live {
     }
 
     fn has_saved(&self, play: &Playback) -> bool {
-        saved(play, "x").is_some_and(|value| value == self.value.to_string())
+        self.entries.iter().any(|it| is_safe(play.timeline().world(), it.index, it.term))
     }
 
     /// Asks the leader for the value, unless that one has it. True if somebody leads.
@@ -237,7 +241,9 @@ impl Live {
             return false;
         };
         let (term, value) = (leader.node().current_term(), self.value.to_string());
-        if self.asked != Some(term) && !has(leader.node(), "x", &value) {
+        let log = leader.node().log();
+        if self.asked != Some(term) && !self.entries.iter().any(|it| log.holds(it.index, it.term)) {
+            self.entries.push(LogPosition { term, index: log.last_index().next() });
             let command = Command::Put { key: "x".into(), value };
             self.play.act([Act::from(ClientAct::ask(Target::Leader, command))]);
         }
@@ -370,6 +376,17 @@ impl Live {
                 )
             }
             Said::Third(server) => text(key!("scene.third"), &[("server", &server)]),
+            Said::Stuck | Said::Writing if up < needed && leader(&shown).is_some() => {
+                let server = leader(&shown).map(|it| it.to_string()).unwrap_or_default();
+                let key = if self.is_saved {
+                    key!("scene.stuck-leader")
+                } else {
+                    key!("scene.stuck-write")
+                };
+                text(key, &[("server", &server)])
+            }
+            Said::Stuck if up == 0 => text(key!("scene.stuck-none"), &[]),
+            Said::Stuck if up == 1 => text(key!("scene.stuck-one"), &[]),
             Said::Stuck => text(key!("scene.stuck"), &[]),
             Said::Back => text(key!("scene.back"), &[]),
             Said::Fewer(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),

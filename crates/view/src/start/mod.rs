@@ -83,6 +83,16 @@ fn greeting(seed: u64) -> Live {
     Live::new(Script { seed, acts, ..Script::default() }, Time::ms(500))
 }
 
+/// The number of the question that a fragment names, from 0.
+pub(crate) fn question(fragment: &str) -> Option<usize> {
+    match fragment.strip_prefix(ADDRESS)?.as_bytes() {
+        [b'/', digit @ b'1'..=b'4'] | [b'/', digit @ b'1'..=b'4', b'?' | b'&' | b';', ..] => {
+            Some(usize::from(digit - b'1'))
+        }
+        _ => None,
+    }
+}
+
 const SEED: u64 = 5;
 const FREE_SEED: u64 = 7;
 
@@ -192,6 +202,23 @@ impl Start {
             None => Room::Free(Box::new(greeting(FREE_SEED))),
         };
         self.door = Some(Open { number, is_over: false, room });
+    }
+
+    /// The address of the screen: `start`, or `start/2` for the second question.
+    #[must_use]
+    pub fn address(&self) -> String {
+        self.door
+            .as_ref()
+            .map_or(ADDRESS.to_owned(), |door| format!("{ADDRESS}/{}", door.number + 1))
+    }
+
+    /// Opens the question that an address names, or leaves the open one. The open one is not restarted.
+    pub fn open_address(&mut self, fragment: &str) {
+        match question(fragment) {
+            Some(number) if self.door.as_ref().is_some_and(|door| door.number == number) => {}
+            Some(number) => self.update(Msg::Door(number)),
+            None => self.door = None,
+        }
     }
 
     /// The run that is shown.

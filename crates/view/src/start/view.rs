@@ -69,7 +69,14 @@ impl View {
         let (head, value) = match door {
             None => {
                 let value = (start.live.value, start.live.is_saved());
-                (parts(say!(language, "scene.head")), Some(value))
+                (
+                    parts(language.say(if value.1 {
+                        key!("scene.head")
+                    } else {
+                        key!("scene.head-open")
+                    })),
+                    Some(value),
+                )
             }
             Some(open) => {
                 let [question, ..]: [String; 3] = parts(door_text(open.number, language));

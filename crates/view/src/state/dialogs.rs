@@ -12,6 +12,8 @@ pub(crate) struct Dialogs {
     pub(crate) copied: bool,
     /// True if a lesson is shared at the moment that is shown, and not from its beginning.
     pub(crate) is_here: bool,
+    /// True if the shared link opens in the lab; none for the current screen.
+    pub(crate) in_lab: Option<bool>,
     /// The choices for a moving picture, once one was asked for.
     pub(crate) film: Option<Film>,
     /// The text that the browser refused to copy.
@@ -23,7 +25,7 @@ pub(crate) struct Dialogs {
 impl Dialogs {
     pub(crate) fn open(&mut self, opening: Opening) {
         (self.open, self.copied, self.is_here) = (Some(opening), false, false);
-        self.film = None;
+        (self.film, self.in_lab) = (None, None);
         self.dropped = None;
     }
 

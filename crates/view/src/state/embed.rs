@@ -176,7 +176,9 @@ impl Embed {
     pub(crate) fn hears(&self, intent: &Intent) -> bool {
         let Intent::Msg(msg) = intent else {
             let is_log = matches!(intent, Intent::OpenLogs(_) | Intent::Grow(_) | Intent::Load(_));
-            return !(is_log || self.is_readonly && intent.is_deed());
+            return !(is_log
+                || *intent == Intent::BeginNote
+                || self.is_readonly && intent.is_deed());
         };
         let has_no_place = matches!(
             msg,

@@ -5,7 +5,8 @@ use crate::state::load::Load;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
 use raft::NodeId;
-use scenario::Word;
+use scenario::{Pin, Word};
+use sim::MessageId;
 
 /// A message to the page. More may be added.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,6 +39,24 @@ pub enum Intent {
     Replay,
     /// Go on, as a presenter's remote asks: past an open question only at the second time.
     Advance,
+    /// Pin this value, or unpin it.
+    Pin(Pin),
+    /// Pin the selected message, or unpin it.
+    PinSelected,
+    /// Select a pending message, without hiding the list on a small screen.
+    Preview(MessageId),
+    /// Open the field for a note at this moment, with the note that is there.
+    BeginNote,
+    /// Change the text in that field; none closes it.
+    TypeNote(Option<String>),
+    /// Save the note.
+    SaveNote,
+    /// Share a link that opens in the lab, or on the stage.
+    ShareInLab(bool),
+    /// The log table is this many pixels wide.
+    LogWidth(u32),
+    /// Shrink entries to their terms when they do not fit, or scroll instead.
+    ShrinkLogs(bool),
 }
 
 impl From<Msg> for Intent {

@@ -27,6 +27,18 @@ impl Intent {
         matches!(self.kind(), Kind::Deed | Kind::Opens)
     }
 
+    /// True if the intent changes a draft or the pins, which the browser's history keeps.
+    pub(crate) const fn edits(&self) -> bool {
+        matches!(
+            self,
+            Self::Msg(Msg::Drawer(
+                Ask::Write(..) | Ask::File(_) | Ask::Correct(_) | Ask::NewLesson | Ask::Reread
+            )) | Self::TypeNote(_)
+                | Self::Pin(_)
+                | Self::PinSelected
+        )
+    }
+
     /// True if the intent cancels a long seek. Those that no person sends, or that only explain, do not.
     pub(crate) const fn interrupts(&self) -> bool {
         !matches!(
@@ -34,6 +46,7 @@ impl Intent {
             Self::Msg(
                 Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(Ask::Hear(..))
             ) | Self::Explain(_)
+                | Self::LogWidth(_)
                 | Self::Screen(_)
                 | Self::Load(_)
         )
@@ -48,9 +61,20 @@ impl Intent {
             | Self::Load(_)
             | Self::CanFollow(_)
             | Self::Follow(_)
+            | Self::LogWidth(_)
+            | Self::ShrinkLogs(_)
             | Self::ShowCluster(_) => Kind::View,
-            Self::ShareFromStart(_) | Self::Screen(_) | Self::Replay | Self::Advance => Kind::Run,
-            Self::Press(_) => Kind::Deed,
+            Self::ShareFromStart(_)
+            | Self::Screen(_)
+            | Self::Replay
+            | Self::Advance
+            | Self::Pin(_)
+            | Self::PinSelected
+            | Self::Preview(_)
+            | Self::BeginNote
+            | Self::TypeNote(_)
+            | Self::ShareInLab(_) => Kind::Run,
+            Self::Press(_) | Self::SaveNote => Kind::Deed,
         }
     }
 }

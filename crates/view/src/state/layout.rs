@@ -12,19 +12,33 @@ pub(crate) struct Layout {
     pub(crate) logs_from: Option<Index>,
     /// The number of indexes for which the logs have room.
     pub(crate) columns: usize,
+    /// The width of the log table in pixels, if the page has measured it.
+    pub(crate) log_width: Option<u32>,
+    /// True if entries shrink to their terms when they do not fit.
+    pub(crate) shrinks_logs: bool,
+    /// True if the timeline is scaled for the steps of manual mode.
+    pub(crate) shows_steps: bool,
     /// True if a phone shows the whole timeline instead of a strip.
     pub(crate) is_stretched: bool,
 }
 
 impl Default for Layout {
     fn default() -> Self {
-        Self { tab: Tab::Why, logs_from: None, columns: 7, is_stretched: false }
+        Self {
+            tab: Tab::Why,
+            logs_from: None,
+            columns: 7,
+            log_width: None,
+            shrinks_logs: true,
+            shows_steps: false,
+            is_stretched: false,
+        }
     }
 }
 
 impl Layout {
     /// The same for another run, whose logs are shown from their end.
     pub(crate) fn for_another_run(self) -> Self {
-        Self { columns: self.columns, is_stretched: self.is_stretched, ..Self::default() }
+        Self { tab: Tab::Why, logs_from: None, shows_steps: false, ..self }
     }
 }

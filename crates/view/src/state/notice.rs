@@ -19,6 +19,8 @@ pub(crate) enum Notice {
     NotSaved,
     /// The run is longer than a link can hold.
     NoLink(LinkError),
+    /// A note exceeds a limit of scenarios.
+    NoteTooLong,
     /// Something about the run.
     Run(Remark),
     /// The log exceeds a limit.

@@ -107,6 +107,7 @@ pub(crate) fn shows(world: &World) -> bool {
     let is_frozen = |server: &Server| server.running().is_some_and(|it| it.frozen().is_some());
     all.len() <= Plan::MOST_COLUMNS
         && world.settings().raft.off.is_empty()
+        && !world.settings().manual
         && cuts(world).is_some()
         && !world.servers().iter().any(is_frozen)
         && all.iter().all(|from| all.iter().all(|to| world.dials(from, to).is_empty()))

@@ -19,6 +19,8 @@ pub enum Screen {
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Staging {
     pub(crate) screen: Screen,
+    /// True if a lesson that needs the lab is presented there, with large text.
+    pub(crate) presents_lab: bool,
     /// The size for the run; none if the stage cannot show it.
     pub(crate) plan: Option<Plan>,
     /// The word that is explained, and the number of the note at which it was pressed.

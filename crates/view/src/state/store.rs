@@ -23,6 +23,7 @@ use crate::text::words::Language;
 use playback::{Done, Playback, Remark};
 use scenario::link::LinkError;
 use scenario::{OpenedRun, Run, Scenario};
+use sim::internal::manual_since;
 use sim::{Act, MessageId, Span, Time, Timeline};
 
 /// The part of the laboratory's first run that a page can paint before the program is there.
@@ -46,6 +47,8 @@ pub struct Store {
     pub(crate) opened: Option<Opened>,
     pub(crate) layout: Layout,
     pub(crate) drawer: Drawer,
+    /// The text of the note that is being written.
+    pub(crate) note: Option<String>,
     pub(crate) dialogs: Dialogs,
     pub(crate) notices: Notices,
     pub(crate) language: Language,
@@ -147,6 +150,7 @@ impl Store {
             opened: None,
             layout: Layout::default(),
             drawer: Drawer::default(),
+            note: None,
             dialogs: Dialogs::default(),
             notices: Notices::default(),
             language,
@@ -249,6 +253,13 @@ impl Store {
 
     /// The timeline shows the part where the moment is.
     pub(crate) fn window_shows_now(&mut self) {
+        let is_manual = self.play.is_manual();
+        if core::mem::replace(&mut self.layout.shows_steps, is_manual) != is_manual {
+            self.window = match manual_since(self.timeline().world()).filter(|_| is_manual) {
+                Some(since) => Window { from: since, length: Window::STEPS },
+                None => Window { from: Time::ZERO, length: Window::USUAL },
+            };
+        }
         match self.reach() {
             Some(reach) => self.window = reach,
             None => self.window.show(self.play.now()),

@@ -12,6 +12,8 @@ pub(crate) struct Window {
 impl Window {
     /// The initial length.
     pub(crate) const USUAL: Span = Span::ms(2_400);
+    /// The initial length in manual mode.
+    pub(crate) const STEPS: Span = Span(16 * sim::internal::STEP.0);
     /// A microsecond is the world's smallest time.
     const SHORTEST: Span = Span(1);
     /// An hour.

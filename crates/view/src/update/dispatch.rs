@@ -9,6 +9,7 @@ use crate::state::request::Opened;
 use crate::state::selection::Selection;
 use crate::state::store::{Effect, Request, Store};
 use playback::Destination;
+use scenario::Pin;
 use sim::{BranchId, MessageId, Time};
 
 impl Store {
@@ -55,7 +56,8 @@ impl Store {
     fn apply(&mut self, intent: Intent) -> Vec<Request> {
         let (kind, mut requests) = (intent.kind(), Vec::new());
         let (deeds, stood) = (self.past.deeds, self.standing_place());
-        let here = (self.timeline().current(), self.play.now());
+        let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
+        let edits = intent.edits();
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let is_stopped = intent.interrupts() && self.play.stop();
@@ -72,7 +74,7 @@ impl Store {
         }
         self.follow_stage();
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
-        if here != (self.timeline().current(), self.play.now()) {
+        if here != (self.timeline().current(), self.play.now(), self.play.is_manual()) {
             self.window_shows_now();
         }
         let stands = self.standing_place();
@@ -83,7 +85,7 @@ impl Store {
         if is_done {
             self.past.keep_what_back_left(self.play.timeline());
             requests.push(Request::Step);
-        } else if is_elsewhere {
+        } else if is_elsewhere || edits {
             requests.push(Request::Follow);
         }
         if (self.language, self.theme) != wore {
@@ -128,6 +130,19 @@ impl Store {
             Intent::CanFollow(can) => self.follows = can.then_some(false),
             Intent::Follow(does) => self.follow_log(does),
             Intent::ShowCluster(place) => self.show_cluster(place),
+            Intent::Pin(pin) => self.toggle_pin(pin),
+            Intent::PinSelected => {
+                self.selected.message().into_iter().for_each(|id| self.toggle_pin(Pin::Message(id)))
+            }
+            Intent::Preview(id) => self.preview(id),
+            Intent::BeginNote => self.begin_note(),
+            Intent::TypeNote(text) => self.note = text,
+            Intent::SaveNote => self.save_note(),
+            Intent::ShareInLab(is_so) => {
+                (self.dialogs.in_lab, self.dialogs.copied) = (Some(is_so), false)
+            }
+            Intent::LogWidth(width) => self.layout.log_width = Some(width),
+            Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }
@@ -148,7 +163,7 @@ impl Store {
             Msg::Jump(jump, forward) => self.jump(jump, forward),
             Msg::SeekEdge(edge) => self.seek_edge(edge),
             Msg::Speed(place) => self.player.set_speed(place),
-            Msg::Fit => self.window.fit(self.play.known_end()),
+            Msg::Fit => self.fit(),
             Msg::Zoom(factor) => self.zoom(factor),
             Msg::ZoomAt(factor, at) => self.window.zoom(factor, at),
             Msg::Pan(share) => self.window.pan(share, self.play.known_end()),

@@ -9,6 +9,7 @@ mod hunt;
 mod lesson;
 mod log;
 mod menu;
+mod notes;
 mod pair;
 mod play;
 mod runs;

@@ -4,8 +4,13 @@ use crate::state::choice::Jump;
 use crate::state::notice::Notice;
 use crate::state::player::Player;
 use crate::state::store::Store;
+use crate::state::window::Window;
 use playback::{Destination, Passage, Remark};
+use sim::internal::manual_since;
 use sim::{Edge, Span, Time};
+
+/// The factor by which manual steps play slower: two per second at the initial speed.
+const MANUAL_SLOWER: f64 = 25.0;
 
 impl Store {
     pub(crate) fn tick(&mut self, ms: f64) {
@@ -16,6 +21,15 @@ impl Store {
         // An act that was impossible before may be possible by now.
         self.notices.tick(ms);
         let passage = self.play.passage().map(|passage| self.paced(passage));
+        // A step of manual mode is short, and would pass too quickly to be seen.
+        let ms = if self.play.is_manual() { ms / MANUAL_SLOWER } else { ms };
+        let passage = passage.map(|it| {
+            if self.play.is_manual() {
+                Passage { length: Span(it.length.0 * MANUAL_SLOWER as u64), ..it }
+            } else {
+                it
+            }
+        });
         let Some(time) = self.player.tick(ms, self.play.now(), passage) else { return };
         let time = self.not_beyond_end(time);
         let stops = self.play.play_to(time, Player::MOST_PER_TICK);
@@ -61,6 +75,16 @@ impl Store {
     pub(crate) fn seek_edge(&mut self, edge: Edge) {
         if self.play.go(Destination::Change(edge)).is_none() {
             self.player.pause();
+        }
+    }
+
+    /// Fits the whole run into the timeline; in manual mode, its steps.
+    pub(crate) fn fit(&mut self) {
+        self.window.fit(self.play.known_end());
+        if let Some(from) = manual_since(self.timeline().world()).filter(|_| self.play.is_manual())
+        {
+            let steps = self.play.known_end().since(from).0;
+            self.window = Window { from, length: Span(steps + steps / 8).max(Window::STEPS) };
         }
     }
 

@@ -122,7 +122,7 @@ impl Store {
         self.plan_stage();
         self.selected.clear();
         self.composing = None;
-        self.layout.logs_from = None;
+        (self.layout.logs_from, self.layout.shows_steps) = (None, self.play.is_manual());
         self.notices.dismiss();
         self.layout.tab = if self.play.lesson().is_some() { Tab::Lesson } else { Tab::Why };
         self.player.pause();
@@ -146,6 +146,8 @@ impl Store {
         if self.code().is_some() {
             visit.fragment = self.shared_link().unwrap_or_default();
         }
+        visit.draft = self.drawer.draft.as_ref().map(|it| it.text.clone());
+        visit.note.clone_from(&self.note);
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }
@@ -164,8 +166,12 @@ impl Store {
         self.past.left = left.or_else(|| self.past.replaced.pop());
         self.past.replaced = replaced;
         self.show_notes();
+        self.note.clone_from(&visit.note);
+        if let Some(text) = &visit.draft {
+            self.write(text.clone(), String::new());
+        }
         self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);
-        if visit.is_on_stage {
+        if visit.is_on_stage && visit.draft.is_none() {
             self.enter(Screen::Stage);
         }
         self.window_shows_now();

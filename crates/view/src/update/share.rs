@@ -7,12 +7,23 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use raft::NodeId;
+use scenario::Pin;
 use scenario::link::LinkError;
 
 /// Between the link and each word.
 const BETWEEN: char = ';';
 /// The word that opens a lesson in the laboratory, with nothing else.
 const LAB: &str = "lab";
+/// The start of a word that pins a value.
+const PIN: &str = "pin.";
+
+fn with_words(mut link: String, words: &[String]) -> String {
+    for word in words {
+        link.push(BETWEEN);
+        link.push_str(word);
+    }
+    link
+}
 
 impl Store {
     /// The link to this moment, with the selection and the open panels.
@@ -20,45 +31,80 @@ impl Store {
     /// # Errors
     /// What of it no link can hold.
     pub fn shared_link(&self) -> Result<String, LinkError> {
-        let mut link = self.link()?;
-        for word in self.shown() {
-            link.push(BETWEEN);
-            link.push_str(&word);
-        }
-        Ok(link)
+        Ok(with_words(self.link()?, &self.shown()))
     }
 
-    /// The differences from the initial view. Messages are omitted, because they are gone when the
-    /// reader arrives.
+    /// The link to the beginning of the open lesson, on the chosen screen.
+    pub(crate) fn link_to_beginning(&self) -> Option<String> {
+        let mut words = self.pin_words();
+        if self.fits_stage() && self.shares_lab() {
+            words.insert(0, LAB.to_owned());
+        }
+        Some(with_words(self.play.first_fragment()?, &words))
+    }
+
+    /// True if a shared link opens in the lab.
+    pub(crate) fn shares_lab(&self) -> bool {
+        let chosen = self.dialogs.in_lab.filter(|_| self.dialogs.open.is_some());
+        !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab)
+    }
+
+    fn pin_words(&self) -> Vec<String> {
+        match self.play.chosen_pins() {
+            Some([]) => vec![format!("{PIN}none")],
+            pins => {
+                pins.unwrap_or_default().iter().map(|it| format!("{PIN}{}", it.option())).collect()
+            }
+        }
+    }
+
+    /// The differences from the initial view. A selected message is named only in manual mode, where it waits.
     fn shown(&self) -> Vec<String> {
+        if !self.shares_lab() {
+            return self.pin_words();
+        }
         let selected = match self.selected.what {
             Some(Selection::Server(id)) => Some(id.to_string()),
             Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
-            Some(Selection::Message(_)) | None => None,
+            Some(Selection::Message(id)) => {
+                self.play.is_manual().then(|| Pin::Message(id).option())
+            }
+            None => None,
         };
         let first = if self.play.lesson().is_some() { Tab::Lesson } else { Tab::Why };
-        let tab = (self.layout.tab != first).then(|| self.layout.tab.id().to_owned());
+        let tab = (self.layout.tab != first && !(self.play.is_manual() && self.play.is_at_note()))
+            .then(|| self.layout.tab.id().to_owned());
         // The text of a lesson has its answers.
         let tells = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
         let tool = self.drawer.tool.filter(|tool| !tells(tool)).map(|tool| tool.id().to_owned());
-        let words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
-        let chose_lab =
-            self.fits_stage() && self.screen() == Screen::Lab && self.drawer.tool.is_none();
-        if words.is_empty() && (chose_lab || self.code().is_some()) {
-            vec![LAB.to_owned()]
-        } else {
-            words
+        let mut words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
+        if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
+            words.push(LAB.to_owned());
         }
+        words.extend(self.pin_words());
+        words
     }
 
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
     pub fn show_words(&mut self, words: &[String]) {
-        if words.is_empty() {
+        if words.iter().all(|word| word.starts_with(PIN)) {
             self.enter(Screen::Stage);
         }
+        let mut pins: Option<Vec<Pin>> = None;
         for word in words.iter().filter(|word| *word != LAB) {
             let word = word.as_str();
+            let pin = word
+                .strip_prefix(PIN)
+                .and_then(|it| Pin::of_option(it, self.timeline().world().all()));
+            if pin.is_some() || word.strip_prefix(PIN) == Some("none") {
+                pins.get_or_insert_default().extend(pin);
+                continue;
+            }
+            if let Some(Pin::Message(id)) = Pin::of_option(word, self.timeline().world().all()) {
+                self.preview(id);
+                continue;
+            }
             let tab = Tab::ALL.iter().copied().find(|tab| tab.id() == word);
             let tool = Tool::ALL.iter().copied().chain([Tool::Log]).find(|tool| tool.id() == word);
             let selection = self.named(word);
@@ -69,6 +115,7 @@ impl Store {
                 (None, None, None) => self.notices.show(Notice::BadWord(word.to_owned())),
             }
         }
+        pins.into_iter().for_each(|pins| self.play.set_pins(pins));
     }
 
     /// The server `S2`, or the links between `S1-S2`, if the servers exist.
@@ -128,7 +175,12 @@ mod tests {
 
     #[test]
     fn words_may_stand_behind_whatever_opens_a_run() {
-        for run in ["", "lesson/clean-election", "servers=3&seed=7"] {
+        for run in [
+            "",
+            "lesson/clean-election",
+            "servers=3&seed=7",
+            "scenario/raft-scenario%201%0Atitle%20a;b",
+        ] {
             let store = open(&format!("{run};S1-S3;logs;network"));
             assert!(store.notices.shown.is_none(), "{run}: {:?}", store.notices.shown);
             assert_eq!(store.shown(), ["S1-S3", "logs", "network"], "{run}");

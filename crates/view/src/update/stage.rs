@@ -55,6 +55,7 @@ impl Store {
     pub(crate) fn follow_stage(&mut self) {
         let needs_lab = self.drawer.tool.is_some()
             || self.composing.is_some()
+            || self.note.is_some()
             || self.selected.what.is_some()
             || self.layout.tab != Tab::Lesson;
         if self.staging.screen != Screen::Lab && (needs_lab || !self.fits_stage()) {
@@ -64,6 +65,11 @@ impl Store {
 
     pub(crate) fn show_screen(&mut self, screen: Screen) -> Vec<Request> {
         self.enter(screen);
+        self.staging.presents_lab = screen == Screen::Present && self.staging.screen == Screen::Lab;
+        if self.staging.presents_lab {
+            self.drawer.tool = None;
+            self.show_panel(Tab::Lesson);
+        }
         vec![Request::Follow, Request::Focus(Place::Lesson)]
     }
 

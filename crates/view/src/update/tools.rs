@@ -282,7 +282,7 @@ impl Store {
         (self.drawer.rules, self.drawer.tool) = (rules, None);
     }
 
-    fn write(&mut self, text: String, line: String) {
+    pub(super) fn write(&mut self, text: String, line: String) {
         let mistakes = match scenario::parse_all(&text) {
             Ok(_) => Vec::new(),
             Err(mistakes) => mistakes.iter().cloned().collect(),

@@ -3,8 +3,10 @@
 mod find;
 mod lessons;
 mod log;
+mod manual;
 mod painted;
 mod pair;
+mod pins;
 mod stage;
 mod start;
 mod store;

@@ -165,8 +165,14 @@ fn terms_stores_and_clients_are_shown_where_the_text_speaks_of_them() {
         |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note.clone();
     assert_eq!(note("back-from-isolation", 1, 2), "term 6");
     assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
-    assert!(told(&after("stale-read", 2)).status.contains("get x = 1"));
-    assert_eq!(told(&after("stale-read", 5)).status, "", "the last request is another one");
+    let reply =
+        |step| view::internal::Pinned::of(&after("stale-read", step)).unwrap().cards[0].clone();
+    assert!(reply(2).text.contains("get x = 1"));
+    assert_eq!(
+        reply(5).ends,
+        "C1 → S1",
+        "the note is about the read that waited, not the last one"
+    );
 }
 
 #[test]
@@ -189,7 +195,11 @@ fn every_mark_of_a_lesson_points_at_something() {
     for lesson in lessons::ALL {
         let scenario = lesson.scenario();
         for (step, note) in scenario.notes.iter().enumerate() {
-            let marks = scenario.teaching.marks_at(note.moment).count();
+            let marks = scenario
+                .teaching
+                .marks_at(note.moment)
+                .filter(|it| !matches!(it, scenario::Marked::Pin(_)))
+                .count();
             if 0 < marks {
                 let servers = told(&after(lesson.name, step)).scene.stage.servers;
                 let lit = servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count();

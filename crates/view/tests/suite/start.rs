@@ -125,13 +125,27 @@ fn every_sentence_about_a_random_run_is_true() {
             start.update(Msg::Door(3));
         }
         for _ in 0..12 {
-            start.update(match below(8) {
-                0 | 1 => Msg::Write,
+            let msg = match below(8) {
+                0 | 1 => {
+                    // Nine writes bring back a value that is saved already.
+                    (0..8 * below(2)).for_each(|_| start.update(Msg::Write));
+                    Msg::Write
+                }
+                2 if run % 4 == 1 => {
+                    for id in raft::NodeSet::first(5).iter() {
+                        let world = start.playback().timeline().world();
+                        if world.server(id).unwrap().standing() != Standing::Down {
+                            start.update(Msg::Server(id));
+                        }
+                    }
+                    Msg::Tick(0.0)
+                }
                 2 => Msg::Between(1 + below(4) as usize),
                 3..=5 => Msg::Server(NodeId::new(1 + below(5) as u8).unwrap()),
                 _ if run % 4 == 0 => Msg::Tick(0.0),
                 _ => Msg::Act,
-            });
+            };
+            start.update(msg);
             for _ in 0..below(200) {
                 start.update(Msg::Tick(50.0));
                 let view = View::of(&start);
@@ -170,8 +184,27 @@ fn check(start: &Start, view: &View) {
         assert!(view.stage.leader().is_none(), "{text}");
     }
     if text.contains("are left") {
-        assert!(up < 3 && text.starts_with(&up.to_string()), "{text} {up}");
+        assert!(up == 2 && text.starts_with('2') && view.stage.leader().is_none(), "{text} {up}");
     }
+    assert!(!text.starts_with("Only one") || up == 1, "{text}");
+    assert!(text != "All 5 are down." || up == 0, "{text}");
+    if text.contains("still leads, but") || text.ends_with("has to wait.") {
+        assert!(up < 3 && view.stage.leader().is_some(), "{text}");
+    }
+    if text.starts_with("x is") && text.ends_with("now.") {
+        let acts = &start.playback().timeline().branch().script().acts;
+        let asked = acts.iter().rfind(|it| it.act.asks().is_some()).unwrap().at;
+        let last = world
+            .ended_from(0)
+            .chain(world.pending())
+            .filter(|it| it.asked_at == asked)
+            .max_by_key(|it| it.id);
+        assert!(world.committed(last.unwrap()).is_some(), "{text}");
+    }
+    assert_eq!(
+        view.head[0] == "Five servers were asked to save",
+        view.value.is_some_and(|it| !it.1) && !view.doors.iter().any(|it| it.is_open)
+    );
     if text.ends_with("one of them is the leader.") {
         assert!(view.stage.leader().is_some() && 3 <= up, "{text}");
     }
@@ -210,4 +243,36 @@ fn the_button_that_cuts_the_network_stands_where_the_cut_will_be() {
     start.update(Msg::Act);
     start.update(Msg::Tick(500.0));
     assert_eq!(place, view::start::Place::Cut(View::of(&start).stage.cuts[0]));
+}
+
+#[test]
+fn an_old_value_does_not_count_as_saved_without_a_majority() {
+    let mut start = start();
+    let leader = View::of(&start).stage.leader().unwrap().id;
+    raft::NodeSet::first(5)
+        .iter()
+        .filter(|it| *it != leader)
+        .take(3)
+        .for_each(|id| start.update(Msg::Server(id)));
+    (0..9).for_each(|_| start.update(Msg::Write));
+    (0..200).for_each(|_| start.update(Msg::Tick(50.0)));
+    let view = View::of(&start);
+    assert_eq!(
+        (view.value, view.sentence[0].as_str()),
+        (Some((1, false)), "Your x = 1 has to wait.")
+    );
+}
+
+#[test]
+fn each_question_has_an_address_and_healing_is_no_fault() {
+    let mut start = start();
+    start.open_address("start/4?utm_source=mail");
+    assert_eq!(start.address(), "start/4");
+    for msg in [Msg::Between(2), Msg::Between(2), Msg::Act] {
+        start.update(msg);
+    }
+    start.open_address("start/4");
+    assert!(View::of(&start).sentence[0].starts_with("Faults: 1."));
+    start.open_address("");
+    assert_eq!(start.address(), "start");
 }

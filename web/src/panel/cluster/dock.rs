@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::markup::html;
 use crate::panel::button::sign_button;
-use crate::panel::button::tells;
+use crate::panel::button::{button, tells};
 use crate::panel::term_class;
 use crate::panel::word::word;
 use raft::NodeId;
@@ -11,6 +11,7 @@ use scenario::{Word, say};
 use sim::MessageKind;
 use view::choice::MenuOf;
 use view::frame::{self, Doing, Joint, Mark, PeerView};
+use view::intent::Intent;
 use view::msg::Msg;
 use view::shapes::shape_id;
 use view::words::Language;
@@ -138,9 +139,10 @@ fn card(
         html! { <div key={format!("{name} {value}")} {class}><dt>{ name_of }</dt><dd>{ value }</dd></div> }
     };
     let doings = inspector.doings.iter().map(|it| doing(it, dispatch));
+    let is_message = inspector.server.is_none() && !inspector.doings.is_empty();
     let (title, state) = (&inspector.title, &inspector.state);
     html! {
-        <aside class="inspector" aria-label={title.clone()}>
+        <aside class={classes!("inspector", is_message.then_some("of-message"))} aria-label={title.clone()}>
             <header>
                 <h3 key={title.clone()} class={inspector.server.map(|_| classes!("name", term_class(inspector.term)))}>
                     { title }
@@ -150,6 +152,7 @@ fn card(
                     <div class="doings" role="group" aria-label={say!(language, "doings")}>{
                         for doings
                     }
+                        if is_message { { button("", say!(language, "pin"), Intent::PinSelected, dispatch) } }
                         <button class="more" aria-haspopup="dialog" onclick={tells(dispatch, Msg::Menu(MenuOf::Shown))}>{ say!(language, "more") }</button>
                     </div>
                 }

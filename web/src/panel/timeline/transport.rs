@@ -6,6 +6,7 @@ use crate::panel::button::{sign_button, tells};
 use scenario::say;
 use view::choice::{Jump, Opening};
 use view::frame::TimelineView;
+use view::internal::Pending;
 use view::keys::FASTEST;
 use view::msg::Msg;
 use view::words::Language;
@@ -21,7 +22,12 @@ pub(crate) const PAUSE: &str = "M2 1h3v10H2zM7 1h3v10H7z";
 pub(crate) const CLOCK: &str = "clock";
 
 /// The buttons at the left of the tracks.
-pub(crate) fn transport(timeline: &TimelineView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn transport(
+    timeline: &TimelineView,
+    pending: Option<&Pending>,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let TimelineView { is_playing, speed, speed_label, jumps, .. } = timeline;
     let tell = |msg: Msg| tells(dispatch, msg);
     let oninput = dispatch.reform(|event: InputEvent| {
@@ -40,6 +46,11 @@ pub(crate) fn transport(timeline: &TimelineView, language: Language, dispatch: &
     } else {
         (FORWARD, say!(language, "play"))
     };
+    // After the last manual step there is nothing to play, so the button delivers a message.
+    let (label, play) = match pending.filter(|it| it.is_at_end) {
+        Some(pending) => (say!(language, "pending-deliver"), pending.next.clone().map(Msg::Act)),
+        None => (label, Some(Msg::PlayOrPause)),
+    };
     let jump = |which: Jump, counts: (usize, usize), words: [&'static str; 3]| {
         jump(which, counts, words, language, dispatch)
     };
@@ -48,7 +59,7 @@ pub(crate) fn transport(timeline: &TimelineView, language: Language, dispatch: &
             <div class="drive">
                 { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
                 { step("", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary play" onclick={tell(Msg::PlayOrPause)}>
+                <button class="primary play" disabled={play.is_none()} onclick={play.map(tell)}>
                     { icon(playing) }
                     <span key={label}>{ label }</span>
                 </button>

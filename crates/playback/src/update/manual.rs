@@ -1,0 +1,66 @@
+//! Moving step by step in manual mode.
+//!
+//! A step is an act and the disk writes that follow it at the same time. Nothing happens between two steps, so
+//! the run rests only at steps and notes.
+
+use crate::playback::Playback;
+use sim::Time;
+use sim::internal::{manual_since, steps, switches_manual};
+
+impl Playback {
+    /// True if the run is in manual mode at this moment.
+    #[must_use]
+    pub const fn is_manual(&self) -> bool {
+        self.log.is_none() && self.timeline.world().settings().manual
+    }
+
+    /// The number of steps since manual mode was switched on; none in automatic mode.
+    #[must_use]
+    pub fn step_number(&self) -> Option<usize> {
+        let since = manual_since(self.timeline.world()).filter(|_| self.log.is_none())?;
+        let steps = steps(self.history());
+        let done = steps.partition_point(|(_, record)| *record <= self.record());
+        Some(done.saturating_sub(
+            steps.partition_point(|(at, _)| *at < since || *at == since && Time::ZERO < since),
+        ))
+    }
+
+    /// The time of the last step or note up to `time`, if the run is in manual mode then.
+    pub(crate) fn step_before(&self, time: Time) -> Option<Time> {
+        let script = self.timeline.branch().script();
+        let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
+        let switched = acts.iter().rev().find_map(|it| switches_manual(&it.act));
+        switched.unwrap_or(script.settings.manual).then(|| {
+            let notes = self
+                .lesson
+                .iter()
+                .filter(|_| !self.lesson_is_left())
+                .flat_map(|it| &it.scenario.notes);
+            let note = notes.map(|it| it.moment.at).rfind(|at| *at <= time);
+            note.max(acts.last().map(|it| it.at)).unwrap_or_default()
+        })
+    }
+
+    /// Completes the disk writes of the current step.
+    pub(crate) fn finish_step(&mut self) {
+        if self.is_manual() {
+            self.timeline.seek(self.timeline.now());
+        }
+    }
+
+    /// Goes one step forward, or one record in automatic mode.
+    pub(crate) fn step_forward(&mut self) {
+        self.finish_step();
+        self.timeline.step_forward();
+        self.finish_step();
+    }
+
+    /// Goes one step back, or one record in automatic mode.
+    pub(crate) fn step_back(&mut self) {
+        let earlier = self.timeline.now().0.checked_sub(1);
+        match earlier.and_then(|time| self.step_before(Time(time))) {
+            Some(step) => self.timeline.seek(step),
+            None => self.timeline.step_back(),
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Pins, and notes that a person adds to a run.
+
+use crate::playback::Playback;
+use crate::state::lesson::Lesson;
+use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
+use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
+
+impl Playback {
+    /// The pins of the scenario's last `pin` line, with its moment.
+    fn written_pins(&self) -> Option<(Moment, Vec<Pin>)> {
+        let now = Moment { at: self.timeline.now(), after: u32::MAX };
+        self.lesson().filter(|it| !it.is_closed)?.scenario.teaching.pins_at(now)
+    }
+
+    /// The pins that a person chose, if they still hold: they do until another `pin` line applies.
+    #[must_use]
+    pub fn chosen_pins(&self) -> Option<&[Pin]> {
+        let (replaces, pins) = self.pins.as_ref().filter(|_| self.log.is_none())?;
+        (*replaces == self.written_pins().map(|(moment, _)| moment)).then_some(pins)
+    }
+
+    /// The values that are pinned at this moment.
+    #[must_use]
+    pub fn pins(&self) -> Vec<Pin> {
+        let written = || self.written_pins().map(|(_, pins)| pins).unwrap_or_default();
+        self.chosen_pins().map_or_else(written, <[Pin]>::to_vec)
+    }
+
+    /// Replaces the pins.
+    pub fn set_pins(&mut self, pins: Vec<Pin>) {
+        let (moment, written) = self.written_pins().unzip();
+        self.pins = (written.unwrap_or_default() != pins).then_some((moment, pins));
+    }
+
+    /// The note at exactly this time.
+    #[must_use]
+    pub fn note_here(&self) -> Option<&Note> {
+        self.lesson()?.scenario.notes.iter().rfind(|it| it.moment.at == self.timeline.now())
+    }
+
+    /// Sets the note at this moment, with the current pins; an empty text removes it. The current branch becomes
+    /// the one that the notes are about. False, without a change, if that exceeds a limit of scenarios.
+    pub fn write_note(&mut self, language: Language, text: &str) -> bool {
+        let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
+        let mut scenario = self.scenario();
+        let had_usual_end =
+            self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.usual_end());
+        scenario.say(moment, language, "");
+        let place = scenario.notes.partition_point(|it| it.moment < moment);
+        let note = &mut scenario.notes[place];
+        note.text = core::mem::take(&mut note.text).with(language, text);
+        if LONGEST_TEXT < note.text.read(language).len() || MOST_NOTES < scenario.notes.len() {
+            return false;
+        }
+        let Scenario { notes, teaching, .. } = &mut scenario;
+        let is_needed =
+            teaching.question_at(moment).is_some() || teaching.goal_at(moment).is_some();
+        if notes[place].text.is_empty() && !is_needed {
+            notes.remove(place);
+            teaching.marks.retain(|(at, _)| *at != moment);
+        } else if let Some(pins) = self.chosen_pins() {
+            teaching.marks.retain(|(at, it)| *at != moment || !matches!(it, Marked::Pin(_)));
+            let pins = pins.iter().copied().map(Some).chain(pins.is_empty().then_some(None));
+            let end = teaching.marks.partition_point(|(at, _)| *at <= moment);
+            teaching.marks.splice(end..end, pins.map(|it| (moment, Marked::Pin(it))));
+            self.pins = None;
+        }
+        scenario.end = if had_usual_end {
+            scenario.usual_end()
+        } else {
+            scenario.end.max(scenario.last_named())
+        };
+        self.lesson = Lesson::of(scenario, place);
+        self.home = self.own_branch();
+        true
+    }
+}

@@ -1,0 +1,85 @@
+//! Manual mode: messages and timers wait for an act.
+//!
+//! The queue is left as it is. Only disk writes, batches and lost messages still happen, at once. When the mode
+//! ends, every message and timer gets back the time that it had left.
+
+use crate::act::event::Event;
+use crate::cluster::queue::Alarm;
+use crate::cluster::state::Cluster;
+use crate::network::message::{Fate, InFlight, MessageId};
+use crate::server::state::{Countdown, Server};
+use crate::time::{Span, Time};
+use alloc::vec::Vec;
+use raft::Timer;
+
+/// The time between two steps. Steps have distinct times, so that notes and links can address them.
+pub const STEP: Span = Span::ms(1);
+
+/// The state of manual mode.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Manual {
+    /// The time at which the mode was last switched on.
+    pub(crate) since: Time,
+    /// The messages that `deliver-all` has released, in order.
+    pub(crate) released: Vec<MessageId>,
+}
+
+impl Cluster {
+    /// The event that follows the last step without an act, if there is one.
+    #[inline(never)]
+    pub(crate) fn next_in_manual(&self) -> Option<Event> {
+        let local = self.all().iter().find_map(|id| {
+            let sync = self.queue.is_set(id, Alarm::Sync).then_some(Event::Sync(id));
+            sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::Batch(id)))
+        });
+        let lost = || self.queue.messages().find(|it| it.fate == Fate::LostHalfway);
+        let released = || {
+            let mut all = self.manual.released.iter().filter_map(|id| self.queue.find(*id));
+            let id = all.find(|it| it.fate == Fate::Arrives)?.id;
+            let is_frozen = self.server(id.to).is_some_and(Server::is_frozen);
+            Some(if is_frozen { Event::Hold(id) } else { Event::Deliver(id) })
+        };
+        local.or_else(|| lost().map(|it| Event::Lose(it.id))).or_else(released)
+    }
+
+    /// The oldest message on the link of `id`, which has the number 0.
+    pub(crate) fn oldest(&self, id: MessageId) -> Option<MessageId> {
+        let is_on_link = |it: &&InFlight| (it.id.from, it.id.to) == (id.from, id.to);
+        let all = self.queue.messages().filter(is_on_link);
+        all.min_by_key(|it| (it.sent_at, it.id.number)).map(|it| it.id).filter(|_| id.number == 0)
+    }
+
+    /// Handles a change of the setting.
+    pub(crate) fn switch_manual(&mut self) {
+        let (now, since) = (self.now, self.manual.since);
+        self.manual = Manual { since: now, released: Vec::new() };
+        if self.settings.manual {
+            return;
+        }
+        let waited = |from: Time| now.since(from.max(since));
+        let mut flights = self.queue.take_all(&|it| it.fate != Fate::Waits);
+        crate::sorted::ascend(&mut flights, |it| (it.sent_at, it.id.number));
+        for it in flights {
+            let by = waited(it.sent_at);
+            let mut arrives_at = it.arrives_at + by;
+            // Older messages have waited longer, and must not be overtaken because of that.
+            let in_order = self.links.of(it.id.from, it.id.to, &self.settings).in_order;
+            let ends = self.place(it.id.from).zip(self.place(it.id.to)).filter(|_| in_order);
+            if let Some(way) = ends.and_then(|(row, column)| self.traffic.way(row, column)) {
+                arrives_at = arrives_at.max(way.last_arrival);
+                way.last_arrival = arrives_at;
+            }
+            self.queue.send(InFlight { sent_at: it.sent_at + by, arrives_at, ..it });
+        }
+        for id in self.all().iter() {
+            for timer in [Timer::Election, Timer::Heartbeat] {
+                let countdown = self.running_mut(id).and_then(|it| it.timer(timer).as_mut());
+                let Some(Countdown { set_at, ends_at }) = countdown else { continue };
+                let by = waited(*set_at);
+                *set_at = *set_at + by;
+                let ends_at = *ends_at + by;
+                self.ends(id, timer, ends_at);
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! The events that wait for a choice in manual mode.
+
+use super::why::step_why;
+use crate::state::store::Store;
+use crate::text::fields::message_field_list;
+use raft::{NodeId, Term, Timer};
+use sim::{Act, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct, World};
+
+/// The list of pending events.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pending {
+    /// The oldest messages, the oldest first.
+    pub messages: Vec<PendingMessage>,
+    /// The number of messages that are not listed.
+    pub more: usize,
+    /// The timers that can fire.
+    pub timers: Vec<(NodeId, Timer)>,
+    /// The selected message, and the effect of delivering it.
+    pub preview: Option<(MessageId, String)>,
+    /// The delivery of the selected message, or else of the oldest; none while the script has more steps.
+    pub next: Option<Act>,
+    /// True if the script has no more steps.
+    pub is_at_end: bool,
+}
+
+/// A message that waits.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PendingMessage {
+    /// The message.
+    pub id: MessageId,
+    /// The kind.
+    pub kind: MessageKind,
+    /// The sender's term.
+    pub term: Term,
+    /// The fields: `term=2 voteGranted=true`.
+    pub fields: String,
+    /// True if it can be delivered. One that a frozen server has queued cannot.
+    pub is_deliverable: bool,
+}
+
+/// The most messages that are listed.
+const MOST: usize = 60;
+
+/// The messages in flight, the oldest first.
+pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
+    let mut all: Vec<&InFlight> = world.messages().collect();
+    sim::ascend(&mut all, |it| (it.sent_at, it.id));
+    all
+}
+
+/// The fields of a message in one line.
+pub(super) fn fields(message: &raft::Message) -> String {
+    let all =
+        message_field_list(message).into_iter().map(|(name, value)| format!("{name}={value}"));
+    all.collect::<Vec<_>>().join(" ")
+}
+
+/// The world after the selected message is delivered, with the records of that step. A user server cannot be
+/// copied, so it has no preview.
+pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
+    let id =
+        store.selected.message().filter(|_| store.play.is_manual() && store.code().is_none())?;
+    let act = Act::from(MessageAct::Deliver(id));
+    store.timeline().world().allows(&act).ok()?;
+    let mut world = store.timeline().world().clone();
+    let mut records = vec![world.step(act).clone()];
+    while let Some((_, event)) = world.next() {
+        records.push(world.step(event).clone());
+    }
+    Some((world, records))
+}
+
+impl Pending {
+    pub(crate) fn of(store: &Store) -> Self {
+        let world = store.timeline().world();
+        let all = oldest_first(world);
+        let message = |it: &&InFlight| PendingMessage {
+            id: it.id,
+            kind: MessageKind::from(&it.message.body),
+            term: it.message.term,
+            fields: fields(&it.message),
+            is_deliverable: it.fate != Fate::Waits,
+        };
+        let timers =
+            world.all().iter().flat_map(|id| [(id, Timer::Election), (id, Timer::Heartbeat)]);
+        let is_allowed = |act: &Act| world.allows(act).is_ok();
+        let preview = previewed(store).and_then(|(_, records)| {
+            let why = step_why(store, &records)?;
+            let reason = why.reasons.first().map_or(String::new(), |it| format!(" ({})", it.text));
+            Some((store.selected.message()?, why.headline + &reason))
+        });
+        let is_at_end = store.play.last_moment() <= world.now();
+        let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
+        Self {
+            messages: all.iter().take(MOST).map(message).collect(),
+            more: all.len().saturating_sub(MOST),
+            timers: timers
+                .filter(|it| is_allowed(&ServerAct::timeout(it.0, it.1).into()))
+                .collect(),
+            preview,
+            next: choices
+                .map(|id| MessageAct::Deliver(id).into())
+                .find(is_allowed)
+                .filter(|_| is_at_end),
+            is_at_end,
+        }
+    }
+}

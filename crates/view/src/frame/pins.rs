@@ -1,0 +1,151 @@
+//! The pinned values.
+
+use super::client::{self, RequestState};
+use super::logs::{progress, stored};
+use super::pending::{fields, previewed};
+use crate::state::store::Store;
+use raft::NodeId;
+use scenario::{Language, Pin, Variable, say};
+use sim::internal::sent;
+use sim::{MessageId, Server, World};
+
+/// The pinned values at one moment.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Pinned {
+    /// The pins, in the order in which they were chosen.
+    pub pins: Vec<Pin>,
+    /// The servers.
+    pub servers: Vec<NodeId>,
+    /// The variables.
+    pub variables: Vec<PinnedVariable>,
+    /// The messages and the client requests.
+    pub cards: Vec<PinnedCard>,
+}
+
+/// One variable of all servers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PinnedVariable {
+    /// `votedFor`, or `S1’s matchIndex`.
+    pub name: String,
+    /// The value of each server, and the one that the previewed message would give it if that differs.
+    pub values: Vec<(String, Option<String>)>,
+}
+
+/// A message, or a client's request.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PinnedCard {
+    /// The pin.
+    pub pin: Pin,
+    /// The sender and the receiver: `S2 → S1 #3`, `C1 → S4`.
+    pub ends: String,
+    /// The fields, or the request with its result.
+    pub text: String,
+    /// The state: `in flight`, `stale`.
+    pub state: String,
+    /// The state of a request.
+    pub request: Option<RequestState>,
+}
+
+const NONE: &str = "–";
+
+impl Pinned {
+    /// The pinned values; none without pins.
+    #[must_use]
+    pub fn of(store: &Store) -> Option<Self> {
+        let pins = store.play.pins();
+        (!pins.is_empty() && store.play.log().is_none())
+            .then(|| super::seldom(|| Self::with(store, pins)))
+    }
+
+    fn with(store: &Store, pins: Vec<Pin>) -> Self {
+        let (world, language) = (store.timeline().world(), store.language);
+        let after = previewed(store).map(|(world, _)| world);
+        let mut pinned = Self { servers: world.all().iter().collect(), ..Self::default() };
+        for pin in &pins {
+            if let Pin::Variable(variable) = *pin {
+                let values = pinned.servers.iter().map(|id| {
+                    let now = value(world, *id, variable, language);
+                    let next = after.as_ref().map(|after| value(after, *id, variable, language));
+                    let next = next.filter(|next| *next != now);
+                    (now, next)
+                });
+                let (name, values) = (name(world, variable, language), values.collect());
+                pinned.variables.push(PinnedVariable { name, values });
+            } else if let Pin::Message(id) = *pin {
+                pinned.cards.push(message(store, id));
+            } else if let Pin::Reply(number) = *pin {
+                pinned.cards.push(reply(store, number));
+            }
+        }
+        Self { pins, ..pinned }
+    }
+}
+
+/// The heading of a variable.
+pub(super) fn name(world: &World, variable: Variable, language: Language) -> String {
+    let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
+    match world.leader().filter(|_| is_leaders) {
+        Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
+        None if variable == Variable::Store => say!(language, "store").to_owned(),
+        None => variable.name().to_owned(),
+    }
+}
+
+fn value(world: &World, id: NodeId, variable: Variable, language: Language) -> String {
+    let text = world.server(id).and_then(|server| {
+        let node = server.node();
+        let peer =
+            || progress(world.leader().and_then(|id| world.server(id)).map(Server::node)?, node);
+        // A server that is down has only its persistent state.
+        let volatile = server.running().map(|_| node);
+        match variable {
+            Variable::CurrentTerm => Some(node.current_term().to_string()),
+            Variable::VotedFor => node.voted_for().map(|it| it.to_string()),
+            Variable::CommitIndex => volatile.map(|it| it.commit_index().to_string()),
+            Variable::LastApplied => volatile.map(|it| it.last_applied().to_string()),
+            Variable::LastLogIndex => Some(node.log().last_index().to_string()),
+            Variable::NextIndex => peer().map(|it| it.next_index.to_string()),
+            Variable::MatchIndex => peer().map(|it| it.match_index.to_string()),
+            Variable::Store => Some(stored(server, language)).filter(|it| !it.is_empty()),
+            _ => None,
+        }
+    });
+    text.unwrap_or_else(|| NONE.to_owned())
+}
+
+fn message(store: &Store, id: MessageId) -> PinnedCard {
+    let (timeline, language) = (store.timeline(), store.language);
+    let history = timeline.branch().history();
+    let mut flights = history.sent(0..history.sent_before(sim::Time::NEVER));
+    let flight = flights.find(|it| it.id == id && it.record <= timeline.record());
+    let flying = timeline.world().messages().find(|it| it.id == id).map(|it| it.message.clone());
+    let state = match (&flying, flight) {
+        (Some(_), _) => say!(language, "pin-in-flight"),
+        (None, Some(flight)) if flight.arrived => say!(language, "pin-delivered"),
+        (None, Some(_)) => say!(language, "pin-lost"),
+        (None, None) => say!(language, "pin-unsent"),
+    };
+    let message = flying.or_else(|| sent(timeline, flight?.record, id));
+    PinnedCard {
+        pin: Pin::Message(id),
+        ends: id.to_string().replace("->", " → "),
+        text: message.map_or(String::new(), |it| format!("{} {}", it.body.name(), fields(&it))),
+        state: state.to_owned(),
+        request: None,
+    }
+}
+
+fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
+    let (world, pin) = (store.timeline().world(), Pin::Reply(number));
+    let all = world.ended_from(0).chain(world.pending());
+    let Some(life) =
+        all.filter(|it| number.is_none_or(|number| it.id.0 == number)).max_by_key(|it| it.id)
+    else {
+        let ends = say!(store.language, "panel.client").to_owned();
+        let state = say!(store.language, "pin-no-request").to_owned();
+        return PinnedCard { pin, ends, text: String::new(), state, request: None };
+    };
+    let view = client::view(store, life);
+    let ends = format!("{} → {}", life.client, view.server);
+    PinnedCard { pin, ends, text: view.text, state: view.outcome, request: Some(view.state) }
+}

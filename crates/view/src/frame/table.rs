@@ -1,0 +1,88 @@
+//! The columns that fit into the log table.
+
+use super::logs::Logs;
+use super::pins;
+use crate::state::store::Store;
+use raft::Index;
+use scenario::{Pin, Variable};
+
+/// The layout of the log table.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    /// The number of indexes that are shown.
+    pub columns: usize,
+    /// True if whole entries do not fit.
+    pub is_crowded: bool,
+    /// True if cells show only their terms.
+    pub is_compact: bool,
+    /// True if the columns for `lastApplied` and the store are shown.
+    pub has_store: bool,
+    /// The width in pixels of each pinned variable. Such columns replace the usual ones.
+    pub pinned: Vec<u32>,
+    /// For each row, the number of entries before the first column and after the last.
+    pub hidden: Vec<[u64; 2]>,
+}
+
+/// Widths in pixels, each with its gap.
+const NAME: u32 = 48;
+const CELL: u32 = 46;
+const TERM: u32 = 19;
+const COMMIT: u32 = 50;
+const APPLIED_AND_STORE: u32 = 143;
+const LETTER: u32 = 7;
+/// The widths of pinned variables. The stylesheet has a class for each.
+const PINNED: [u32; 3] = [60, 80, 108];
+/// The most columns, and the fewest.
+const MOST: usize = 64;
+const FEWEST: usize = 3;
+
+impl Table {
+    /// The layout for logs that end at `last`, without the hidden entries.
+    pub(super) fn fit(store: &Store, last: Index) -> Self {
+        let layout = store.layout;
+        let mut table = Self { columns: layout.columns, has_store: true, ..Self::default() };
+        for pin in store.play.pins() {
+            if let Pin::Variable(variable) = pin {
+                let name = pins::name(store.timeline().world(), variable, store.language);
+                let needed = if variable == Variable::Store {
+                    u32::MAX
+                } else {
+                    name.chars().count() as u32 * LETTER
+                };
+                table.pinned.push(PINNED.into_iter().find(|it| needed <= *it).unwrap_or(PINNED[2]));
+            }
+        }
+        let Some(width) = layout.log_width else { return table };
+        let beside = table.pinned.iter().sum::<u32>().max(COMMIT);
+        let count = |beside: u32, cell: u32| {
+            ((width.saturating_sub(NAME + beside) / cell) as usize).clamp(FEWEST, MOST)
+        };
+        if !table.pinned.is_empty() {
+            table.columns = count(beside, CELL);
+        }
+        // The next index is shown too.
+        let needed = usize::try_from(last.0).unwrap_or(MOST).saturating_add(1);
+        table.is_crowded = table.columns < needed;
+        if table.is_crowded && layout.shrinks_logs {
+            table.is_compact = true;
+            table.has_store = needed <= count(beside + APPLIED_AND_STORE, TERM);
+            table.columns = count(beside, TERM).min(needed);
+        }
+        table
+    }
+
+    /// The layout of these logs.
+    pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
+        let (first, end) = (logs.first.0, logs.first.0 + logs.columns as u64);
+        let servers = store.play.shown().servers;
+        let hidden = logs.rows.iter().map(|row| {
+            let last = servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);
+            let compacted = row.snapshot.map_or(0, |it| it.index.0);
+            [
+                last.min(first - 1).saturating_sub(compacted),
+                last.saturating_sub(compacted.max(end - 1)),
+            ]
+        });
+        Self { hidden: hidden.collect(), ..Self::fit(store, logs.last) }
+    }
+}

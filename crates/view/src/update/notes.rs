@@ -1,0 +1,50 @@
+//! Pins, previews and notes.
+
+use crate::state::choice::Tab;
+use crate::state::notice::Notice;
+use crate::state::selection::Selection;
+use crate::state::store::Store;
+use scenario::Pin;
+use sim::MessageId;
+
+impl Store {
+    pub(crate) fn toggle_pin(&mut self, pin: Pin) {
+        let mut pins = self.play.pins();
+        match pins.iter().position(|it| *it == pin) {
+            Some(place) => drop(pins.remove(place)),
+            None => pins.push(pin),
+        }
+        self.play.set_pins(pins);
+    }
+
+    /// Selects a message, or deselects it.
+    pub(crate) fn preview(&mut self, id: MessageId) {
+        let was_selected = self.selected.message() == Some(id);
+        self.player.pause();
+        self.selected.clear();
+        self.selected.what = (!was_selected).then_some(Selection::Message(id));
+    }
+
+    pub(crate) fn begin_note(&mut self) {
+        self.player.pause();
+        self.dialogs.close();
+        let written = self.play.note_here().and_then(|it| it.text.get(self.language));
+        self.note.get_or_insert_with(|| written.unwrap_or_default().to_owned());
+    }
+
+    pub(crate) fn save_note(&mut self) {
+        let Some(text) = &self.note else { return };
+        if !self.play.write_note(self.language, text) {
+            return self.notices.show(Notice::NoteTooLong);
+        }
+        self.note = None;
+        self.past.deeds += 1;
+        // The scenario's text has changed, although its acts have not.
+        self.drawer.judged = None;
+        self.plan_stage();
+        let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        if !has_notes || !self.play.is_manual() {
+            self.show_panel(if has_notes { Tab::Lesson } else { Tab::Why });
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Manual mode: nothing happens until a person chooses it.
+
+use proptest::prelude::*;
+use raft::NodeId;
+use sim::internal::set_manual;
+use sim::{Act, MessageAct, ServerAct, Several, Span, Time};
+use view::choice::Theme;
+use view::frame::{Frame, Motion};
+use view::intent::Intent;
+use view::internal::{Page, Pending, manual_key};
+use view::msg::Msg;
+use view::store::Store;
+use view::words::Language;
+
+pub(crate) fn open(run: &str) -> Store {
+    let store = Store::open("https://a.example/", run, Language::ENGLISH, Theme::Light);
+    assert_eq!(Frame::of(&store).notice, None, "{run}");
+    store
+}
+
+pub(crate) fn act(store: &mut Store, act: impl Into<Act>) {
+    store.dispatch(Msg::Act(act.into()));
+}
+
+pub(crate) fn server(number: u8) -> NodeId {
+    NodeId::new(number).expect("a server")
+}
+
+fn pending(store: &mut Store) -> Pending {
+    (*Page::of(store, false).pending.expect("manual mode")).clone()
+}
+
+fn press(store: &mut Store, key: &str) {
+    store.dispatch(manual_key(key, store).expect("a key of manual mode"));
+}
+
+const ELECTION: &str = "raft-scenario 1\nservers 3\nseed 0\nmanual on\n\nstep timeout S1\nstep deliver S1->S2\n\
+    note S2 votes.\n\nstep deliver S2->S1\nnote S1 leads.\n";
+
+#[test]
+fn nothing_happens_without_a_choice() {
+    let mut store = open("servers=3&manual=on");
+    act(&mut store, ServerAct::ElectionTimeout(server(1)));
+    let record = store.timeline().record();
+    store.dispatch(Msg::PlayOrPause);
+    (0..100).for_each(|_| drop(store.dispatch(Msg::Tick(100.0))));
+    store.dispatch(Msg::Seek(Time::ms(60_000)));
+    store.dispatch(Msg::StepForward);
+    assert_eq!((store.timeline().record(), store.is_moving()), (record, false));
+    assert_eq!(Motion::of(&store).clock, "Step 1");
+    let pending = pending(&mut store);
+    assert_eq!(
+        (pending.messages.len(), pending.timers.len()),
+        (2, 3),
+        "the disk has written the vote"
+    );
+}
+
+#[test]
+fn steps_are_listed_without_times_and_have_notes() {
+    assert_eq!(scenario::print(&scenario::parse(ELECTION).unwrap()), ELECTION);
+    assert_eq!(
+        scenario::tidy(&ELECTION.replace("step deliver S1", "STEP  deliver s1")).unwrap(),
+        ELECTION
+    );
+    let mut store = open(ELECTION);
+    assert_eq!(
+        (Motion::of(&store).clock.as_str(), store.timeline().world().leader()),
+        ("Step 2", None)
+    );
+    store.dispatch(Msg::NextNote);
+    (0..200).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
+    assert_eq!(store.timeline().world().leader(), Some(server(1)));
+    let frame = Frame::of(&store);
+    assert_eq!(
+        (frame.lesson.unwrap().note.as_str(), frame.timeline.jumps[2]),
+        ("S1 leads.", (0, 0))
+    );
+    store.dispatch(Msg::StepBack);
+    assert_eq!(Motion::of(&store).clock, "Step 2");
+}
+
+#[test]
+fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
+    let error = |text: &str| scenario::parse(text).unwrap_err().say_in_full(Language::ENGLISH);
+    let said = error(&ELECTION.replace("manual on\n", ""));
+    assert!(said.contains("line 5") && said.contains("manual on"), "{said}");
+    assert!(error("raft-scenario 1\nat 1s drop S1->S2\n").contains("#12"));
+}
+
+#[test]
+fn a_preview_shows_the_effect_and_changes_nothing() {
+    let mut store = open(ELECTION);
+    store.dispatch(Intent::Pin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
+    let digest = store.timeline().world().digest();
+    press(&mut store, "ArrowDown");
+    assert!(pending(&mut store).preview.unwrap().1.contains("S3"));
+    let votes =
+        |store: &mut Store| Page::of(store, false).pinned.unwrap().variables[0].values[2].clone();
+    assert_eq!(votes(&mut store), ("–".into(), Some("S1".into())));
+    assert_eq!(store.timeline().world().digest(), digest);
+    press(&mut store, "Enter");
+    assert_eq!(votes(&mut store), ("S1".into(), None));
+    assert_eq!(store.timeline().branches().len(), 2, "a step in the past starts a branch");
+    store.dispatch(Msg::Undo);
+    assert_eq!((store.timeline().world().digest(), store.timeline().now()), (digest, Time::ms(2)));
+}
+
+#[test]
+fn deliver_all_delivers_only_the_listed_messages() {
+    let mut store = open("servers=3&manual=on");
+    act(&mut store, ServerAct::ElectionTimeout(server(1)));
+    act(&mut store, MessageAct::DeliverAll(Several::All));
+    assert!(pending(&mut store).messages.iter().map(|it| it.id.to).eq([server(1); 2]));
+}
+
+#[test]
+fn timers_keep_their_remaining_time() {
+    let mut store = open("servers=3&seed=7&at=1s");
+    let timers = Motion::of(&store).timers;
+    press(&mut store, "k");
+    for _ in 0..400 {
+        act(&mut store, ServerAct::HeartbeatTimeout(server(1)));
+        act(&mut store, MessageAct::DropAll(Several::All));
+    }
+    assert_eq!(Motion::of(&store).timers, timers);
+    press(&mut store, "k");
+    assert_eq!(Motion::of(&store).timers, timers);
+    store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(2_000)));
+    let world = store.timeline().world();
+    assert_eq!(
+        (world.server(server(1)).unwrap().node().current_term().0, world.broken()),
+        (1, &[][..])
+    );
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 48, rng_seed: prop::test_runner::RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_steps_are_safe_and_reopen_from_link_text_and_visit(seed in 0..99_u64, choices in prop::collection::vec((0..14_u8, 0..9_usize), 1..80)) {
+        let mut store = open(&format!("servers=3&seed={seed}&at={}ms", seed * 7));
+        press(&mut store, "k");
+        for (kind, place) in choices {
+            let (world, id) = (store.timeline().world(), server(1 + place as u8 % 3));
+            let message = world.messages().nth(place % world.messages().count().max(1)).map(|it| it.id);
+            let msg = match (kind, message) {
+                (0..=3, Some(id)) => Msg::Act(MessageAct::Deliver(id).into()),
+                (4, Some(id)) => Msg::Act(MessageAct::Drop(id).into()),
+                (5, Some(id)) => Msg::Act(MessageAct::Duplicate(id).into()),
+                (6, _) => Msg::Act(MessageAct::DeliverAll(Several::All).into()),
+                (7, _) => Msg::Act([ServerAct::Crash, ServerAct::Restart, ServerAct::Pause][place / 3](id).into()),
+                (8, _) => Msg::Act(ServerAct::Resume(id).into()),
+                (9, _) => Msg::Act(set_manual(!world.settings().manual).unwrap()),
+                (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][place % 3].clone(),
+                (11, _) => Msg::Act(scenario::act("put x 1", world.all()).unwrap()),
+                _ => Msg::Act(ServerAct::ElectionTimeout(id).into()),
+            };
+            store.dispatch(msg);
+            let _ = Page::of(&mut store, false);
+        }
+        let digest = store.timeline().world().digest();
+        prop_assert_eq!(open(&store.shared_link().unwrap()).timeline().world().digest(), digest);
+        let mut reloaded = open("");
+        reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+        prop_assert_eq!(reloaded.timeline().world().digest(), digest);
+        let written = store.scenario();
+        prop_assert_eq!(scenario::parse(&scenario::print(&written)).unwrap().script, written.script);
+        act(&mut store, set_manual(false).unwrap());
+        store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(8_000)));
+        prop_assert_eq!(store.timeline().world().broken(), []);
+    }
+}

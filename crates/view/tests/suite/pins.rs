@@ -1,0 +1,165 @@
+//! A shared link shows its author's evidence: the screen, the pins and the notes.
+
+use crate::manual::{act, open, server};
+use scenario::{Pin, Variable};
+use sim::{ServerAct, Time};
+use view::choice::{Opening, Tool};
+use view::frame::{Dialog, Frame};
+use view::intent::Intent;
+use view::internal::Page;
+use view::msg::{Ask, Msg};
+use view::stage::Screen;
+use view::store::Store;
+
+fn shared(store: &mut Store, choices: &[Intent]) -> Store {
+    store.dispatch(Msg::Open(Opening::Share));
+    choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
+    let Some(Dialog::Share { said, .. }) = Frame::of(store).dialog else { panic!("no dialog") };
+    store.dispatch(Msg::Close);
+    open(&said)
+}
+
+fn note(store: &mut Store, text: &str) {
+    store.dispatch(Intent::BeginNote);
+    store.dispatch(Intent::TypeNote(Some(text.into())));
+    store.dispatch(Intent::SaveNote);
+}
+
+fn reloaded(store: &Store) -> Store {
+    let mut fresh = open("");
+    fresh.dispatch(Msg::Reload(Box::new(store.visit())));
+    fresh
+}
+
+const VOTE: Pin = Pin::Variable(Variable::VotedFor);
+
+#[test]
+fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
+    for (run, screen, other) in [
+        ("lesson/majorities", Screen::Stage, Screen::Lab),
+        ("lesson/majorities;lab", Screen::Lab, Screen::Stage),
+    ] {
+        for from_start in [true, false] {
+            let (mut store, start) = (open(run), Intent::ShareFromStart(from_start));
+            store.dispatch(Intent::Pin(VOTE));
+            let same = shared(&mut store, std::slice::from_ref(&start));
+            assert_eq!((same.screen(), same.playback().pins()), (screen, vec![VOTE]));
+            assert_eq!(
+                shared(&mut store, &[start, Intent::ShareInLab(other == Screen::Lab)]).screen(),
+                other
+            );
+        }
+    }
+}
+
+#[test]
+fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
+    let mut store = open("servers=3&seed=7&at=500ms");
+    store.dispatch(Intent::Pin(VOTE));
+    note(&mut store, "All voted\nfor S1; see #2.");
+    act(&mut store, ServerAct::Crash(server(1)));
+    store.dispatch(Msg::Seek(Time::ms(1_200)));
+    store.dispatch(Intent::Pin(VOTE));
+    note(&mut store, "Later.");
+    act(&mut store, ServerAct::Restart(server(1)));
+    for mut other in [shared(&mut store, &[]), reloaded(&store)] {
+        assert_eq!(other.scenario(), store.scenario());
+        other.dispatch(Msg::Seek(Time::ms(600)));
+        assert_eq!(other.playback().pins(), [VOTE]);
+        other.dispatch(Msg::Seek(Time::ms(1_200)));
+        assert_eq!(other.playback().pins(), []);
+    }
+    store.dispatch(Intent::BeginNote);
+    assert_eq!(Page::of(&mut store, false).note.as_deref(), Some("Later."));
+    note(&mut store, &"x".repeat(2_001));
+    assert!(Frame::of(&store).notice.is_some() && Page::of(&mut store, false).note.is_some());
+    note(&mut store, " ");
+    assert_eq!(store.scenario().notes.len(), 1);
+}
+
+#[test]
+fn a_note_on_a_branch_is_about_that_branch() {
+    let mut store = open("servers=3&seed=7&at=900ms");
+    store.dispatch(Msg::Seek(Time::ms(500)));
+    act(&mut store, ServerAct::Crash(server(1)));
+    note(&mut store, "S1 is down.");
+    for store in [shared(&mut store, &[]), reloaded(&store), store] {
+        assert!(store.playback().is_at_note());
+        assert_eq!(store.timeline().world().leader(), None);
+    }
+}
+
+#[test]
+fn a_pinned_message_keeps_its_fields_after_delivery() {
+    let text = "raft-scenario 1\nservers 3\nmanual on\npin S2->S1 #1, reply\nstep timeout S1\nstep deliver S1->S2\nstep deliver S2->S1\n";
+    let mut store = open(text);
+    let mut states = Vec::new();
+    for _ in 0..4 {
+        let card = Page::of(&mut store, false).pinned.unwrap().cards[0].clone();
+        states.push((card.state, card.text.contains("voteGranted=true")));
+        store.dispatch(Msg::StepForward);
+    }
+    let expected = [
+        ("not sent yet", false),
+        ("not sent yet", false),
+        ("in flight", true),
+        ("delivered", true),
+    ];
+    assert_eq!(states, expected.map(|(state, has)| (state.to_owned(), has)));
+    let servers = store.timeline().world().all();
+    for option in ["S2-S1.3", "S2-S1.copy1", "reply", "reply.2", "matchIndex"] {
+        assert_eq!(Pin::of_option(option, servers).map(Pin::option).as_deref(), Some(option));
+    }
+    for option in ["", "S2-S1", "S9-S1.1", "reply.x", "none", "vote"] {
+        assert_eq!(Pin::of_option(option, servers), None, "{option}");
+    }
+}
+
+#[test]
+fn drafts_survive_a_reload() {
+    let mut store = open("servers=3");
+    store.dispatch(Msg::Drawer(Ask::Write("raft-scenario 1\nat 1s cra".into(), String::new())));
+    store.dispatch(Intent::TypeNote(Some("Half a".into())));
+    let mut other = reloaded(&store);
+    let page = Page::of(&mut other, false);
+    assert!(
+        page.sharing.has_draft
+            && page.frame.drawer.as_ref().is_some_and(|it| it.tool == Tool::Text)
+    );
+    assert_eq!((other.visit().draft, page.note), (store.visit().draft, Some("Half a".into())));
+}
+
+#[test]
+fn entries_shrink_before_they_are_hidden_and_hidden_ones_are_counted() {
+    let puts = |count: usize| {
+        format!(
+            "raft-scenario 1\nservers 3\nseed 7\nat 500ms crash S3\n{}at 900ms\nnote End.\n",
+            "at 600ms put x 1\n".repeat(count)
+        )
+    };
+    let table = |count, width| {
+        let mut store = open(&puts(count));
+        store.dispatch(Intent::LogWidth(width));
+        let page = Page::of(&mut store, false);
+        (
+            page.table.is_compact,
+            page.frame.logs.first.0,
+            page.table.hidden[0][0],
+            page.table.hidden[2][0],
+        )
+    };
+    assert_eq!(table(4, 568), (false, 1, 0, 0));
+    assert_eq!(table(11, 568), (true, 1, 0, 0));
+    assert_eq!(table(11, 346), (true, 1, 0, 0), "the 12 indexes of Figure 7 on a phone");
+    assert_eq!(table(39, 568), (true, 18, 17, 1));
+}
+
+#[test]
+fn every_lesson_can_be_presented() {
+    for lesson in scenario::lessons::ALL {
+        let mut store = open(&format!("lesson/{}", lesson.name));
+        store.dispatch(Intent::Screen(Screen::Present));
+        let page = Page::of(&mut store, false);
+        assert!(page.presents_lab != (page.screen == Screen::Present), "{}", lesson.name);
+    }
+}

@@ -1,0 +1,36 @@
+//! The field for a note at the current moment.
+
+use super::button::button;
+use crate::dispatch::Dispatch;
+use crate::markup::html;
+use scenario::say;
+use view::intent::Intent;
+use view::words::Language;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The name of the field.
+pub(crate) const FIELD: &str = "note-field";
+
+/// The form. Enter saves, because a note is one paragraph.
+#[inline(never)]
+pub(crate) fn note_form(text: &str, language: Language, dispatch: &Dispatch) -> Html {
+    let oninput = dispatch.reform(|event: InputEvent| {
+        Intent::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+    });
+    let keys = dispatch.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            event.prevent_default();
+            keys.emit(Intent::SaveNote);
+        }
+    };
+    html! {
+        <section class="note-form" aria-label={say!(language, "note-text")}>
+            <textarea data-name={FIELD} aria-label={say!(language, "note-text")} placeholder={say!(language, "note-text")}
+                rows="3" value={text.to_owned()} {oninput} {onkeydown} />
+            { button("primary", say!(language, "note-save"), Intent::SaveNote, dispatch) }
+            { button("", say!(language, "note-cancel"), Intent::TypeNote(None), dispatch) }
+        </section>
+    }
+}

@@ -1,0 +1,111 @@
+//! Manual mode: the switch, and the list of pending messages and timers.
+
+use super::button::{button, choice, tells};
+use super::drawing::Drawing;
+use super::term_class;
+use crate::dispatch::Dispatch;
+use crate::markup::html;
+use raft::{NodeId, Timer};
+use scenario::{Pin, say};
+use sim::internal::set_manual;
+use sim::{MessageAct, ServerAct, Several};
+use std::rc::Rc;
+use view::intent::Intent;
+use view::internal::{Pending, PendingMessage};
+use view::msg::Msg;
+use view::shapes::shape_id;
+use view::words::Language;
+use yew::prelude::*;
+
+/// The switch between automatic and manual mode.
+pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> Html {
+    let one = |(is_on, says): (bool, &'static str)| match set_manual(is_on) {
+        Some(act) if is_on != is_manual => choice("", says, false, Msg::Act(act), dispatch),
+        Some(_) | None => choice("", says, true, Msg::Dismiss, dispatch),
+    };
+    let both = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
+    html! { <div class="seek mode"><div role="group" aria-label={say!(language, "mode")}>{ for both.map(one) }</div></div> }
+}
+
+/// The panel with the pending events.
+#[derive(PartialEq)]
+pub(crate) struct PendingList {
+    pub(crate) pending: Rc<Pending>,
+    pub(crate) pins: Vec<Pin>,
+    pub(crate) language: Language,
+    pub(crate) dispatch: Dispatch,
+}
+
+impl Drawing for PendingList {
+    fn draw(&self) -> Html {
+        let Self { pending, language, dispatch, .. } = self;
+        let all = Msg::Act(MessageAct::DeliverAll(Several::All).into());
+        let hint = if pending.messages.is_empty() {
+            say!(language, "pending-none")
+        } else {
+            say!(language, "pending-hint")
+        };
+        html! {
+            <section class="panel pending" aria-label={say!(language, "pending-title")}>
+                <div class="panel-head">
+                    <h2>{ say!(language, "pending-title") }</h2>
+                    if pending.messages.iter().any(|it| it.is_deliverable) {
+                        { button("plain small", say!(language, "pending-deliver-all"), all, dispatch) }
+                    }
+                </div>
+                <div class="pending-messages" tabindex="0" role="group" aria-label={say!(language, "pending-title")}>
+                    <ul>{ for pending.messages.iter().map(|it| self.message(it)) }</ul>
+                    if 0 < pending.more { <p key={pending.more} class="hint">{ say!(language, "pending-more", count = pending.more) }</p> }
+                    <p key={hint} class="hint">{ hint }</p>
+                </div>
+                <div class="pending-timers" role="group" aria-label={say!(language, "pending-timers")}>
+                    <span class="hint">{ say!(language, "pending-time-out") }</span>
+                    { for pending.timers.iter().map(|it| self.timer(*it)) }
+                </div>
+            </section>
+        }
+    }
+}
+
+impl PendingList {
+    fn message(&self, message: &PendingMessage) -> Html {
+        let (language, dispatch, id) = (self.language, &self.dispatch, message.id);
+        let preview =
+            self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
+        let act =
+            |class, says, act: MessageAct| button(class, says, Msg::Act(act.into()), dispatch);
+        let is_pinned = self.pins.contains(&Pin::Message(id));
+        html! {
+            <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
+                <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={tells(dispatch, Intent::Preview(id))}>
+                    <svg class={term_class(message.term)} viewBox="-13 -10 26 20" aria-hidden="true">
+                        <use href={format!("#{}", shape_id(message.kind))} />
+                    </svg>
+                    <b translate="no">{ id.to_string().replace("->", " → ") }</b>
+                    <span>{ language.part("message", message.kind.id(), 1) }</span>
+                </button>
+                <span class="acts">
+                    if message.is_deliverable { { act("small", say!(language, "pending-deliver"), MessageAct::Deliver(id)) } }
+                    { act("plain small", language.part("act", "drop", 0), MessageAct::Drop(id)) }
+                    { act("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
+                </span>
+                <p class="fields" translate="no">{ &message.fields }</p>
+                if let Some(text) = preview {
+                    <p class="preview" role="status">
+                        <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
+                        { choice("small", say!(language, "pin"), is_pinned, Intent::Pin(Pin::Message(id)), dispatch) }
+                    </p>
+                }
+            </li>
+        }
+    }
+
+    fn timer(&self, (id, timer): (NodeId, Timer)) -> Html {
+        let name = match timer {
+            Timer::Election => say!(self.language, "pending-election"),
+            Timer::Heartbeat => say!(self.language, "pending-heartbeat"),
+        };
+        let onclick = tells(&self.dispatch, Msg::Act(ServerAct::timeout(id, timer).into()));
+        html! { <button key={format!("{id} {name}")} class="small" {onclick}><b>{ id.to_string() }</b>{ " " }{ name }</button> }
+    }
+}

@@ -1,0 +1,74 @@
+//! The pinned values, and the menu that chooses them.
+
+use super::button::{choice, sign_button};
+use super::client::outcome_class;
+use crate::dispatch::Dispatch;
+use crate::markup::html;
+use scenario::{Pin, Variable, say};
+use view::intent::Intent;
+use view::internal::{Pinned, PinnedCard, PinnedVariable};
+use view::shapes::CLIENT;
+use view::words::Language;
+use yew::prelude::*;
+
+/// All pinned values as one block, for places without the log table.
+#[inline(never)]
+pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
+    let row = |variable: &PinnedVariable| {
+        let cells = variable.values.iter().map(|it| html! { <td>{ value(it) }</td> });
+        html! { <tr key={variable.name.clone()}><th scope="row">{ &variable.name }</th>{ for cells }</tr> }
+    };
+    let heads = pinned.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
+    html! {
+        <div class="pinned" tabindex="0" role="group" aria-label={say!(language, "pins")}>
+            if !pinned.variables.is_empty() {
+                <table translate="no">
+                    <thead><tr><td />{ for heads }</tr></thead>
+                    <tbody>{ for pinned.variables.iter().map(row) }</tbody>
+                </table>
+            }
+            { cards(pinned, language, None) }
+        </div>
+    }
+}
+
+/// A value, and the one that the previewed message would give it.
+pub(crate) fn value((now, next): &(String, Option<String>)) -> Html {
+    html! {
+        <>
+            <span key={now.clone()}>{ now }</span>
+            if let Some(next) = next { <b key={next.clone()} class="next">{ " → " }{ next }</b> }
+        </>
+    }
+}
+
+/// The pinned messages and requests. With `dispatch`, each has a button that unpins it.
+#[inline(never)]
+pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispatch>) -> Html {
+    let card = |card: &PinnedCard| {
+        html! {
+            <li key={format!("{} {} {}", card.pin, card.text, card.state)}>
+                if card.request.is_some() { <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg> }
+                <p>
+                    <b translate="no">{ &card.ends }</b>{ " " }<code translate="no">{ &card.text }</code>{ " " }
+                    <span class={card.request.map_or("hint", outcome_class)}>{ &card.state }</span>
+                </p>
+                { for dispatch.map(|it| sign_button("plain icon small", say!(language, "unpin"), "×", Intent::Pin(card.pin), it)) }
+            </li>
+        }
+    };
+    html! { if !pinned.cards.is_empty() { <ul class="pin-cards">{ for pinned.cards.iter().map(card) }</ul> } }
+}
+
+/// The menu of the values that can be pinned.
+pub(crate) fn menu(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
+    let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
+    let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
+    let item = |(pin, name)| choice("plain", name, pins.contains(&pin), Intent::Pin(pin), dispatch);
+    html! {
+        <details class="dropdown pin-menu">
+            <summary>{ say!(language, "pin") }</summary>
+            <div role="group" aria-label={say!(language, "pins")}>{ for all.map(item) }</div>
+        </details>
+    }
+}
