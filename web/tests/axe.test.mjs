@@ -27,7 +27,11 @@ const STATES = {
   'with the keys': press('?'),
   'with the settings': press('o'),
   'with the scenario': tool('text'),
-  'with the status': (page) => openTool(page, 'Status'),
+  'with the status': async (page) => {
+    await tool('analyze')(page);
+    await page.locator('.drawer [role=tab]').last().click();
+  },
+  'with the log editor': press('L', '1', ' ', '2', 'Enter', '2'),
   'with the search': tool('analyze'),
   'with a server frozen': press('2', 'z'),
   'with a broken property': breaks,

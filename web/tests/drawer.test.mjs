@@ -33,7 +33,7 @@ async function type(page, name, text) {
 test('the network drawer cuts ways, turns dials, sets others the same and heals all', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.locator('[data-name=tool-network]').click();
+  await openTool(page, 'Network');
   const cell = (from, to) => page.locator(`.matrix tbody tr:nth-child(${from}) td:nth-of-type(${to}) button`);
   assert.equal(await page.locator('.matrix button').count(), 20);
   await cell(1, 4).click();
@@ -450,7 +450,7 @@ for (const [width, height] of [[1440, 900], [1280, 585], [1024, 768], [390, 844]
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();
       const rows = page.locator('.setting');
-      assert.equal(await rows.count(), 37);
+      assert.equal(await rows.count(), 39);
       for (const row of await rows.all()) {
         await row.locator('input, .switch').first().scrollIntoViewIfNeeded();
         const hit = await row.evaluate((row) => {

@@ -184,6 +184,27 @@ async function engine(browser) {
   }
 }
 
+/** The script time of a keystroke in a table of 9 logs with up to 32 entries, including all answers and the redraw. */
+async function editing(browser, url) {
+  const log = (row) => Array.from({ length: 32 - (row % 3) }, (_, place) => (place < 28 ? 1 + (place >> 2) : 8 + row));
+  const logs = Array.from({ length: 9 }, (_, row) => `log S${row + 1} ${log(row).slice(0, row < 4 ? 28 : 32).join(' ')}`);
+  const text = encodeURIComponent(['raft-scenario 1', 'servers 9', ...logs].join('\n'));
+  const watched = await openPage(browser, `${url}#scenario/${text};edit.S7.30`, { ready: '.grid .is-last-safe' });
+  const spent = await watched.page.evaluate(async () => {
+    const times = [];
+    for (let turn = 0; turn < 200; turn++) {
+      const start = performance.now();
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: turn % 2 ? 'ArrowLeft' : 'ArrowRight', bubbles: true }));
+      await Promise.resolve();
+      times.push(performance.now() - start);
+      await new Promise(requestAnimationFrame);
+    }
+    return times;
+  });
+  await watched.close();
+  console.log(`a key in the log editor: median ${round(median(spent))} ms, p99 ${round(quantile(spent, 0.99))} ms`);
+}
+
 const browser = await launch();
 // Another build, to compare with: DIST=/its/folder.
 const dist = await serveDist(process.env.DIST);
@@ -198,6 +219,7 @@ try {
         `(${spent.length} frames)`,
     );
   }
+  await editing(browser, dist.url);
   for (const { rule, ms } of await finding(browser, dist.lab)) {
     console.log(`first run that breaks without ${rule}: ${ms} ms`);
   }

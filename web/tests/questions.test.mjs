@@ -189,7 +189,7 @@ test('a scenario text that was not run and an unsaved note survive a reload', as
   await page.getByRole('button', { name: 'Add note' }).click();
   await page.locator('.note-form textarea').fill('Half a');
   await page.locator('.drawer textarea').fill('raft-scenario 1\nat 1s cra');
-  await page.waitForFunction(() => JSON.stringify(history.state).includes('1s cra'));
+  await page.waitForFunction(() => JSON.stringify(globalThis.history.state).includes('1s cra'));
   await page.reload();
   assert.equal(await page.locator('.drawer textarea').inputValue(), 'raft-scenario 1\nat 1s cra');
   assert.equal(await page.locator('.note-form textarea').inputValue(), 'Half a');

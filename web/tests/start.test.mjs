@@ -214,7 +214,8 @@ test('a host that names another type for the program does no harm', async (t) =>
     await route.fulfill({ response, headers: { ...response.headers(), 'content-type': 'application/octet-stream' } });
   });
   await page.goto(here.dist.lab);
-  await page.getByRole('button', { name: '규칙', exact: true }).click();
+  await page.locator('[data-name=tool-settings]').click();
+  await page.getByRole('tab', { name: '규칙', exact: true }).click();
   await page.locator('.drawer').getByText('리더 선출').first().waitFor();
   await passes(page, 2_500);
   assert.equal(asked, 2);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, passes, settles, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, openTool, passes, settles, together } from './support/browser.mjs';
 
 const here = together();
 
@@ -138,7 +138,7 @@ test('a link that was shared shows what was shown', async (t) => {
   const { page } = watched;
   await page.keyboard.press(' ');
   await page.locator('[data-name=server-S2]').click();
-  await page.locator('[data-name=tool-rules]').click();
+  await openTool(page, 'Rules');
   await page.locator('.bar .primary').click();
   const link = await page.locator('.share input').inputValue();
   assert.match(link, /#[\w-]+;S2;rules$/);

@@ -55,6 +55,9 @@ pub(crate) enum Command {
     /// Search for a short run that violates a property.
     #[command(after_help = FIND_HELP)]
     Find(Find),
+    /// Say whether the logs can occur, who can be elected, and which entries can be lost.
+    #[command(after_help = "Example: raft-lab analyze lesson/figure-7 --at 0s")]
+    Analyze(Analyze),
     /// Format scenarios. Comments and line order are preserved.
     #[command(after_help = "Example: raft-lab fmt --check scenarios")]
     Fmt(Fmt),
@@ -104,6 +107,20 @@ pub(crate) struct Run {
     /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Analyze {
+    /// A scenario file, a share link, lesson/NAME, or - for standard input.
+    pub(crate) run: String,
+    /// The moment to analyze [default: that of a link, or of the last action].
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    pub(crate) at: Option<Time>,
+    /// Print the answers as JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) language: Spoken,
 }
 
 #[derive(Debug, Args)]

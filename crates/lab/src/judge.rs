@@ -111,6 +111,9 @@ pub(crate) fn examine(
 ) -> Outcome<Examined> {
     let scenario = source.scenario()?;
     let server = Server::of(source, &scenario, given)?;
+    if server.is_some() && !scenario.script.settings.start.is_empty() {
+        return Err(format!("{}: {}", source.name, scenario::say!(language, "table-needs-core")));
+    }
     let judged = server.as_ref().map(|it| it.judge(&scenario.script, scenario.end, MOST_RECORDS));
     let judgement = judged.transpose()?;
     // A run ends with its first exception: each further server might run into the time limit too.
@@ -122,6 +125,14 @@ pub(crate) fn examine(
         None => own::play(server.as_ref(), &scenario, |it| idle(it, language))?,
         Some(_) => Vec::new(),
     };
+    if let Some((logs, flaw)) = sim::internal::impossible_start(&scenario.script.settings) {
+        let flaw = playback::internal::table::flaw(&logs, flaw, language);
+        let start = playback::internal::table::unsupported(
+            sim::internal::Unsupported::ImpossibleStart,
+            language,
+        );
+        remarks.push(format!("{start} {flaw}"));
+    }
     if let Some((server, judgement)) = server.as_ref().zip(judgement) {
         let expects_violation =
             scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));

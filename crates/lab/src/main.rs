@@ -11,6 +11,7 @@ macro_rules! note {
     }};
 }
 
+mod analyze;
 mod arguments;
 mod built;
 mod check;
@@ -62,6 +63,7 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Check(asked) => check::check(&asked),
         Command::Compare(asked) => compare::compare(&asked),
         Command::Find(asked) => find::find(&asked),
+        Command::Analyze(asked) => analyze::analyze(&asked),
         Command::Fmt(asked) => format::format(&asked),
         Command::Link(asked) => link::link(&asked),
         Command::Page(asked) => page::page(&asked),

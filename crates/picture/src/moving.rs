@@ -87,7 +87,7 @@ impl Picture {
             return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
         }
         let (palette, Passage { from, until, slower }) = (Palette::of(self.theme), passage);
-        let pace = Pace::new(from, until, slower);
+        let pace = Pace::new(from, until, slower * store.slower_between(from, until));
         let mut scenes = Scenes::new(self, store, passage, stage);
         let first = Frame::of(&scenes.store);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
@@ -231,7 +231,7 @@ impl Scenes {
     /// The notes of this part of the run, and the events that no note covers.
     fn captions(&self) -> Vec<(Time, String)> {
         let begin = self.said.first().map_or(self.until, |(begin, _)| *begin);
-        let notes = self.store.scenario().notes;
+        let notes = self.store.shared_scenario().notes;
         let early = notes.iter().rposition(|note| note.moment.at <= begin).unwrap_or(0);
         let notes = notes[early..].iter().filter(|note| note.moment.at <= self.until);
         let text = |text: &Text| text.read(self.store.language()).to_owned();

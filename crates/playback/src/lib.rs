@@ -38,6 +38,12 @@ pub mod internal {
     pub use crate::told::diagnosis::{Diagnosis, Period, findings, lesson, sentence};
     pub use crate::told::file::summary;
     pub use crate::told::quote::{Quoted, named, noun, place, when};
+    /// The answers about a table of logs.
+    pub mod table {
+        pub use crate::told::table::{
+            election, fate, flaw, occurrence, reign, scenario, unsupported, votes,
+        };
+    }
     pub use crate::told::verdict::{
         Claim, PROPERTIES, checked, file_notes, guesses, refusal, skipped_files, skipped_id,
         violation, warnings,

@@ -28,6 +28,8 @@ pub struct Playback {
     pub(crate) lesson: Option<Lesson>,
     /// The branch that the lesson's notes are about.
     pub(crate) home: BranchId,
+    /// The reader's own notes about other branches.
+    pub(crate) shelved: Sorted<BranchId, Lesson>,
     /// The pins that a person chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
@@ -51,6 +53,7 @@ impl Playback {
             heading: None,
             lesson: None,
             home: BranchId::default(),
+            shelved: Sorted::new(),
             pins: None,
             explanation: Explanation::default(),
             names: Sorted::new(),
@@ -168,7 +171,7 @@ impl Playback {
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
         let (branch, world) = self.own_run();
-        let lesson = self.shared_lesson().map(|lesson| lesson.reading());
+        let lesson = self.shared_lesson().and_then(|it| Some(it.about(branch.script())?.reading()));
         let link = ShareLink { lesson, ..ShareLink::to(branch.script().clone(), world) };
         scenario::link::encode(&link)
     }

@@ -194,6 +194,10 @@ impl Node {
         let election = if watches { Effect::Reset } else { Effect::Stop };
         out.effect(election(Timer::Election));
         out.effect(Effect::Reset(Timer::Heartbeat));
-        self.append_noop(out);
+        if self.appends_noop {
+            self.append_noop(out);
+        } else if let Some((desk, leader)) = self.leading() {
+            leader.peers.iter_mut().for_each(|peer| desk.send_heartbeat(peer, out));
+        }
     }
 }

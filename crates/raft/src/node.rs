@@ -40,6 +40,8 @@ pub struct Node {
     pub(crate) woke_at: Option<LocalTime>,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub(crate) repairs_losses: bool,
+    /// True if a new leader appends a no-op.
+    pub(crate) appends_noop: bool,
 }
 
 impl Node {
@@ -65,6 +67,7 @@ impl Node {
             last_contact: None,
             woke_at: None,
             repairs_losses: false,
+            appends_noop: true,
         }
     }
 
@@ -78,14 +81,20 @@ impl Node {
 
     /// Restarts from `disk`: everything else is lost. A write that was not durable never completes.
     pub fn crash(&mut self, disk: Persistent) {
-        let repairs_losses = self.repairs_losses;
-        *self = Self { repairs_losses, ..Self::new(self.id, self.config, disk) };
+        let Self { repairs_losses, appends_noop, .. } = *self;
+        *self = Self { repairs_losses, appends_noop, ..Self::new(self.id, self.config, disk) };
     }
 
     /// Makes a leader step back behind a follower's `matchIndex` when that refuses there, as Figure 2
     /// does. Otherwise such a refusal counts as stale, which it is unless a disk lost entries.
     pub const fn repair_losses(&mut self, is_on: bool) {
         self.repairs_losses = is_on;
+    }
+
+    /// Sets whether a new leader appends a no-op (§8); by default it does. Without one, entries from earlier
+    /// terms, reads and membership changes wait until a client's command is committed.
+    pub const fn use_noop(&mut self, is_on: bool) {
+        self.appends_noop = is_on;
     }
 
     /// Lets a second vote of a term become durable whichever server it is for, until the next crash.

@@ -1,8 +1,13 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
+pub use crate::act::setting::set;
 pub use crate::cluster::console::Stamped;
 pub use crate::cluster::manual::STEP;
 pub use crate::records::mark::is_routine;
+pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, impossible_start};
+pub use crate::table::logs::{Flaw, Logs, Vote};
+pub use crate::table::past::Reign;
+pub use crate::table::witness::Witness;
 
 use crate::act::{Act, SettingAct};
 use crate::check::liveness;
@@ -14,7 +19,7 @@ use crate::records::history::History;
 use crate::records::mark::Marker;
 use crate::server::standing::RoleChange;
 use crate::server::state::Server;
-use crate::settings::setting::{Amount, Setting};
+use crate::settings::setting::Amount;
 use crate::time::Time;
 
 /// The recent console output of user servers, oldest first.
@@ -97,6 +102,5 @@ pub fn switches_manual(act: &Act) -> Option<bool> {
 /// The act that switches manual mode on or off.
 #[must_use]
 pub fn set_manual(is_on: bool) -> Option<Act> {
-    let setting = Setting::ALL.iter().find(|it| it.name == "manual")?;
-    Some(SettingAct::Set((setting, Amount::Switch(is_on))).into())
+    set("manual", Amount::Switch(is_on))
 }

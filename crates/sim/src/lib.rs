@@ -30,6 +30,7 @@ mod records;
 mod server;
 mod settings;
 mod sorted;
+mod table;
 mod time;
 
 pub use act::action::Action;
@@ -75,6 +76,7 @@ pub use server::disk::{Disk, DiskState};
 pub use server::standing::{Edge, RoleChange, Standing};
 pub use server::state::{Frozen, Running, Server, Status};
 pub use server::tally::Tally;
+pub use settings::initial::InitialLogs;
 pub use settings::link::{Link, Ways};
 pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Setting};
 pub use settings::values::{ClientSettings, Settings};

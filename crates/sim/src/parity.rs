@@ -11,6 +11,7 @@ use crate::network::flight::MessageKind;
 use crate::play::run::{Cue, Run, Script};
 use crate::play::world::World;
 use crate::records::digest::Digest;
+use crate::settings::initial::InitialLogs;
 use crate::settings::link::{Link, Ways};
 use crate::settings::setting::{Amount, Bounds, Section, Setting};
 use crate::settings::values::{ClientSettings, Settings};
@@ -66,6 +67,8 @@ fn script(seed: u64) -> Script {
             Some(act(run.world(), count, draw))
         } else if AUTOMATIC < seed && count % 30 == 29 {
             crate::internal::set_manual(!run.world().settings().manual)
+        } else if AUTOMATIC < seed && count == 70 {
+            crate::internal::set("raft leader-noop", Amount::Switch(true))
         } else {
             any_act(run.world(), count, draw)
         };
@@ -102,6 +105,8 @@ fn settings(seed: u64) -> Settings {
         repairs_losses: false,
         revision: 0,
         manual: false,
+        leader_noop: true,
+        start: InitialLogs::default(),
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
             eager_commit: nth(&[1, 0], 2) == 1,
@@ -155,6 +160,12 @@ fn any_settings(seed: u64) -> Settings {
     settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
     settings.repairs_losses = OF_PAXOS < seed;
     settings.manual = AUTOMATIC < seed;
+    settings.leader_noop = seed <= AUTOMATIC;
+    if AUTOMATIC < seed {
+        settings.all().iter().for_each(|id| {
+            _ = settings.start.set_log(id, &[1, 1, 2][..usize::from(id.number()).min(3)])
+        });
+    }
     settings.revision = u32::from(UNREVISED < seed);
     settings
 }
@@ -210,8 +221,9 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // These rows leave the older runs as they are.
-                let later = ["raft paxos", "raft repair-losses", "revision", "manual"];
+                // Later rows must not change the older runs.
+                let later =
+                    ["raft paxos", "raft repair-losses", "revision", "manual", "raft leader-noop"];
                 let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))

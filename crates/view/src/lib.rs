@@ -49,6 +49,7 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::frame::answers::{Answers, EditorRow, EditorView};
     pub use crate::frame::manual_keys::manual_key;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
@@ -58,6 +59,7 @@ pub mod internal {
     pub use crate::route::{Location, Route};
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::telling::captioned;
+    pub use crate::state::editor::{Claim, Edit, PRESETS};
     pub use crate::state::load::Load;
     pub use crate::state::store::Effect;
     pub use trace::internal::{Limit, Note, Skipped, is_log};

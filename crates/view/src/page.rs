@@ -1,14 +1,16 @@
 //! Everything that the lab shows at one moment, as one value.
 
+use crate::frame::answers::{Answers, EditorView};
 use crate::frame::pending::Pending;
 use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
-use crate::frame::{Annex, Frame, seldom};
+use crate::frame::{Annex, Frame, Motion, seldom};
 use crate::stage::Telling;
 use crate::state::choice::Tool;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
+use raft::NodeId;
 use sim::Note;
 use sim::internal::{self, Stamped};
 use std::rc::Rc;
@@ -40,8 +42,14 @@ pub struct Page {
     pub other_table: Table,
     /// The pinned values of the compared run.
     pub other_pinned: Option<Rc<Pinned>>,
-    /// The text of the note that is being written.
-    pub note: Option<String>,
+    /// The log editor, while it is open.
+    pub editor: Option<Rc<EditorView>>,
+    /// The entry that was asked about, with the answers.
+    pub asked: Option<((NodeId, usize), Rc<Answers>)>,
+    /// True if the run starts from given logs.
+    pub has_initial_logs: bool,
+    /// The text of the note that is being written, and the moment that it will be attached to.
+    pub note: Option<(String, String)>,
     /// The choices in the Share dialog.
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
@@ -57,6 +65,8 @@ pub struct Sharing {
     pub in_lab: Option<bool>,
     /// True if the scenario editor has changes that the link lacks.
     pub has_draft: bool,
+    /// True if the link has notes that were written about another branch.
+    pub has_other_notes: bool,
 }
 
 /// The verdict on the cluster of an imported log.
@@ -92,10 +102,18 @@ impl Page {
             pending: store.play.is_manual().then(|| seldom(|| Rc::new(Pending::of(store)))),
             pinned: Pinned::of(store).map(Rc::new),
             table: Table::of(store, &frame.logs),
-            note: store.note.clone(),
+            editor: store
+                .editor
+                .as_ref()
+                .and_then(|it| seldom(|| EditorView::of(store, it).map(Rc::new))),
+            asked: store.entry.map(|it| seldom(|| (it, Rc::new(Answers::of(store, it))))),
+            has_initial_logs: !store.timeline().world().settings().start.is_empty(),
+            note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
             sharing: Sharing {
                 in_lab: (frame.dialog.is_some() && store.fits_stage()).then(|| store.shares_lab()),
                 has_draft: store.drawer.draft.is_some(),
+                has_other_notes: frame.dialog.is_some()
+                    && seldom(|| store.play.shares_other_notes()),
             },
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
             log: log_report(store).map(Rc::new),

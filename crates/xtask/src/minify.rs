@@ -35,7 +35,7 @@ pub(crate) fn write() -> Outcome {
 
 /// Replaces the hash at the end of each wasm-bindgen import by its position in `hashes`. Hashes do not compress,
 /// and cost 2 KB in both the wasm and its script. The length stays, so the wasm remains valid.
-fn number_imports(bytes: &mut [u8], hashes: &mut Vec<Vec<u8>>) {
+pub(crate) fn number_imports(bytes: &mut [u8], hashes: &mut Vec<Vec<u8>>) {
     const PREFIX: &[u8] = b"__wbg_";
     const LENGTH: usize = 16;
     for start in 0..bytes.len() {

@@ -115,6 +115,10 @@ pub(crate) fn list() -> Outcome {
         (project::root().join("target/watched.wasm"), project::root().join("web/later.txt"));
     let later = ["run", "--quiet", "--package", "later", "--"];
     run::succeed(run::cargo(&later).arg("watch").args([&built, &watched]))?;
+    // The page's script has numbered imports.
+    let mut bytes = fs::read(&watched).map_err(|why| why.to_string())?;
+    crate::minify::number_imports(&mut bytes, &mut Vec::new());
+    fs::write(&watched, bytes).map_err(|why| why.to_string())?;
     let script = project::browser_tests().join("support/later.mjs");
     let mut play = run::program("node");
     let needed = run::answer(play.arg(script).arg(&watched).env("CHROME", setup::chromium()?))?;

@@ -5,10 +5,10 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 21] = [
+const FILES: [&str; 22] = [
     "tokens", "layout", "controls", "cluster", "panels", "timeline", "start", "front", "scene",
     "painted", "drawer", "menu", "broken", "learning", "film", "narrow", "compare", "own-log",
-    "embed", "telling", "manual",
+    "embed", "telling", "manual", "editor",
 ];
 
 /// Writes `target/page.css`, if that changes it.

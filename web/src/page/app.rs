@@ -9,7 +9,7 @@ use super::share::Drawn;
 use crate::dispatch::Dispatch;
 use crate::finder::Threads;
 use crate::logs::Follower;
-use crate::panel::{cluster, note, scrubber};
+use crate::panel::{cluster, editor, note, scrubber};
 use crate::ports::{self, Listener};
 use crate::rest;
 use crate::shell::Shell;
@@ -20,7 +20,7 @@ use view::embed::Embed;
 use view::frame::{Frame, Motion};
 use view::geometry::{Lanes, Ring, Scale};
 use view::intent::Intent;
-use view::internal::Page;
+use view::internal::{Edit, Page};
 use view::msg::Msg;
 use view::queries::{Asked, Question, State};
 use view::stage::Screen;
@@ -72,7 +72,7 @@ pub(crate) struct App {
     /// The address follows when it has rung.
     pub(super) follow: Option<Timeout>,
     /// The listeners, which live as long as the page.
-    _listeners: [Listener; 5],
+    _listeners: [Listener; 6],
     pub(super) watch: Option<Watch>,
     /// The page around this one, if it asked for a part of it.
     pub(super) host: Option<Host>,
@@ -207,7 +207,16 @@ impl App {
             .then(|| self.page.frame.inspector.as_ref()?.server)
             .flatten();
         let before = (!self.is_embedded && intent.is_deed()).then(|| self.store.visit());
-        if intent == Intent::BeginNote {
+        let opens = |it: &Edit| matches!(it, Edit::Type(Some(text)) if text.is_empty());
+        if matches!(&intent, Intent::Edit(it) if opens(it)) {
+            // The field replaces the table, so it can have the focus only once it is drawn.
+            let link = ctx.link().clone();
+            self.focus = Some(Timeout::new(0, move || {
+                link.send_message(Heard::Focus(editor::GRID.to_owned(), FOCUS_TRIES))
+            }));
+        } else if matches!(intent, Intent::Edit(Edit::Open | Edit::OpenInitial)) {
+            self.focus(ctx, editor::GRID.to_owned(), FOCUS_TRIES);
+        } else if intent == Intent::BeginNote {
             self.focus(ctx, note::FIELD.to_owned(), FOCUS_TRIES);
         }
         let mut effects = self.store.dispatch(intent);
@@ -233,7 +242,8 @@ impl App {
             return false;
         }
         let old = core::mem::replace(&mut self.page, page);
-        if old.telling.is_some() != self.page.telling.is_some() {
+        let layout = |it: &Page| (it.telling.is_some(), it.editor.is_some());
+        if layout(&old) != layout(&self.page) {
             // Other panels are there to be measured.
             self.watch = None;
         }

@@ -9,6 +9,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use view::geometry::Size;
 use view::intent::Intent;
+use view::internal::Edit;
 use view::internal::Route;
 use view::msg::Msg;
 use view::stage::Screen;
@@ -39,7 +40,7 @@ pub(crate) enum Heard {
 }
 
 /// The listeners of the document and the handler of its keys. Their events go to `told`.
-pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 5], Callback<KeyboardEvent>) {
+pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<KeyboardEvent>) {
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -65,6 +66,17 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 5], Callback<Keyb
         typed.set(false);
         if is_ours(&event) {
             keys.emit(Heard::Key(event));
+        } else if (event.ctrl_key() || event.meta_key()) && is_for_editor() {
+            let edit = [("z", Edit::Undo), ("Enter", Edit::Run)]
+                .into_iter()
+                .find(|it| it.0 == event.key());
+            edit.into_iter().for_each(|(_, edit)| keys.emit(Heard::Told(Intent::Edit(edit))));
+        }
+    };
+    let pasted = told.clone();
+    let on_paste = move |event: Event| {
+        if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
+            pasted.emit(Heard::Told(Intent::Edit(Edit::Paste(text))));
         }
     };
     let (leave, popped) = (told.clone(), told.clone());
@@ -91,11 +103,22 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 5], Callback<Keyb
     let listeners = [
         Listener::new(window.clone().into(), "click", on_click),
         Listener::new(window.clone().into(), "change", on_change),
+        Listener::new(window.clone().into(), "paste", on_paste),
         Listener::new(window.clone().into(), "pagehide", on_leave),
         Listener::new(window.clone().into(), "popstate", on_pop),
         Listener::new(window.into(), "fullscreenchange", on_screen),
     ];
     (listeners, on_key.into())
+}
+
+/// True if the log editor's table takes keys and pasted text.
+fn is_for_editor() -> bool {
+    ports::find(".log-editor .grid").is_some() && ports::find("dialog[open]").is_none()
+}
+
+fn clipboard_text(event: &Event) -> Option<String> {
+    let data = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
+    data.dyn_into::<web_sys::DataTransfer>().ok()?.get_data("text/plain").ok()
 }
 
 /// True if this key belongs to the page, not to the browser, a button or a text field.
@@ -117,7 +140,8 @@ fn is_ours(event: &KeyboardEvent) -> bool {
     let presses = key == " " || key == "Enter";
     let slides =
         key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End";
-    let scrolls = slides && within(".log-scroll, .note, .requests, .peers, .pinned");
+    let turns_page = key.starts_with("Page") && within(".is-enlarged");
+    let scrolls = slides && !turns_page && within(".log-scroll, .note, .requests, .peers, .pinned");
     !(presses && within("button, a, [role=button], summary")
         || slides && within("[type=range]")
         || scrolls)

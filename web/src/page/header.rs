@@ -24,6 +24,8 @@ pub(crate) struct Header {
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.
     pub(crate) is_log: bool,
+    /// True if the log editor is open. It has the place of the tools.
+    pub(crate) is_editing: bool,
     /// True if that log violates a property.
     pub(crate) is_violated: bool,
     /// True if the servers run somebody's own code.
@@ -40,6 +42,7 @@ impl Drawing for Header {
             theme,
             tool,
             is_log,
+            is_editing,
             is_violated,
             is_foreign,
             back_to_code,
@@ -81,7 +84,7 @@ impl Drawing for Header {
                     { &header.raft }
                 </span>
                 <span class="spring" />
-                { tools(offered, *tool, needs_engine, *language, dispatch) }
+                { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 { preferences(*language, *theme, dispatch) }
                 <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={tell(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>

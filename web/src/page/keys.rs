@@ -13,7 +13,12 @@ use yew::prelude::*;
 impl App {
     /// Handles a key. True if the page must be redrawn.
     pub(super) fn press_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
-        let key = self.key(event);
+        // Two digits are one term in the editor, not one server.
+        let key = if self.page.editor.is_some() {
+            keys::name(&event.key(), &event.code(), event.shift_key())
+        } else {
+            self.key(event)
+        };
         let intent = self.stage_key(&key).or_else(|| manual_key(&key, &self.store)).or_else(|| {
             // Out of the client's line, so that the page's keys work again.
             if key == "Escape" && ports::focus_is_within(".client") {
@@ -42,6 +47,7 @@ impl App {
         if self.page.frame.dialog.is_some()
             || self.page.frame.lesson.is_none()
             || self.is_embedded
+            || self.page.editor.is_some()
             || is_composing
             || self.page.frame.menu.is_some()
         {

@@ -6,6 +6,7 @@ use super::notice::notice;
 use super::tabs;
 use crate::markup::html;
 use crate::panel::drawing::drawn;
+use crate::panel::editor::{LogEditor, what_if};
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
 use crate::panel::why::why_line;
@@ -33,15 +34,20 @@ impl App {
             theme: frame.theme,
             tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: frame.is_log,
+            is_editing: self.page.editor.is_some(),
             is_violated: self.page.is_violated,
             is_foreign: self.page.annex.is_foreign,
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };
+        if let Some(view) = self.page.editor.clone() {
+            let editor = drawn(key(2), LogEditor { view, language, dispatch: dispatch() });
+            return html! { <>{ drawn(key(0), header) }{ editor }{ notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }{ self.dialog() }</> };
+        }
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.presents_lab.then_some("is-enlarged"))}>
+                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.asked.as_ref().map(|_| "is-asked"), self.page.presents_lab.then_some("is-enlarged"))}>
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
                     { tabs::tabs(frame, self.page.pending.is_some(), &self.dispatch) }
@@ -53,6 +59,7 @@ impl App {
                     { self.other_panels() }
                     <div class="column talk">
                         { self.panel(Panel::Tab(Tab::Lesson)) }
+                        { for self.page.asked.as_ref().map(|(_, answers)| what_if(answers, language, &self.dispatch)) }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }

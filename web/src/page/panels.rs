@@ -48,6 +48,11 @@ impl App {
                 drawn(
                     "logs",
                     Logs {
+                        can_ask: !is_other
+                            && !frame.is_log
+                            && frame.embed.is_none()
+                            && !page.annex.is_foreign,
+                        asked: page.asked.as_ref().filter(|_| !is_other).map(|it| it.0),
                         table: if is_other { &page.other_table } else { &page.table }.clone(),
                         pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
                         logs,
@@ -73,6 +78,7 @@ impl App {
                         exercise: self.page.annex.exercise.clone(),
                         fits_stage: self.page.annex.fits_stage,
                         is_presented: self.page.presents_lab,
+                        has_initial_logs: self.page.has_initial_logs && frame.embed.is_none(),
                         pinned: self.page.pinned.clone(),
                     },
                 )

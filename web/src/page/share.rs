@@ -101,6 +101,7 @@ pub(super) fn share(
                 }
             </div>
             if sharing.has_draft { <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p> }
+            if sharing.has_other_notes { <p class="is-modified" role="alert">{ say!(language, "share-other-notes") }</p> }
             if let Some(view) = film {
                 { moving(view, picture, link, language, dispatch) }
             } else if let Some(page) = page {

@@ -7,12 +7,12 @@ use super::question::{goal, question};
 use super::word::told;
 use crate::dispatch::Dispatch;
 use crate::markup::html;
-use crate::panel::button::{sign_button, tells};
+use crate::panel::button::{button, sign_button, tells};
 use scenario::{Word, say};
 use std::rc::Rc;
 use view::frame::LessonView;
 use view::intent::Intent;
-use view::internal::Pinned;
+use view::internal::{Edit, Pinned};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::words::Language;
@@ -35,14 +35,25 @@ pub(crate) struct Lesson {
     pub(crate) fits_stage: bool,
     /// True if it is presented in the lab.
     pub(crate) is_presented: bool,
+    /// True if the run starts from given logs, which the last note offers to edit.
+    pub(crate) has_initial_logs: bool,
     /// The pinned values, for screens on which the log table is another tab.
     pub(crate) pinned: Option<Rc<Pinned>>,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self { lesson, language, dispatch, words, fits_stage, exercise, is_presented, pinned } =
-            self;
+        let Self {
+            lesson,
+            language,
+            dispatch,
+            words,
+            fits_stage,
+            exercise,
+            is_presented,
+            has_initial_logs,
+            pinned,
+        } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
@@ -75,6 +86,9 @@ impl Drawing for Lesson {
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
                         <p key={lesson.section.clone()} class="section">{ read_next(&lesson.section, *language) }</p>
+                    }
+                    if lesson.is_last && *has_initial_logs {
+                        <p>{ button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }</p>
                     }
                     { write_it(lesson, exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }

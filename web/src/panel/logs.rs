@@ -1,7 +1,7 @@
 //! The logs: a table of servers and indexes.
 
 use super::broken::of_kind;
-use super::button::{choice, tells};
+use super::button::{button, choice, tells};
 use super::compare::{label, whose};
 use super::drawing::Drawing;
 use super::part::Part;
@@ -11,15 +11,16 @@ use super::word::named;
 use super::{standing_class, term_class};
 use crate::dispatch::Dispatch;
 use crate::markup::html;
-use raft::{Index, LogPosition, Term};
+use raft::{Index, LogPosition, NodeId, Term};
 use scenario::say;
 use sim::Standing;
 use std::rc::Rc;
 use view::frame::{self, Cell, Concern, LogRow};
 use view::intent::Intent;
-use view::internal::{Pinned, PinnedVariable, Table};
+use view::internal::{Edit, Pinned, PinnedVariable, Table};
 use view::msg::Msg;
 use view::words::Language;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The area of the table.
@@ -32,6 +33,10 @@ pub(crate) struct Logs {
     pub(crate) pair: Part<Option<frame::Names>>,
     pub(crate) lamps: Part<frame::Lamps>,
     pub(crate) table: Table,
+    /// True if entries can be selected and the logs edited.
+    pub(crate) can_ask: bool,
+    /// The entry that was asked about.
+    pub(crate) asked: Option<(NodeId, usize)>,
     pub(crate) pinned: Option<Rc<Pinned>>,
     /// The exception of a user server, which takes the place of the lamps.
     pub(crate) exception: Option<String>,
@@ -49,6 +54,8 @@ impl Drawing for Logs {
             pair,
             lamps,
             table,
+            can_ask,
+            asked,
             pinned,
             exception,
             is_log,
@@ -74,7 +81,8 @@ impl Drawing for Logs {
                 html! { <>{ for values }</> }
             };
             let hidden = table.hidden.get(place).copied().unwrap_or_default();
-            view(row, (logs.first, hidden), term, beside, *language)
+            let selected = asked.filter(|it| it.0 == row.id).map(|it| it.1 as u64);
+            view(row, (logs.first, hidden), (term, selected), beside, *language)
         };
         let pinned_head = |(it, width): (&PinnedVariable, &u32)| {
             let class = format!("number is-pinned wide-{width}");
@@ -95,6 +103,7 @@ impl Drawing for Logs {
                     if table.is_crowded {
                         { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
                     }
+                    if *can_ask { { button("small edit", say!(language, "table-edit"), Intent::Edit(Edit::Open), dispatch) } }
                     if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }
                 </div>
                 <div data-name={TABLE} class="log-scroll" tabindex="0" role="group" aria-label={say!(language, "panel.logs")}>
@@ -112,7 +121,7 @@ impl Drawing for Logs {
                                 }
                             </tr>
                         </thead>
-                        <tbody>{ for logs.rows.iter().enumerate().map(row) }</tbody>
+                        <tbody onclick={can_ask.then(|| asks(dispatch))}>{ for logs.rows.iter().enumerate().map(row) }</tbody>
                     </table>
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
@@ -124,6 +133,22 @@ impl Drawing for Logs {
             </section>
         }
     }
+}
+
+/// A handler that asks about the entry that was clicked. One for the whole table keeps its cells cheap to draw.
+fn asks(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        let number = |name: &str| {
+            let found =
+                event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??;
+            found.get_attribute(name)?.parse::<usize>().ok()
+        };
+        let server = number("data-server").and_then(|it| NodeId::new(it as u8));
+        if let Some((id, index)) = server.zip(number("data-index")) {
+            dispatch.emit(Intent::Edit(Edit::Select(id, index)));
+        }
+    })
 }
 
 /// The meaning of borders and marks, in the colour of the latest term.
@@ -169,7 +194,7 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
 fn view(
     row: &LogRow,
     (first, hidden): (Index, [u64; 2]),
-    leader: Term,
+    (leader, selected): (Term, Option<u64>),
     beside: Html,
     language: Language,
 ) -> Html {
@@ -178,7 +203,7 @@ fn view(
     let compacted = compacted.min(row.cells.len());
     let cells = row.cells.iter().zip(first.0..).skip(compacted).map(|(entry, index)| {
         let concern = row.concern.filter(|(about, _)| about.0 == index).map(|(_, concern)| concern);
-        let is_concerned = concern.map(|_| "is-concerned");
+        let is_concerned = concern.map(|_| "is-concerned").or((selected == Some(index)).then_some("is-asked"));
         let marks = html! { <>{ marks(row, Index(index), leader, language) }{ for concern.map(number) }</> };
         match entry {
             Some(entry) => cell(entry, index, is_concerned, marks, language),
@@ -186,7 +211,7 @@ fn view(
         }
     });
     html! {
-        <tr key={row.id.number()} class={standing_class(row.standing)}>
+        <tr key={row.id.number()} data-server={row.id.number().to_string()} class={standing_class(row.standing)}>
             <th scope="row">
                 { sign(row.standing, row.term, language) }
                 { row.id.to_string() }
@@ -284,7 +309,7 @@ fn cell(
         is_concerned,
     );
     html! {
-        <td key={index} {class} title={title.clone()}>
+        <td key={index} {class} data-index={index.to_string()} title={title.clone()}>
             <span class="command" aria-hidden="true">{ &entry.brief }</span>
             <span class="of-term" aria-hidden="true">{ entry.term.0 }</span>
             <span class="unseen">{ title }</span>

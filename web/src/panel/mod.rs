@@ -10,6 +10,7 @@ mod compare;
 mod diagnosis;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
+pub(crate) mod editor;
 mod find;
 pub(crate) mod handle;
 mod lamps;

@@ -14,7 +14,11 @@ pub(crate) const FIELD: &str = "note-field";
 
 /// The form. Enter saves, because a note is one paragraph.
 #[inline(never)]
-pub(crate) fn note_form(text: &str, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn note_form(
+    (text, moment): &(String, String),
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let oninput = dispatch.reform(|event: InputEvent| {
         Intent::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
@@ -31,6 +35,7 @@ pub(crate) fn note_form(text: &str, language: Language, dispatch: &Dispatch) -> 
                 rows="3" value={text.to_owned()} {oninput} {onkeydown} />
             { button("primary", say!(language, "note-save"), Intent::SaveNote, dispatch) }
             { button("", say!(language, "note-cancel"), Intent::TypeNote(None), dispatch) }
+            <span key={moment.clone()} class="hint">{ say!(language, "note-moment", moment = moment) }</span>
         </section>
     }
 }

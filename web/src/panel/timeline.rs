@@ -110,7 +110,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                 }
                 <Overview overview={overview.clone()} size={*strip} language={*language} dispatch={dispatch.clone()} />
                 if !timeline.branches.is_empty() {
-                    <button class="small" onclick={tell(Msg::Open(Opening::Branches))}>
+                    <button class="small branches" onclick={tell(Msg::Open(Opening::Branches))}>
                         <span key={timeline.branches.len()}>{ count(*language, timeline.branches.len()) }</span>
                     </button>
                 }

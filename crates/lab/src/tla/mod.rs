@@ -30,6 +30,8 @@ pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
         (raft.stickiness, "raft stickiness off"),
         (raft.lease_reads, "raft lease-reads off"),
         (raft.snapshot_every != 0, "raft snapshot-every 0"),
+        (!settings.leader_noop, "raft leader-noop on"),
+        (!settings.start.is_empty(), "no log or term lines"),
         (raft.off != RuleSet::NONE, "every rule on"),
     ];
     let wrong: Vec<&str> = wrong.iter().filter(|(wrong, _)| *wrong).map(|(_, it)| *it).collect();

@@ -389,3 +389,20 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
     let (_, told, _) = lab(&["run", "-"], &stale.replace("rules off confirms-leadership\n", ""));
     assert!(told.contains("history is linearizable"), "{told}");
 }
+
+#[test]
+fn analyze_answers_or_says_that_it_cannot() {
+    let answers = |lines: &str, more: &[&str]| {
+        let words = [&["analyze", "-", "--json"], more].concat();
+        let (code, told, errors) = lab(&words, &format!("raft-scenario 1\nservers 3\n{lines}"));
+        assert_eq!(code, 0, "{errors}");
+        let json: serde_json::Value = serde_json::from_str(&told).expect("JSON");
+        format!("{} {} {}", json["possible"], json["electable"], json["safe_through"])
+    };
+    assert_eq!(answers("log S1 1 1\nlog S2 1\n", &[]), r#"true ["S1","S2"] 1"#);
+    assert_eq!(answers("log S1 1 2\nlog S2 1 3\nlog S3 1 4\n", &[]), "false null null");
+    assert_eq!(answers("rules off up-to-date-log\nlog S1 1\nlog S2 1\n", &[]), "true null null");
+    assert_eq!(answers("at 1s put x 1\n", &["--at", "2s"]), r#"true ["S1","S2","S3"] 2"#);
+    assert_eq!(answers("at 1s put x 1\nat 2s snapshot S1\n", &["--at", "3s"]), "null null null");
+    assert_eq!(lab(&["analyze", "-"], "raft-scenario 1\nlog S9 1\n").0, 2);
+}

@@ -2,7 +2,9 @@
 
 use scenario::link::{Reached, Reading};
 use scenario::{Choice, Goal, Question, Scenario};
+use sim::internal::switches_manual;
 use sim::{BranchId, Kept, Script, Settings, Sorted, Span, Time, Timeline};
+use std::borrow::Cow;
 
 /// An open lesson.
 #[derive(Clone, Debug)]
@@ -79,6 +81,35 @@ impl Lesson {
         says.then(|| Self::at(None, scenario, place))
     }
 
+    /// The time from which its notes describe another run: that of its first act which this script lacks. None
+    /// for a built-in lesson, and for one with goals, whose readers are meant to act differently.
+    pub(crate) fn differs_from(&self, script: &Script) -> Option<Time> {
+        let mut acts = script.acts.iter();
+        let missing = self.scenario.script.acts.iter().find(|cue| !acts.any(|it| it == *cue))?;
+        (self.name.is_none() && self.scenario.teaching.goals.is_empty()).then_some(missing.at)
+    }
+
+    /// The lesson without the notes on manual steps that this script lacks, which would describe the steps in
+    /// their place. None if nothing is left.
+    #[inline(never)]
+    pub(crate) fn about(&self, script: &Script) -> Option<Cow<'_, Self>> {
+        let Some(from) =
+            self.differs_from(script).filter(|at| is_manual_at(&self.scenario.script, *at))
+        else {
+            return Some(Cow::Borrowed(self));
+        };
+        let mut scenario = Scenario { script: script.clone(), ..self.scenario.clone() };
+        scenario.notes.retain(|it| it.moment.at < from);
+        scenario.teaching.questions.retain(|it| it.moment.at < from);
+        scenario.teaching.marks.retain(|(moment, _)| moment.at < from);
+        scenario.end = if self.scenario.end == self.scenario.usual_end() {
+            scenario.usual_end()
+        } else {
+            scenario.end.max(scenario.last_named())
+        };
+        Self::of(scenario, self.place).map(Cow::Owned)
+    }
+
     /// The text of its scenario without the acts, for a link, which has those already.
     #[must_use]
     pub fn words(&self) -> String {
@@ -130,6 +161,12 @@ impl Lesson {
         let left = Kept { script: script.clone(), parent, end: (moment.time, moment.record) };
         Timeline::restore(vec![own, left], BranchId(1)).unwrap_or_else(alone)
     }
+}
+
+/// True if a script is in manual mode after its acts up to this time.
+pub(crate) fn is_manual_at(script: &Script, time: Time) -> bool {
+    let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
+    acts.iter().rev().find_map(|it| switches_manual(&it.act)).unwrap_or(script.settings.manual)
 }
 
 /// A part of the run that is played from a note of a lesson to the next.

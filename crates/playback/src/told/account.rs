@@ -1,11 +1,12 @@
 //! The explanation of the property that broke at the moment that is shown.
 
 use super::broken::{BrokenView, Concern, StepKind, StepView};
-use super::{entry, lines};
+use super::{entry, lines, table};
 use crate::clock;
 use crate::playback::Playback;
 use raft::{Index, NodeId};
 use scenario::{Language, say};
+use sim::internal::impossible_start;
 use sim::{Account, Step};
 
 impl BrokenView {
@@ -25,9 +26,17 @@ impl BrokenView {
         let when = account.steps.last().map(|step| clock::brief(step.record.time));
         let time = format!("{} s", when.unwrap_or_default());
         let entries = index(playback).map(|index| entries(playback, account, index, language));
+        let mut says = scenario::explain_violation(&account.violation, language);
+        if let Some((logs, flaw)) = impossible_start(playback.timeline().world().settings()) {
+            says = format!(
+                "{says} {} {}",
+                say!(language, "table-start-cause"),
+                table::flaw(&logs, flaw, language)
+            );
+        }
         Some(Self {
             title: say!(language, "broke-at", property = name, time = time),
-            says: scenario::explain_violation(&account.violation, language),
+            says,
             sentence: language.part("property", id, 3),
             section: account.violation.property.section(),
             entries: entries.unwrap_or_default(),

@@ -8,6 +8,7 @@ pub mod entry;
 pub(crate) mod file;
 mod lines;
 pub(crate) mod quote;
+pub(crate) mod table;
 pub(crate) mod verdict;
 
 pub use crate::remark::refusal;

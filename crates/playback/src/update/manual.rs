@@ -4,14 +4,21 @@
 //! the run rests only at steps and notes.
 
 use crate::playback::Playback;
+use crate::state::lesson::is_manual_at;
 use sim::Time;
-use sim::internal::{manual_since, steps, switches_manual};
+use sim::internal::{manual_since, steps};
 
 impl Playback {
     /// True if the run is in manual mode at this moment.
     #[must_use]
     pub const fn is_manual(&self) -> bool {
         self.log.is_none() && self.timeline.world().settings().manual
+    }
+
+    /// True if the run is in manual mode at this time.
+    #[must_use]
+    pub fn is_manual_at(&self, time: Time) -> bool {
+        self.log.is_none() && is_manual_at(self.timeline.branch().script(), time)
     }
 
     /// The number of steps since manual mode was switched on; none in automatic mode.
@@ -29,8 +36,7 @@ impl Playback {
     pub(crate) fn step_before(&self, time: Time) -> Option<Time> {
         let script = self.timeline.branch().script();
         let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
-        let switched = acts.iter().rev().find_map(|it| switches_manual(&it.act));
-        switched.unwrap_or(script.settings.manual).then(|| {
+        is_manual_at(script, time).then(|| {
             let notes = self
                 .lesson
                 .iter()

@@ -4,6 +4,7 @@ use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
+use std::borrow::Cow;
 
 impl Playback {
     /// The pins of the scenario's last `pin` line, with its moment.
@@ -32,17 +33,54 @@ impl Playback {
         self.pins = (written.unwrap_or_default() != pins).then_some((moment, pins));
     }
 
-    /// The note at exactly this time.
+    /// The run as a scenario, with only the notes that describe this branch.
     #[must_use]
-    pub fn note_here(&self) -> Option<&Note> {
-        self.lesson()?.scenario.notes.iter().rfind(|it| it.moment.at == self.timeline.now())
+    pub fn shared_scenario(&self) -> Scenario {
+        let whole = self.scenario();
+        match self.shared_lesson().as_deref().map(|it| it.about(&whole.script)) {
+            Some(Some(Cow::Owned(lesson))) => lesson.scenario,
+            Some(Some(Cow::Borrowed(_))) | None => whole,
+            Some(None) => Self::new(whole.script).scenario(),
+        }
     }
 
-    /// Sets the note at this moment, with the current pins; an empty text removes it. The current branch becomes
-    /// the one that the notes are about. False, without a change, if that exceeds a limit of scenarios.
+    /// True if a shared link would have notes that were written about another branch.
+    #[must_use]
+    pub fn shares_other_notes(&self) -> bool {
+        let script = self.own_run().0.script();
+        self.lesson().and_then(|it| it.about(script)).is_some_and(|lesson| {
+            let last = lesson.scenario.notes.last();
+            lesson.differs_from(script).zip(last).is_some_and(|(from, it)| from <= it.moment.at)
+        })
+    }
+
+    /// The note about this branch at exactly this time.
+    #[must_use]
+    pub fn note_here(&self) -> Option<Note> {
+        self.shared_scenario().notes.into_iter().rfind(|it| it.moment.at == self.timeline.now())
+    }
+
+    /// Makes `lesson` the notes about the current branch, and shelves those about another one.
+    fn replace_notes(&mut self, lesson: Option<Lesson>) {
+        let old = core::mem::replace(&mut self.lesson, lesson);
+        if let Some(old) = old.filter(|it| it.name.is_none() && self.lesson_is_left()) {
+            self.shelved.insert(self.home, old);
+        }
+        self.home = self.own_branch();
+    }
+
+    /// Shows the notes about the current branch, if it has its own.
+    pub fn unshelve_notes(&mut self) {
+        if let Some(lesson) = self.shelved.remove(&self.own_branch()) {
+            self.replace_notes(Some(lesson));
+        }
+    }
+
+    /// Sets the note at this moment, with the current pins; an empty text removes it. Other branches keep
+    /// their notes. True if that is within the limits of scenarios; otherwise nothing changes.
     pub fn write_note(&mut self, language: Language, text: &str) -> bool {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
-        let mut scenario = self.scenario();
+        let mut scenario = self.shared_scenario();
         let had_usual_end =
             self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.usual_end());
         scenario.say(moment, language, "");
@@ -70,8 +108,7 @@ impl Playback {
         } else {
             scenario.end.max(scenario.last_named())
         };
-        self.lesson = Lesson::of(scenario, place);
-        self.home = self.own_branch();
+        self.replace_notes(Lesson::of(scenario, place));
         true
     }
 }

@@ -52,6 +52,14 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub note: Option<String>,
+    /// The table in the log editor, as a link.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub table: Option<String>,
+    /// The entry that was asked about, by the number of its server and its index.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub entry: Option<(u8, usize)>,
 }
 
 /// A branch, as a link to its end.
@@ -60,6 +68,9 @@ pub(crate) struct KeptBranch {
     pub(crate) link: String,
     pub(crate) parent: Option<(usize, usize)>,
     pub(crate) name: Option<String>,
+    /// The texts about it, if the shown notes are about another branch.
+    #[serde(default)]
+    pub(crate) notes: Option<String>,
 }
 
 impl KeptBranch {
@@ -99,6 +110,8 @@ impl Playback {
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
             draft: None,
             note: None,
+            table: None,
+            entry: None,
         }
     }
 
@@ -138,6 +151,15 @@ impl Playback {
         let written =
             || written.and_then(|((words, place), it)| Lesson::written(words, &it, *place));
         playback.lesson = named.or_else(written);
+        for (place, (kept, branch)) in
+            visit.branches.iter().zip(playback.timeline.branches()).enumerate()
+        {
+            if let Some(lesson) =
+                kept.notes.as_ref().and_then(|it| Lesson::written(it, branch.script(), 0))
+            {
+                playback.shelved.insert(BranchId(place), lesson);
+            }
+        }
         if let Some(pins) = &visit.pins {
             let servers = playback.timeline.world().all();
             playback.set_pins(pins.iter().filter_map(|it| Pin::of_option(it, servers)).collect());
@@ -162,6 +184,7 @@ impl Playback {
             link: link::encode(&link).ok()?,
             parent: parent.map(|(id, shared)| (id.0, shared)),
             name: self.names.get(&id).cloned(),
+            notes: self.shelved.get(&id).map(Lesson::words),
         })
     }
 }

@@ -1,6 +1,7 @@
 //! The text format: parsing, printing, formatting and completion.
 
 pub(crate) mod complete;
+mod initial;
 pub(crate) mod lesson_lines;
 pub(crate) mod parameters;
 pub(crate) mod parse;

@@ -1,5 +1,6 @@
 //! A scenario's text, line by line.
 
+use crate::format::initial::InitialReader;
 use crate::format::lesson_lines::{self, LessonLine, LessonReader};
 use crate::format::reading::{add_text, language, one_more, twice};
 use crate::language::Language;
@@ -149,6 +150,8 @@ enum Head {
     Profile,
     Setting,
     Seed,
+    /// The initial state: true for `log`, false for `term`.
+    Initial(bool),
     At,
     Step,
     Note,
@@ -168,6 +171,8 @@ fn headed() -> Vec<(&'static str, Head)> {
     let settings = setting::heads().map(|head| (head, Head::Setting));
     let before = [("title", Head::Title), ("profile", Head::Profile), ("seed", Head::Seed)];
     let course = [
+        ("log", Head::Initial(true)),
+        ("term", Head::Initial(false)),
         ("at", Head::At),
         ("step", Head::Step),
         ("note", Head::Note),
@@ -186,6 +191,7 @@ struct Reader {
     heads: Vec<(&'static str, Head)>,
     scenario: Scenario,
     lesson: LessonReader,
+    initial: InitialReader,
     requirements: Vec<Requirement>,
     /// The settings given so far.
     given: Vec<&'static Setting>,
@@ -213,6 +219,7 @@ impl Default for Reader {
             heads: headed(),
             scenario,
             lesson: LessonReader::default(),
+            initial: InitialReader::default(),
             requirements: Vec::new(),
             given: Vec::new(),
             seed_given: false,
@@ -247,6 +254,10 @@ impl Reader {
             Head::Title => self.title(words),
             Head::Profile => self.profile(words),
             Head::Seed => self.seed(words),
+            Head::Initial(is_log) => {
+                self.only_before(&words)?;
+                self.initial.read(is_log, words, &mut self.scenario.script.settings.start)
+            }
             Head::At => self.at(words),
             Head::Step => self.step(words),
             Head::Note => self.note(words),
@@ -441,6 +452,12 @@ impl Reader {
             }
             Some((end, _)) => end,
         };
+        if !self.servers_unknown {
+            for error in self.initial.finish(self.scenario.script.settings.all()) {
+                self.mistakes
+                    .insert(self.mistakes.partition_point(|other| other.line < error.line), error);
+            }
+        }
         self.scenario.teaching = self.lesson.finish(&mut self.mistakes);
         let mut mistakes = self.mistakes.into_iter();
         match mistakes.next() {

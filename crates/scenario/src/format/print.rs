@@ -74,6 +74,7 @@ fn head(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     for setting in Setting::ALL.iter().filter(said) {
         writeln!(f, "{} {}", setting.name, Said(setting.get(settings)))?;
     }
+    crate::format::initial::print(settings, f)?;
     if let Some(comparison) = scenario.teaching.comparison {
         writeln!(f, "compare {comparison}")?;
     }

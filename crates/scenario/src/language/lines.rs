@@ -263,6 +263,7 @@ mod tests {
             "log-broken",
             "outage-elections",
             "log-warned",
+            "witness-appends",
         ];
         assert_eq!(others, direct, "these are asked for by their whole names only");
     }

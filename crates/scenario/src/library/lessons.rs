@@ -63,7 +63,7 @@ macro_rules! course {
 pub const ALL: &[Lesson] = course! {
     Electing: "why-consensus" "three-roles" "clean-election" "split-votes" "newer-leader",
     Log: "way-of-a-command" "leader-crashes" "majorities" "cut-off-leader" "back-from-isolation",
-    Safety: "up-to-date-log" "conflicting-logs" "old-entry",
+    Safety: "up-to-date-log" "conflicting-logs" "old-entry" "figure-7",
     Running: "snapshots" "changing-members" "stale-read" "asked-twice" "first-on-disk",
     Practice: "made-fast" "where-raft-stops" "raft-and-paxos" "short-log-leads" "figure-8-in-paxos"
         "entries-change-term" "real-systems",

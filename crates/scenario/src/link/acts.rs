@@ -343,7 +343,7 @@ impl<'a> Acts<'a> {
     fn message(&mut self, known: Option<MessageId>) -> Result<MessageId, LinkError> {
         let (from, to) = self.way(known.map(|id| (id.from, id.to)))?;
         let number = self.message.code(self.coder, known.map_or(0, |id| u64::from(id.number)))?;
-        let number = u32::try_from(number).ok().filter(|number| 0 < *number && from != to);
+        let number = u32::try_from(number).ok().filter(|_| from != to);
         let number = number.ok_or(bad("a message that no server ever sent"))?;
         Ok(MessageId { from, to, number })
     }

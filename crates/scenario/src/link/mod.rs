@@ -10,6 +10,7 @@ mod base64;
 mod checksum;
 mod coder;
 mod error;
+mod initial;
 mod strings;
 
 #[allow(deprecated, reason = "programs written for earlier versions keep working")]
@@ -265,9 +266,17 @@ fn settings(
             let later = Setting::ALL.iter().filter(|row| last < row.number && !row.is_usual(known));
             later.min_by_key(|row| row.number).map(|row| (row.number, row.get(known)))
         });
-        let field = numbered(coder, &mut fields, next.map_or(0, |(field, _)| u64::from(field)))?;
+        let start = known
+            .map(|it| &it.start)
+            .filter(|it| !it.is_empty() && u64::from(last) < initial::FIELD);
+        let end = if start.is_some() { initial::FIELD } else { 0 };
+        let field = numbered(coder, &mut fields, next.map_or(end, |(field, _)| u64::from(field)))?;
         if field == 0 {
             return Ok(settings);
+        }
+        if field == initial::FIELD && u64::from(last) < field {
+            (settings.start, last) = (initial::initial(coder, settings.all(), start)?, field as u8);
+            continue;
         }
         let newer = LinkError::Newer { what: "setting", number: field };
         let setting = Setting::numbered(field).ok_or(newer)?;

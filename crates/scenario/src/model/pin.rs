@@ -98,7 +98,7 @@ impl Pin {
         }
         if name.eq_ignore_ascii_case("reply") {
             let mut ahead = words.clone();
-            let number = ahead.item().and_then(|it| value::number(it.text));
+            let number = ahead.item().and_then(|it| value::number(it.text)).filter(|it| 0 < *it);
             if number.is_some() {
                 *words = ahead;
             }

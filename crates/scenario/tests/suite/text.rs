@@ -513,6 +513,10 @@ fn the_example_of_the_format_is_a_scenario_that_comes_out_as_it_says() {
                 "S1" | "S2" | "commit" | "all" | "no" | "request" => {
                     format!("expect finally {text}")
                 }
+                "currentTerm" | "votedFor" | "commitIndex" | "lastApplied" | "lastLogIndex"
+                | "nextIndex" | "matchIndex" | "store" | "S2->S1" | "reply" | "none" => {
+                    format!("note Look.\npin {text}")
+                }
                 "ask" => format!("{text}\nright yes\nwrong no"),
                 "right" => format!("ask Why?\n{text}\nwrong no"),
                 "wrong" => format!("ask Why?\n{text}\nright no"),

@@ -10,10 +10,11 @@ mod clock;
 mod disk;
 pub(crate) mod event;
 mod link;
+mod manual;
 mod member;
 mod message;
 mod server;
-mod setting;
+pub(crate) mod setting;
 mod trouble;
 mod verb;
 

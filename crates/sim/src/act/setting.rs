@@ -51,6 +51,12 @@ impl SettingAct {
     }
 }
 
+/// The act that changes the setting of this name.
+#[must_use]
+pub fn set<A: From<SettingAct>>(name: &str, amount: Amount) -> Option<A> {
+    Some(SettingAct::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())
+}
+
 impl Words for SettingAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let Self::Set((setting, amount)) = self;

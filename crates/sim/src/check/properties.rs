@@ -210,6 +210,14 @@ impl Checks {
         Self { is_paxos, ..Self::default() }
     }
 
+    /// Takes in the entries of an initial log. Whether such logs can occur is a question for `table`.
+    pub(crate) fn know(&mut self, log: &Log) {
+        for (index, entry) in log.iter_from(Index(1)) {
+            let previous = log.term_at(index.previous()).unwrap_or_default();
+            self.matches(entry.term, index, previous, &entry.payload);
+        }
+    }
+
     /// The last index that is known to be committed.
     pub(crate) fn committed_through(&self) -> Index {
         Index(self.committed.len() as u64)

@@ -52,6 +52,7 @@ impl Cluster {
         let now = server.clock.shows(self.now);
         let mut output = core::mem::take(&mut self.output);
         server.node.repair_losses(self.settings.repairs_losses);
+        server.node.use_noop(self.settings.leader_noop);
         server.node.track_every_vote(0 < self.settings.revision);
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {

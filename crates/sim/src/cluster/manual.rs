@@ -3,11 +3,9 @@
 //! The queue is left as it is. Only disk writes, batches and lost messages still happen, at once. When the mode
 //! ends, every message and timer gets back the time that it had left.
 
-use crate::act::event::Event;
-use crate::cluster::queue::Alarm;
-use crate::cluster::state::Cluster;
+use crate::cluster::state::{Cluster, Manual};
 use crate::network::message::{Fate, InFlight, MessageId};
-use crate::server::state::{Countdown, Server};
+use crate::server::state::Countdown;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
 use raft::Timer;
@@ -15,33 +13,7 @@ use raft::Timer;
 /// The time between two steps. Steps have distinct times, so that notes and links can address them.
 pub const STEP: Span = Span::ms(1);
 
-/// The state of manual mode.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Manual {
-    /// The time at which the mode was last switched on.
-    pub(crate) since: Time,
-    /// The messages that `deliver-all` has released, in order.
-    pub(crate) released: Vec<MessageId>,
-}
-
 impl Cluster {
-    /// The event that follows the last step without an act, if there is one.
-    #[inline(never)]
-    pub(crate) fn next_in_manual(&self) -> Option<Event> {
-        let local = self.all().iter().find_map(|id| {
-            let sync = self.queue.is_set(id, Alarm::Sync).then_some(Event::Sync(id));
-            sync.or(self.queue.is_set(id, Alarm::Batch).then_some(Event::Batch(id)))
-        });
-        let lost = || self.queue.messages().find(|it| it.fate == Fate::LostHalfway);
-        let released = || {
-            let mut all = self.manual.released.iter().filter_map(|id| self.queue.find(*id));
-            let id = all.find(|it| it.fate == Fate::Arrives)?.id;
-            let is_frozen = self.server(id.to).is_some_and(Server::is_frozen);
-            Some(if is_frozen { Event::Hold(id) } else { Event::Deliver(id) })
-        };
-        local.or_else(|| lost().map(|it| Event::Lose(it.id))).or_else(released)
-    }
-
     /// The oldest message on the link of `id`, which has the number 0.
     pub(crate) fn oldest(&self, id: MessageId) -> Option<MessageId> {
         let is_on_link = |it: &&InFlight| (it.id.from, it.id.to) == (id.from, id.to);

@@ -9,7 +9,6 @@ use crate::client::sessions::ClientSessions;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Console;
 use crate::cluster::faults::Trouble;
-use crate::cluster::manual::Manual;
 use crate::cluster::queue::Queue;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
@@ -19,13 +18,14 @@ use crate::network::links::Links;
 use crate::network::message::{Fate, InFlight, MessageId, Partition};
 use crate::network::notes::Notes;
 use crate::network::traffic::Traffic;
+use crate::server::disk::Disk;
 use crate::server::standing::Standing;
 use crate::server::state::{Running, Server, Status};
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Config, Index, Input, NodeId, NodeSet, Timer};
+use raft::{Config, Index, Input, Node, NodeId, NodeSet, Timer};
 
 /// All but the records of it.
 #[derive(Clone, Debug)]
@@ -57,8 +57,17 @@ pub(crate) struct Cluster {
     pub(crate) output: Said,
 }
 
+/// The state of manual mode.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Manual {
+    /// The time at which the mode was last switched on.
+    pub(crate) since: Time,
+    /// The messages that `deliver-all` has released, in order.
+    pub(crate) released: Vec<MessageId>,
+}
+
 impl Cluster {
-    /// Every server starts with an empty disk.
+    /// Every server starts with its initial log, which is empty by default.
     pub(crate) fn new(settings: Settings, seed: u64, followed: &mut Consequences) -> Self {
         let config = settings.config();
         let servers = settings.all().iter().map(|id| Server::new(id, config)).collect();
@@ -85,8 +94,24 @@ impl Cluster {
             agreement_watch: AgreementWatch::default(),
             output: Said::default(),
         };
+        if !settings.start.is_empty() {
+            cluster.load_initial_logs();
+        }
         settings.all().iter().for_each(|id| cluster.start(id, followed));
         cluster
+    }
+
+    /// Gives the servers their initial logs. The checks take these entries as written.
+    #[inline(never)]
+    fn load_initial_logs(&mut self) {
+        let (start, all, config) = (self.settings.start, self.all(), self.settings.config());
+        for server in &mut self.servers {
+            let id = server.node.id();
+            let disk = start.disk(id, all);
+            self.checks.know(&disk.log);
+            server.node = Node::new(id, config, disk.clone());
+            server.disk = Disk::holding(disk);
+        }
     }
 
     /// Every server there is: those of the beginning, and those that joined.

@@ -473,6 +473,11 @@ impl Timeline {
         self.run.moment()
     }
 
+    /// The number of the script's acts that are done.
+    pub(crate) const fn acts_done(&self) -> usize {
+        self.run.acts_done()
+    }
+
     /// The notable records up to this moment, the newest last.
     pub fn recent(&self) -> impl DoubleEndedIterator<Item = &Record> {
         self.recent.iter()

@@ -45,7 +45,7 @@ pub struct Firing {
 }
 
 impl World {
-    /// The beginning: every server starts with an empty disk.
+    /// The beginning: every server starts with its initial log, which is empty by default.
     #[must_use]
     pub fn new(settings: Settings, seed: u64) -> Self {
         let mut record = Record::empty();

@@ -52,6 +52,11 @@ impl DiskState {
 }
 
 impl Disk {
+    /// A disk with these contents.
+    pub(crate) fn holding(durable: Persistent) -> Self {
+        Self { durable, ..Self::default() }
+    }
+
     /// The condition.
     #[must_use]
     pub const fn state(&self) -> DiskState {

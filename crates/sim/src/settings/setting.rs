@@ -10,7 +10,7 @@ use raft::{NodeId, NodeSet, RuleSet, Words};
 /// One setting.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// The number in links, from 1 to 62. Not 31, which announces a longer number. It never
+    /// The number in links, from 1 to 61. Not 31, which announces a longer number. It never
     /// changes.
     pub number: u8,
     /// The words that begin its line in a scenario.
@@ -189,6 +189,7 @@ impl Setting {
         6 "disk sync" Disk Live Range(Span::ZERO, LONGEST) = SpanRange::ms(1, 3) => disk_sync;
         33 "disk group-wait" Disk Live Span(Span::ZERO, LONGEST) = Span::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
+        40 "raft leader-noop" Log Live Switch = true => leader_noop;
         8 "raft eager-commit" Log Live Switch = false => raft.eager_commit;
         9 "raft batch" Log Live Number(1, MOST_ENTRIES) = 64 => raft.batch;
         16 "raft batch-bytes" Log Live Number(1, MOST_BYTES) = 1 << 20 => raft.batch_bytes;
@@ -382,6 +383,8 @@ mod tests {
             repairs_losses: _,
             revision: _,
             manual: _,
+            leader_noop: _,
+            start: _,
             own: _,
             raft:
                 Config {
@@ -407,7 +410,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 38, "nineteen of the world and nineteen of Raft");
+        assert_eq!(Setting::ALL.len(), 39, "nineteen of the world and twenty of Raft");
         // Each row changes a field of its own, and reads back what it wrote.
         for setting in Setting::ALL {
             let other = match setting.unsaid {

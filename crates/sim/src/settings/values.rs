@@ -1,11 +1,12 @@
 //! A cluster's settings.
 
 use crate::program::Own;
+use crate::settings::initial::InitialLogs;
 use crate::settings::link::Link;
 use crate::time::{Span, SpanRange};
 use raft::{Config, LocalSpan, NodeSet};
 
-/// The settings of a world. Each field has a row, a `Setting`.
+/// The settings of a world. Each field except `start` and `own` has a row, a `Setting`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The number of servers: S1, S2, …
@@ -34,6 +35,10 @@ pub struct Settings {
     pub revision: u32,
     /// True if messages and timers wait for an act. Disk writes then complete at once.
     pub manual: bool,
+    /// True if a new leader appends a no-op (§8).
+    pub leader_noop: bool,
+    /// The logs and terms with which the servers start.
+    pub start: InitialLogs,
     /// The servers that run another program, if any do. No link holds it.
     pub own: Option<Own>,
 }
@@ -65,6 +70,8 @@ impl Default for Settings {
             repairs_losses: false,
             revision: 0,
             manual: false,
+            leader_noop: true,
+            start: InitialLogs::default(),
             own: None,
         }
     }

@@ -17,6 +17,7 @@ mod sessions;
 mod snapshots;
 mod spent;
 mod storms;
+mod tables;
 mod timeline;
 mod transfers;
 mod watches;

@@ -52,7 +52,10 @@ impl Annex {
     #[must_use]
     pub fn of(store: &Store) -> Self {
         let (play, language) = (&store.play, store.language);
-        let shares = store.dialogs.open == Some(Opening::Share) && play.first_fragment().is_some();
+        let shares = store.dialogs.open == Some(Opening::Share)
+            && store.editor.is_none()
+            && store.entry.is_none()
+            && play.first_fragment().is_some();
         Self {
             words: play.lesson().map_or(Vec::new(), |lesson| words(lesson, language)),
             is_foreign: store.code().is_some(),

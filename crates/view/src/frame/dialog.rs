@@ -72,7 +72,7 @@ impl Dialog {
                 said: said(store),
                 shared: store.dialogs.shared,
                 copied: store.dialogs.copied,
-                text: scenario::print(&store.scenario()),
+                text: scenario::print(&store.shared_scenario()),
                 film: film(store),
                 page: (store.dialogs.shared == Shared::Page).then(|| page(store)),
             },

@@ -63,9 +63,14 @@ impl Header {
         }
         let others = list(false).into_iter().filter(|what| *what != "paxos on");
         let raft = others.fold(raft, |said, what| format!("{said} · {what}"));
+        let raft = if store.is_start_impossible {
+            format!("{} · {raft}", say!(language, "table-start-badge"))
+        } else {
+            raft
+        };
         Self {
             title,
-            is_standard: is_standard && store.code().is_none(),
+            is_standard: is_standard && !store.is_start_impossible && store.code().is_none(),
             is_paxos: world.settings().raft.paxos,
             raft,
             undo: undo(store),

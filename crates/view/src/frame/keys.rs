@@ -258,6 +258,8 @@ pub const TABLE: &[Row] = &[
     Row { shown: "k", means: line("key-manual"), keys: &[], message: |_, _| None },
     Row { shown: "↑ ↓, Enter, D", means: line("key-pending"), keys: &[], message: |_, _| None },
     Row { shown: "A", means: line("key-add-note"), keys: &[], message: |_, _| None },
+    Row { shown: "L", means: line("key-edit"), keys: &[], message: |_, _| None },
+    Row { shown: "q", means: line("key-what-if"), keys: &[], message: |_, _| None },
     Row { shown: "w", means: line("key-present"), keys: &[], message: |_, _| None },
     Row { shown: "u", means: line("key-undo"), keys: &["u"], message: |_, _| Some(Msg::Undo) },
     Row {

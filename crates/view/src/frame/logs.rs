@@ -272,3 +272,20 @@ fn together(parts: impl Iterator<Item = String>, between: &str) -> Option<String
     let parts: Vec<String> = parts.collect();
     (!parts.is_empty()).then(|| parts.join(between))
 }
+
+impl Table {
+    /// The layout of these logs.
+    pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
+        let (first, end) = (logs.first.0, logs.first.0 + logs.columns as u64);
+        let servers = store.play.shown().servers;
+        let hidden = logs.rows.iter().map(|row| {
+            let last = servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);
+            let compacted = row.snapshot.map_or(0, |it| it.index.0);
+            [
+                last.min(first - 1).saturating_sub(compacted),
+                last.saturating_sub(compacted.max(end - 1)),
+            ]
+        });
+        Self { hidden: hidden.collect(), ..Self::fit(store, logs.last) }
+    }
+}

@@ -1,6 +1,7 @@
-//! The keys of manual mode and of notes, which need more than the released `Situation`.
+//! The keys of manual mode, notes and the log editor, which need more than the released `Situation`.
 
 use super::pending::{Pending, oldest_first};
+use crate::state::editor::Edit;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -15,10 +16,36 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
     if is_taken {
         return None;
     }
+    if let Some(editor) = &store.editor {
+        return Some(Intent::Edit(match key {
+            // The browser needs these.
+            "Tab" => return None,
+            _ if 1 < key.len() && key.starts_with('F') => return None,
+            "Escape" if editor.text.is_some() => Edit::Type(None),
+            "Escape" => Edit::Close,
+            _ => Edit::Key(key.to_owned()),
+        }));
+    }
     let (is_manual, selected) = (store.play.is_manual(), store.selected.message());
     let act = match key {
+        "L" => return Some(Intent::Edit(Edit::Open)),
+        "Escape" if store.entry.is_some() => return Some(Intent::Edit(Edit::Close)),
+        // The last entry of the selected server, and then each one before it.
+        "q" => {
+            let (id, index) = store.entry.map(|(id, index)| (id, index - 1)).or_else(|| {
+                let id = store.selected.server()?;
+                Some((
+                    id,
+                    store.timeline().world().server(id)?.node().log().last_index().0 as usize,
+                ))
+            })?;
+            return Some(Intent::Edit(Edit::Select(id, index)));
+        }
         "A" => return Some(Intent::BeginNote),
-        "Escape" if store.note.is_some() => return Some(Intent::TypeNote(None)),
+        // Cancel discards a text; a slip of the finger does not.
+        "Escape" if store.note.as_ref().is_some_and(String::is_empty) => {
+            return Some(Intent::TypeNote(None));
+        }
         "k" => set_manual(!is_manual)?,
         "D" => MessageAct::Duplicate(selected?).into(),
         "Enter" if is_manual => MessageAct::Deliver(selected?).into(),

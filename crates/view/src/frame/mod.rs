@@ -2,6 +2,7 @@
 //! nothing else; [`Motion`] is the part that moves between two records.
 
 mod annex;
+pub(crate) mod answers;
 mod branches;
 mod client;
 mod clock;

@@ -5,6 +5,7 @@ use crate::state::notice::Notice;
 use crate::text::words::Language;
 use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
 use scenario::say;
+use sim::InitialLogs;
 
 /// The notice.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +28,15 @@ impl NoticeView {
             Notice::NoteTooLong => {
                 (true, say!(language, "note-too-long", most = LONGEST_TEXT, notes = MOST_NOTES))
             }
+            Notice::NotCopied => (
+                false,
+                say!(
+                    language,
+                    "table-not-copied",
+                    servers = InitialLogs::MOST_SERVERS,
+                    entries = InitialLogs::MOST_ENTRIES
+                ),
+            ),
             Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
             Notice::Run(remark) => (true, remark.say(language)),

@@ -3,6 +3,7 @@
 use super::client::{self, RequestState};
 use super::logs::{progress, stored};
 use super::pending::{fields, previewed};
+use super::table::name;
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{Language, Pin, Variable, say};
@@ -78,16 +79,6 @@ impl Pinned {
             }
         }
         Self { pins, ..pinned }
-    }
-}
-
-/// The heading of a variable.
-pub(super) fn name(world: &World, variable: Variable, language: Language) -> String {
-    let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
-    match world.leader().filter(|_| is_leaders) {
-        Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
-        None if variable == Variable::Store => say!(language, "store").to_owned(),
-        None => variable.name().to_owned(),
     }
 }
 

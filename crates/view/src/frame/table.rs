@@ -1,10 +1,9 @@
 //! The columns that fit into the log table.
 
-use super::logs::Logs;
-use super::pins;
 use crate::state::store::Store;
 use raft::Index;
-use scenario::{Pin, Variable};
+use scenario::{Language, Pin, Variable, say};
+use sim::World;
 
 /// The layout of the log table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,7 +42,7 @@ impl Table {
         let mut table = Self { columns: layout.columns, has_store: true, ..Self::default() };
         for pin in store.play.pins() {
             if let Pin::Variable(variable) = pin {
-                let name = pins::name(store.timeline().world(), variable, store.language);
+                let name = name(store.timeline().world(), variable, store.language);
                 let needed = if variable == Variable::Store {
                     u32::MAX
                 } else {
@@ -62,27 +61,24 @@ impl Table {
         }
         // The next index is shown too.
         let needed = usize::try_from(last.0).unwrap_or(MOST).saturating_add(1);
-        table.is_crowded = table.columns < needed;
+        // Initial entries have no commands to show.
+        table.is_crowded =
+            table.columns < needed || !store.timeline().world().settings().start.is_empty();
         if table.is_crowded && layout.shrinks_logs {
             table.is_compact = true;
             table.has_store = needed <= count(beside + APPLIED_AND_STORE, TERM);
-            table.columns = count(beside, TERM).min(needed);
+            table.columns = count(beside, TERM).min(needed.max(table.columns));
         }
         table
     }
+}
 
-    /// The layout of these logs.
-    pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
-        let (first, end) = (logs.first.0, logs.first.0 + logs.columns as u64);
-        let servers = store.play.shown().servers;
-        let hidden = logs.rows.iter().map(|row| {
-            let last = servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);
-            let compacted = row.snapshot.map_or(0, |it| it.index.0);
-            [
-                last.min(first - 1).saturating_sub(compacted),
-                last.saturating_sub(compacted.max(end - 1)),
-            ]
-        });
-        Self { hidden: hidden.collect(), ..Self::fit(store, logs.last) }
+/// The heading of a variable.
+pub(super) fn name(world: &World, variable: Variable, language: Language) -> String {
+    let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
+    match world.leader().filter(|_| is_leaders) {
+        Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
+        None if variable == Variable::Store => say!(language, "store").to_owned(),
+        None => variable.name().to_owned(),
     }
 }

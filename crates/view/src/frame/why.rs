@@ -82,7 +82,16 @@ const MOST_IN_STEP: usize = 2_000;
 
 /// An act and the records that follow it at once, as one explanation.
 pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
-    let mut whys = records.iter().map(|it| why(store, it));
+    let server = |it: &Record| it.followed.server.or(it.action.server());
+    let deciding = || records.iter().filter(|it| !it.followed.rules.is_empty()).filter_map(server);
+    let has_several = deciding().min() != deciding().max();
+    let mut whys = records.iter().map(|record| {
+        let mut why = why(store, record);
+        if let Some(id) = server(record).filter(|_| has_several) {
+            why.reasons.iter_mut().for_each(|it| it.text = format!("{id}: {}", it.text));
+        }
+        why
+    });
     let mut first = whys.next()?;
     first.reasons.extend(whys.flat_map(|it| it.reasons));
     // The disk has completed its writes by the end of the step.

@@ -353,11 +353,8 @@ impl Live {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
                 let asks = text(key!("scene.asks"), &[("server", &server), ("votes", &votes)]);
-                match shown
-                    .servers
-                    .iter()
-                    .find(|it| it.standing == Standing::Candidate && it.id != server)
-                {
+                let mut others = shown.servers.iter().filter(|it| it.id != server);
+                match others.find(|it| it.standing == Standing::Candidate) {
                     Some(rival) => {
                         format!("{asks} {}", text(key!("scene.asks-too"), &[("server", &rival.id)]))
                     }
@@ -370,10 +367,8 @@ impl Live {
             Said::Crowned(server) => {
                 let mut servers = self.play.timeline().world().servers().iter();
                 let is_everywhere = servers.all(|it| has(it.node(), "x", &kept));
-                text(
-                    if is_everywhere { key!("scene.crowned") } else { key!("scene.crowned-most") },
-                    &[("server", &server)],
-                )
+                let keys = [key!("scene.crowned-most"), key!("scene.crowned")];
+                text(keys[usize::from(is_everywhere)], &[("server", &server)])
             }
             Said::Third(server) => text(key!("scene.third"), &[("server", &server)]),
             Said::Stuck | Said::Writing if up < needed && leader(&shown).is_some() => {

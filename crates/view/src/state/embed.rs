@@ -177,7 +177,7 @@ impl Embed {
         let Intent::Msg(msg) = intent else {
             let is_log = matches!(intent, Intent::OpenLogs(_) | Intent::Grow(_) | Intent::Load(_));
             return !(is_log
-                || *intent == Intent::BeginNote
+                || matches!(intent, Intent::BeginNote | Intent::Edit(_))
                 || self.is_readonly && intent.is_deed());
         };
         let has_no_place = matches!(

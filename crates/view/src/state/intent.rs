@@ -1,6 +1,7 @@
 //! The input of [`Store::dispatch`](crate::state::store::Store::dispatch). New messages go here, because `Msg` is
 //! exhaustive and released.
 
+use crate::state::editor::Edit;
 use crate::state::load::Load;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
@@ -57,6 +58,9 @@ pub enum Intent {
     LogWidth(u32),
     /// Shrink entries to their terms when they do not fit, or scroll instead.
     ShrinkLogs(bool),
+    /// Edit the logs, or ask about an entry.
+    #[doc(hidden)]
+    Edit(Edit),
 }
 
 impl From<Msg> for Intent {

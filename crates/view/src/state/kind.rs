@@ -1,6 +1,7 @@
 //! The kind of each message: what it needs of what is shown, and what it changes.
 
 use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::editor::Edit;
 use crate::state::intent::Intent;
 use crate::state::msg::{Ask, LessonAsk, Msg};
 
@@ -36,6 +37,7 @@ impl Intent {
             )) | Self::TypeNote(_)
                 | Self::Pin(_)
                 | Self::PinSelected
+                | Self::Edit(_)
         )
     }
 
@@ -74,6 +76,8 @@ impl Intent {
             | Self::BeginNote
             | Self::TypeNote(_)
             | Self::ShareInLab(_) => Kind::Run,
+            Self::Edit(Edit::Run | Edit::Show(_)) => Kind::Opens,
+            Self::Edit(_) => Kind::Run,
             Self::Press(_) | Self::SaveNote => Kind::Deed,
         }
     }

@@ -21,6 +21,8 @@ pub(crate) enum Notice {
     NoLink(LinkError),
     /// A note exceeds a limit of scenarios.
     NoteTooLong,
+    /// The logs do not fit into the editor.
+    NotCopied,
     /// Something about the run.
     Run(Remark),
     /// The log exceeds a limit.

@@ -1,5 +1,6 @@
 //! The past of the page: the runs that others took the place of.
 
+use crate::state::editor::Editor;
 use crate::state::window::Window;
 use playback::Playback;
 use sim::{Branch, Timeline};
@@ -21,6 +22,8 @@ pub(crate) struct Past {
 pub(crate) struct Replaced {
     pub(crate) play: Playback,
     pub(crate) window: Window,
+    /// The log editor, if it was open.
+    pub(crate) editor: Option<Box<Editor>>,
 }
 
 impl Past {

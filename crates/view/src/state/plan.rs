@@ -89,7 +89,8 @@ fn is_of_clocks(act: &Act) -> bool {
 fn speaks_of_indexes(scenario: &Scenario) -> bool {
     let mut words = ["index", "noop", "joint", "snapshot"].into_iter().filter_map(Word::named);
     let mut marks = scenario.teaching.marks.iter();
-    marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
+    !scenario.script.settings.start.is_empty()
+        || marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
         || words.any(|word| {
             let says = |language: &Language| {
                 scenario

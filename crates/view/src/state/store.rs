@@ -7,6 +7,7 @@ use crate::state::choice::{Place, Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
+use crate::state::editor::Editor;
 use crate::state::embed::Embedded;
 use crate::state::foreign::Foreign;
 use crate::state::groups::Composing;
@@ -21,10 +22,11 @@ use crate::state::staging::{Screen, Staging};
 use crate::state::window::Window;
 use crate::text::words::Language;
 use playback::{Done, Playback, Remark};
+use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{OpenedRun, Run, Scenario};
 use sim::internal::manual_since;
-use sim::{Act, MessageId, Span, Time, Timeline};
+use sim::{Act, MessageId, Script, Settings, Span, Time, Timeline};
 
 /// The part of the laboratory's first run that a page can paint before the program is there.
 /// Our page paints the first screen; this is for programs that paint the laboratory.
@@ -49,6 +51,12 @@ pub struct Store {
     pub(crate) drawer: Drawer,
     /// The text of the note that is being written.
     pub(crate) note: Option<String>,
+    /// The log editor, while it is open.
+    pub(crate) editor: Option<Box<Editor>>,
+    /// The entry that was asked about at this moment, by its server and its index.
+    pub(crate) entry: Option<(NodeId, usize)>,
+    /// True if the run's initial logs cannot occur.
+    pub(crate) is_start_impossible: bool,
     pub(crate) dialogs: Dialogs,
     pub(crate) notices: Notices,
     pub(crate) language: Language,
@@ -141,6 +149,9 @@ impl Store {
         theme: Theme,
     ) -> Self {
         Self {
+            is_start_impossible: is_start_impossible(&play),
+            editor: None,
+            entry: None,
             play,
             player: Player::default(),
             window: Window { from: Time::ZERO, length: Window::USUAL },
@@ -237,6 +248,9 @@ impl Store {
     /// # Errors
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
+        if let Some(script) = self.edited_script() {
+            return Playback::new(script).link();
+        }
         let timeline = self.timeline();
         match self.code() {
             Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
@@ -244,11 +258,34 @@ impl Store {
         }
     }
 
+    /// The run as a scenario for others: without notes about other branches.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shared_scenario(&self) -> Scenario {
+        if self.editor.is_some() {
+            self.scenario()
+        } else {
+            self.with_code(self.play.shared_scenario())
+        }
+    }
+
     /// The run as a scenario. The title and notes of a built-in lesson belong to its own run only;
     /// a reader's own texts always stay.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        self.with_code(self.play.scenario())
+        match self.edited_script() {
+            Some(script) => Playback::new(script).scenario(),
+            None => self.with_code(self.play.scenario()),
+        }
+    }
+
+    /// The run that starts from the edited logs in manual mode, with the current settings.
+    pub(crate) fn edited_script(&self) -> Option<Script> {
+        let Editor { start, servers, .. } = **self.editor.as_ref()?;
+        let mut settings =
+            Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
+        settings.raft.paxos = false;
+        Some(Script { settings, ..Script::default() })
     }
 
     /// The timeline shows the part where the moment is.
@@ -293,4 +330,9 @@ impl Store {
     pub(crate) fn show_panel(&mut self, tab: Tab) {
         (self.layout.tab, self.selected.is_looking) = (tab, false);
     }
+}
+
+pub(crate) fn is_start_impossible(play: &Playback) -> bool {
+    let settings = play.timeline().world().settings();
+    !settings.start.is_empty() && sim::internal::impossible_start(settings).is_some()
 }

@@ -57,7 +57,7 @@ impl Store {
         let (kind, mut requests) = (intent.kind(), Vec::new());
         let (deeds, stood) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let edits = intent.edits();
+        let (edits, asked) = (intent.edits(), self.entry);
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let is_stopped = intent.interrupts() && self.play.stop();
@@ -78,6 +78,13 @@ impl Store {
             self.window_shows_now();
         }
         let stands = self.standing_place();
+        // An answer holds for one moment.
+        if self.entry == asked
+            && kind != Kind::Address
+            && stands.map(|it| (it.0, it.2)) != stood.map(|it| (it.0, it.2))
+        {
+            self.entry = None;
+        }
         let is_elsewhere = stands.is_some() && stands != stood;
         if self.past.deeds != deeds || is_elsewhere {
             self.note_link();
@@ -103,6 +110,7 @@ impl Store {
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
     fn follow_run(&mut self, is_same_run: bool) {
+        self.play.unshelve_notes();
         if self.play.pair().is_some() {
             self.play.keep_pair();
         }
@@ -143,6 +151,7 @@ impl Store {
             }
             Intent::LogWidth(width) => self.layout.log_width = Some(width),
             Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
+            Intent::Edit(edit) => self.edit(edit),
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }

@@ -65,7 +65,7 @@ impl Store {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
         }
-        let (end, is_empty) = (self.scenario().end, self.play.now() == Time::ZERO);
+        let (end, is_empty) = (self.end_of(self.scenario().end), self.play.now() == Time::ZERO);
         let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
         if is_empty || !embed.has_controls {
             let end = *embed.end.get_or_insert(end);
@@ -77,7 +77,7 @@ impl Store {
 
     /// Applies the consequences of changed options: the end of a loop, and the open tool.
     pub(crate) fn follow_embed(&mut self) {
-        let end = self.scenario().end;
+        let end = self.end_of(self.scenario().end);
         let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
         if embed.loops {
             embed.end.get_or_insert(end);
@@ -88,6 +88,11 @@ impl Store {
         });
         self.plan_stage();
         self.follow_stage();
+    }
+
+    /// The end of a scenario, or its last step if nothing can happen after that.
+    fn end_of(&self, end: Time) -> Time {
+        if self.play.is_manual_at(end) { self.play.last_moment() } else { end }
     }
 
     fn embed(&self) -> Option<&Embed> {
@@ -108,7 +113,7 @@ impl Store {
     /// The period that an embedded playground shows: up to its end, or as far as the run is known.
     pub(crate) fn reach(&self) -> Option<Window> {
         let embed = self.embed()?;
-        let written = self.play.lesson().map_or(Time::ZERO, |lesson| lesson.scenario.end);
+        let written = self.play.lesson().map_or(Time::ZERO, |it| self.end_of(it.scenario.end));
         let known = self.play.known_end().max(self.timeline().now()).max(written);
         // A handle at the very edge of a line that goes on would be cut.
         let to = embed.end.unwrap_or(known + Span(known.0 / Self::BEYOND));

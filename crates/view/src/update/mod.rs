@@ -15,4 +15,5 @@ mod play;
 mod runs;
 mod share;
 mod stage;
+mod table;
 mod tools;

@@ -28,7 +28,8 @@ impl Store {
     pub(crate) fn begin_note(&mut self) {
         self.player.pause();
         self.dialogs.close();
-        let written = self.play.note_here().and_then(|it| it.text.get(self.language));
+        let written = self.play.note_here();
+        let written = written.as_ref().and_then(|it| it.text.get(self.language));
         self.note.get_or_insert_with(|| written.unwrap_or_default().to_owned());
     }
 

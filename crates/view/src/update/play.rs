@@ -13,6 +13,17 @@ use sim::{Edge, Span, Time};
 const MANUAL_SLOWER: f64 = 25.0;
 
 impl Store {
+    /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn slower_between(&self, from: Time, until: Time) -> f64 {
+        if self.play.is_manual_at(from) && self.play.is_manual_at(until) {
+            2.0 * MANUAL_SLOWER
+        } else {
+            1.0
+        }
+    }
+
     pub(crate) fn tick(&mut self, ms: f64) {
         if self.play.is_on_its_way() {
             let remark = self.play.go_on();

@@ -1,11 +1,12 @@
 //! Opening a run, and keeping the runs that it replaces.
 
 use crate::state::choice::{Tab, Tool};
+use crate::state::editor::Editor;
 use crate::state::notice::Notice;
 use crate::state::past::{Past, Replaced};
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
-use crate::state::store::Store;
+use crate::state::store::{Store, is_start_impossible};
 use crate::update::tools::BEFORE_IT_BREAKS;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
@@ -97,15 +98,23 @@ impl Store {
         (self.drawer.tool, self.drawer.is_wide) = (old.drawer.tool, old.drawer.is_wide);
         (self.drawer.hunt, self.drawer.quest) = (old.drawer.hunt, old.drawer.quest);
         let timeline = old.play.timeline();
-        let is_untouched =
-            timeline.branches().len() == 1 && timeline.branch().script().acts.is_empty();
-        if old.play.lesson().is_some() || !is_untouched {
-            self.past.set_aside(Replaced { play: old.play, window: old.window });
+        let is_untouched = timeline.branches().len() == 1
+            && timeline.branch().script().acts.is_empty()
+            && timeline.world().settings().start.is_empty();
+        if old.play.lesson().is_some() || old.editor.is_some() || !is_untouched {
+            self.past.set_aside(Replaced {
+                play: old.play,
+                window: old.window,
+                editor: old.editor,
+            });
         }
     }
 
     /// Undoes the last act, or restores the run that this one replaced.
     pub(crate) fn undo(&mut self) {
+        if let Some(editor) = &mut self.editor {
+            return editor.undo();
+        }
         match self.play.take_back() {
             Ok(true) => {
                 self.player.pause();
@@ -117,8 +126,9 @@ impl Store {
     }
 
     fn restore(&mut self) {
-        let Some(Replaced { play, window }) = self.past.replaced.pop() else { return };
+        let Some(Replaced { play, window, editor }) = self.past.replaced.pop() else { return };
         (self.play, self.window) = (play, window);
+        (self.is_start_impossible, self.editor) = (is_start_impossible(&self.play), editor);
         self.plan_stage();
         self.selected.clear();
         self.composing = None;
@@ -148,6 +158,8 @@ impl Store {
         }
         visit.draft = self.drawer.draft.as_ref().map(|it| it.text.clone());
         visit.note.clone_from(&self.note);
+        visit.table = self.editor.as_ref().and_then(|_| self.link().ok());
+        visit.entry = self.entry.map(|(id, index)| (id.number(), index));
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }
@@ -167,6 +179,11 @@ impl Store {
         self.past.replaced = replaced;
         self.show_notes();
         self.note.clone_from(&visit.note);
+        self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
+        let table = visit.table.as_ref().and_then(|it| scenario::link::decode(it).ok());
+        self.editor = table
+            .and_then(|it| Editor::new(it.script.settings.start, it.script.settings.servers))
+            .map(Box::new);
         if let Some(text) = &visit.draft {
             self.write(text.clone(), String::new());
         }

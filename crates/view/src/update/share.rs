@@ -2,6 +2,7 @@
 //! S2's fields, the role diagram, and the rules in the drawer.
 
 use crate::state::choice::{Tab, Tool};
+use crate::state::editor::Edit;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
@@ -16,6 +17,9 @@ const BETWEEN: char = ';';
 const LAB: &str = "lab";
 /// The start of a word that pins a value.
 const PIN: &str = "pin.";
+/// The words that open the log editor, and the answer about an entry.
+const EDIT: &str = "edit";
+const ENTRY: &str = "entry";
 
 fn with_words(mut link: String, words: &[String]) -> String {
     for word in words {
@@ -36,6 +40,9 @@ impl Store {
 
     /// The link to the beginning of the open lesson, on the chosen screen.
     pub(crate) fn link_to_beginning(&self) -> Option<String> {
+        if self.editor.is_some() || self.entry.is_some() {
+            return None;
+        }
         let mut words = self.pin_words();
         if self.fits_stage() && self.shares_lab() {
             words.insert(0, LAB.to_owned());
@@ -60,6 +67,13 @@ impl Store {
 
     /// The differences from the initial view. A selected message is named only in manual mode, where it waits.
     fn shown(&self) -> Vec<String> {
+        if let Some((id, index)) = self.editor.as_ref().map(|it| it.cursor) {
+            return vec![if (id.number(), index) == (1, 1) {
+                EDIT.to_owned()
+            } else {
+                format!("{EDIT}.{id}.{index}")
+            }];
+        }
         if !self.shares_lab() {
             return self.pin_words();
         }
@@ -81,6 +95,7 @@ impl Store {
         if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
             words.push(LAB.to_owned());
         }
+        words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
         words.extend(self.pin_words());
         words
     }
@@ -94,6 +109,9 @@ impl Store {
         let mut pins: Option<Vec<Pin>> = None;
         for word in words.iter().filter(|word| *word != LAB) {
             let word = word.as_str();
+            if self.show_table_word(word) {
+                continue;
+            }
             let pin = word
                 .strip_prefix(PIN)
                 .and_then(|it| Pin::of_option(it, self.timeline().world().all()));
@@ -116,6 +134,26 @@ impl Store {
             }
         }
         pins.into_iter().for_each(|pins| self.play.set_pins(pins));
+    }
+
+    /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask. True if
+    /// the word is one of those.
+    fn show_table_word(&mut self, word: &str) -> bool {
+        let (name, cell) =
+            word.split_once('.').map_or((word, None), |(name, cell)| (name, Some(cell)));
+        let cell = cell.map(|it| {
+            let (server, index) = it.split_once('.')?;
+            let Selection::Server(id) = self.named(server)? else { return None };
+            Some((id, index.parse().ok()?))
+        });
+        match (name, cell) {
+            _ if self.embedded.is_some() => return name == EDIT || name == ENTRY,
+            (EDIT, None | Some(Some(_))) => self.open_editor(),
+            (ENTRY, Some(Some(_))) => {}
+            _ => return false,
+        }
+        cell.flatten().into_iter().for_each(|(id, index)| self.edit(Edit::Select(id, index)));
+        true
     }
 
     /// The server `S2`, or the links between `S1-S2`, if the servers exist.

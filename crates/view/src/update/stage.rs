@@ -31,6 +31,7 @@ impl Store {
     /// True if the stage can show the open lesson as it is now.
     pub(crate) fn fits_stage(&self) -> bool {
         self.staging.plan.is_some()
+            && self.editor.is_none()
             && self.embedded.is_none()
             && self.play.lesson().is_some_and(|lesson| !lesson.is_closed)
             && self.play.pair().is_none()
@@ -56,6 +57,7 @@ impl Store {
         let needs_lab = self.drawer.tool.is_some()
             || self.composing.is_some()
             || self.note.is_some()
+            || self.editor.is_some()
             || self.selected.what.is_some()
             || self.layout.tab != Tab::Lesson;
         if self.staging.screen != Screen::Lab && (needs_lab || !self.fits_stage()) {

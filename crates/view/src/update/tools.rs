@@ -104,6 +104,10 @@ impl Store {
 
     /// A tool is opened, or closed if it was open.
     fn open_tool(&mut self, tool: Tool) {
+        // A tool needs the panels, and Undo brings the table back.
+        if self.editor.is_some() {
+            self.edit(crate::state::editor::Edit::Run);
+        }
         // Wrong text in one tool is nothing to another.
         (self.drawer.wrong, self.drawer.choosing) = (None, None);
         let was = self.drawer.tool.replace(tool);
@@ -319,6 +323,10 @@ impl Store {
     fn run(&mut self) {
         let Some(text) = self.drawer.draft.as_ref().map(|draft| draft.text.clone()) else { return };
         if let Ok(scenario) = scenario::parse(&text) {
+            if !scenario.program.is_empty() && !scenario.script.settings.start.is_empty() {
+                let why = scenario::say!(self.language, "table-needs-core").to_owned();
+                return self.notices.show(crate::state::notice::Notice::Refused(why));
+            }
             self.learned.keep(&scenario);
             self.open_run(Opening::scenario(self.with_engine(scenario)));
             self.drawer.written = Some(text);

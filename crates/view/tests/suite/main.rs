@@ -10,4 +10,5 @@ mod pins;
 mod stage;
 mod start;
 mod store;
+mod tables;
 mod written;

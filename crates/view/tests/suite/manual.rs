@@ -63,7 +63,7 @@ fn steps_are_listed_without_times_and_have_notes() {
         scenario::tidy(&ELECTION.replace("step deliver S1", "STEP  deliver s1")).unwrap(),
         ELECTION
     );
-    let mut store = open(ELECTION);
+    let mut store = open(&open(ELECTION).link().unwrap());
     assert_eq!(
         (Motion::of(&store).clock.as_str(), store.timeline().world().leader()),
         ("Step 2", None)
@@ -170,4 +170,39 @@ proptest! {
         store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(8_000)));
         prop_assert_eq!(store.timeline().world().broken(), []);
     }
+}
+
+#[test]
+fn each_branch_keeps_its_own_notes() {
+    let notes = |store: &Store| -> Vec<String> {
+        let all = open(&store.link().unwrap()).scenario().notes;
+        assert_eq!(all, store.shared_scenario().notes);
+        all.iter().map(|it| it.text.read(Language::ENGLISH).to_owned()).collect()
+    };
+    let mut store = open(ELECTION);
+    store.dispatch(Msg::StepBack);
+    act(&mut store, MessageAct::DropAll(Several::All));
+    assert!(notes(&store).is_empty(), "S2 has not voted here");
+    for intent in [Intent::BeginNote, Intent::TypeNote(Some("Lost.".into())), Intent::SaveNote] {
+        store.dispatch(intent);
+    }
+    store.dispatch(Msg::Reload(store.visit().into()));
+    assert_eq!(notes(&store), ["Lost."]);
+    store.dispatch(Msg::Branch(sim::BranchId(0)));
+    assert_eq!(notes(&store), ["S2 votes.", "S1 leads."]);
+    store.dispatch(Msg::Branch(sim::BranchId(1)));
+    assert_eq!(notes(&store), ["Lost."]);
+}
+
+#[test]
+fn share_warns_about_timed_notes_from_another_branch() {
+    let mut store = open("raft-scenario 1\nat 1s crash S1\nnote S1 is down.\n");
+    let warns = |store: &mut Store| {
+        store.dispatch(Msg::Open(view::choice::Opening::Share));
+        Page::of(store, false).sharing.has_other_notes
+    };
+    assert!(!warns(&mut store));
+    store.dispatch(Msg::Seek(Time::ms(500)));
+    act(&mut store, ServerAct::Crash(server(2)));
+    assert!(warns(&mut store));
 }

@@ -70,7 +70,7 @@ fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
         assert_eq!(other.playback().pins(), []);
     }
     store.dispatch(Intent::BeginNote);
-    assert_eq!(Page::of(&mut store, false).note.as_deref(), Some("Later."));
+    assert_eq!(Page::of(&mut store, false).note.unwrap().0, "Later.");
     note(&mut store, &"x".repeat(2_001));
     assert!(Frame::of(&store).notice.is_some() && Page::of(&mut store, false).note.is_some());
     note(&mut store, " ");
@@ -126,7 +126,10 @@ fn drafts_survive_a_reload() {
         page.sharing.has_draft
             && page.frame.drawer.as_ref().is_some_and(|it| it.tool == Tool::Text)
     );
-    assert_eq!((other.visit().draft, page.note), (store.visit().draft, Some("Half a".into())));
+    assert_eq!(
+        (other.visit().draft, page.note.map(|it| it.0)),
+        (store.visit().draft, Some("Half a".into()))
+    );
 }
 
 #[test]

@@ -41,10 +41,15 @@ fn press(store: &mut Store, number: u8) {
 }
 
 #[test]
-fn lessons_19_to_24_open_in_the_lab_and_all_others_keep_one_stage_to_their_end() {
+fn lessons_14_and_20_to_25_open_in_the_lab_and_all_others_keep_one_stage_to_their_end() {
     for (lesson, number) in lessons::ALL.iter().zip(1..) {
         let mut store = open(lesson.name);
-        assert_eq!(store.screen() == Screen::Lab, (19..=24).contains(&number), "{}", lesson.name);
+        assert_eq!(
+            store.screen() == Screen::Lab,
+            matches!(number, 14 | 20..=25),
+            "{}",
+            lesson.name
+        );
         if store.screen() == Screen::Lab {
             continue;
         }

@@ -28,7 +28,8 @@ impl Source {
                     source.children.insert(words[at + 1].clone());
                     at += 3;
                 }
-                "use" => {
+                // `<use>` is an SVG element.
+                "use" if at == 0 || words[at - 1] != "<" => {
                     let end = words[at..].iter().position(|word| word == ";");
                     let end = end.map_or(words.len(), |end| at + end);
                     let is_public = at.checked_sub(1).is_some_and(|before| is_pub(&words[before]));

@@ -1,0 +1,265 @@
+//! The answers about the logs of a run at one moment.
+
+use super::logs::{Flaw, Logs, common};
+use super::past::Reign;
+use super::witness::{Driver, Witness};
+use crate::act::{Act, DiskAct, ServerAct, SettingAct};
+use crate::play::run::Script;
+use crate::play::timeline::Timeline;
+use crate::play::world::World;
+use crate::records::mark::Mark;
+use crate::server::standing::Standing;
+use crate::server::state::Server;
+use crate::settings::setting::Amount;
+use crate::settings::values::Settings;
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+use raft::{Index, NodeId};
+
+/// The answer to "can these logs occur?".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Occurrence {
+    /// Yes: this run ends with them.
+    Possible(Box<Witness>),
+    /// No.
+    Impossible(Flaw),
+    /// The search or its replay could not decide.
+    Unknown,
+}
+
+/// The answer to "can this entry still be lost?".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// No: it is committed.
+    Committed,
+    /// No: every server that can ever be elected has it.
+    Safe,
+    /// Yes: this run removes it from every log.
+    Lost(Box<Witness>),
+    /// No such run was found, and nothing proves that there is none.
+    Unknown,
+}
+
+/// The reason why the logs alone do not answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unsupported {
+    /// The initial logs cannot occur.
+    ImpossibleStart,
+    /// A rule is or was off.
+    RuleOff,
+    /// A disk was wiped or corrupted.
+    DamagedDisk,
+    /// The members have changed.
+    Membership,
+    /// A snapshot has replaced entries.
+    Snapshot,
+    /// Leaders are elected as in Paxos.
+    Paxos,
+    /// The servers run another program.
+    Program,
+}
+
+/// A moment of a run about which the questions are asked.
+#[derive(Clone, Debug)]
+pub struct Question<'a> {
+    timeline: &'a Timeline,
+    /// The logs.
+    pub logs: Logs,
+}
+
+fn logs_of(world: &World) -> Logs {
+    let terms =
+        |it: &Server| it.node().log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect();
+    Logs(world.servers().iter().map(terms).collect())
+}
+
+/// A flaw in the servers' `currentTerm`s.
+fn flaw_in_terms(logs: &Logs, term: impl Fn(NodeId) -> u64) -> Option<Flaw> {
+    let (servers, highest) = (logs.servers(), logs.highest());
+    let behind =
+        servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| term(*id) < *last));
+    let reached = servers.iter().filter(|id| highest <= term(*id)).count();
+    behind
+        .map(Flaw::TermBelowLog)
+        .or((reached < servers.majority()).then_some(Flaw::NoMajority(highest)))
+}
+
+/// The initial logs of a run and their flaw, if they cannot occur.
+#[must_use]
+#[inline(never)]
+pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
+    let (start, all) = (&settings.start, settings.all());
+    if start.is_empty() || settings.raft.paxos {
+        return None;
+    }
+    let logs =
+        Logs(all.iter().map(|id| start.log(id).iter().copied().map(u64::from).collect()).collect());
+    let flaw = logs
+        .history()
+        .err()
+        .or_else(|| flaw_in_terms(&logs, |id| start.current_term(id, all).into()))?;
+    Some((logs, flaw))
+}
+
+impl<'a> Question<'a> {
+    /// The questions about the current moment.
+    ///
+    /// # Errors
+    /// The reason why the logs are no table of Raft logs.
+    pub fn of(timeline: &'a Timeline) -> Result<Self, Unsupported> {
+        let world = timeline.world();
+        let any = |is_so: fn(&Server) -> bool| world.servers().iter().any(is_so);
+        let is_grown = world.servers().len() != usize::from(world.settings().servers);
+        let reasons = [
+            (world.settings().own.is_some(), Unsupported::Program),
+            (world.settings().raft.paxos, Unsupported::Paxos),
+            (
+                is_grown || any(|it| Index::ZERO < it.node().configuration().1),
+                Unsupported::Membership,
+            ),
+            (any(|it| Index::ZERO < it.node().log().compacted().index), Unsupported::Snapshot),
+        ];
+        match reasons.into_iter().find(|(is_so, _)| *is_so) {
+            Some((_, reason)) => Err(reason),
+            None => Ok(Self { timeline, logs: logs_of(world) }),
+        }
+    }
+
+    /// The reason why Raft's guarantees do not hold in this run, if there is one.
+    #[must_use]
+    pub fn doubt(&self) -> Option<Unsupported> {
+        let (timeline, settings) = (self.timeline, &self.timeline.branch().script().settings);
+        let markers = timeline
+            .branch()
+            .history()
+            .markers()
+            .iter()
+            .take_while(|it| it.record <= timeline.record());
+        let acts = markers.filter_map(|it| match &it.mark {
+            Mark::Act(act) | Mark::Trouble(act) => Some(act),
+            Mark::Election(..) | Mark::Commit(_) | Mark::Violation(_) => None,
+        });
+        let scripted =
+            timeline.branch().script().acts.iter().take(timeline.acts_done()).map(|it| &it.act);
+        let mut doubts = acts.chain(scripted).filter_map(|act| {
+            let is_off = matches!(act, Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty());
+            let is_damage = matches!(act, Act::Server(ServerAct::Wipe(_)) | Act::Disk(DiskAct::Corrupt(..)));
+            is_off.then_some(Unsupported::RuleOff).or(is_damage.then_some(Unsupported::DamagedDisk))
+        });
+        let start = impossible_start(settings).map(|_| Unsupported::ImpossibleStart);
+        start
+            .or((!settings.raft.off.is_empty()).then_some(Unsupported::RuleOff))
+            .or_else(|| doubts.next())
+    }
+
+    /// True if the votes in a new term follow from the logs. A damaged disk does not change how logs compare.
+    #[must_use]
+    pub fn knows_votes(&self) -> bool {
+        matches!(self.doubt(), None | Some(Unsupported::DamagedDisk))
+            && self.timeline.world().settings().raft.off.is_empty()
+    }
+
+    /// Answers whether a cluster that follows all rules can have these logs.
+    #[must_use]
+    pub fn occurrence(&self) -> Occurrence {
+        let world = self.timeline.world();
+        let term = |id| world.server(id).map_or(0, |it| it.node().current_term().0);
+        let history = match self.logs.history() {
+            Ok(history) => history,
+            Err(flaw) => return Occurrence::Impossible(flaw),
+        };
+        if let Some(flaw) = flaw_in_terms(&self.logs, term) {
+            return Occurrence::Impossible(flaw);
+        }
+        let replayed = history.and_then(|history| {
+            let settings = Settings {
+                servers: self.logs.0.len() as u8,
+                manual: true,
+                leader_noop: false,
+                ..Settings::default()
+            };
+            let mut driver =
+                Driver::new(World::new(settings, 0), Script { settings, ..Script::default() }, 0)?;
+            driver.play(&history)?;
+            (logs_of(&driver.world) == self.logs && driver.world.broken().is_empty())
+                .then_some(driver.witness)
+        });
+        replayed.map_or(Occurrence::Unknown, |it| Occurrence::Possible(Box::new(it)))
+    }
+
+    /// True if the future depends on the logs alone: no server leads or campaigns, no message is in flight, and
+    /// the disks have everything.
+    #[must_use]
+    pub fn is_at_rest(&self) -> bool {
+        let world = self.timeline.world();
+        let rests = |it: &Server| {
+            matches!(it.standing(), Standing::Follower | Standing::Down)
+                && it.disk().waiting() == 0
+                && !it.is_frozen()
+        };
+        world.messages().next().is_none() && world.servers().iter().all(rests)
+    }
+
+    /// For each server, the number of its entries that are known not to be lost in any future; none if Raft's
+    /// guarantees do not hold.
+    #[must_use]
+    pub fn safe_lengths(&self) -> Option<Vec<usize>> {
+        let at_rest = if self.is_at_rest() { self.logs.safe_prefix() } else { &[] };
+        let safe = |log: &Vec<u64>| self.committed(log).max(common(log, at_rest));
+        self.doubt().is_none().then(|| self.logs.0.iter().map(safe).collect())
+    }
+
+    /// The number of committed entries in a log.
+    fn committed(&self, log: &[u64]) -> usize {
+        let checks = &self.timeline.world().cluster.checks;
+        (1..)
+            .zip(log)
+            .take_while(|(index, term)| {
+                checks.committed_term(Index(*index)).is_some_and(|it| it.0 == **term)
+            })
+            .count()
+    }
+
+    fn driver(&self) -> Option<Driver> {
+        let mut script = self.timeline.branch().script().clone();
+        script.acts.truncate(self.timeline.acts_done());
+        let mut driver =
+            Driver::new(self.timeline.world().clone(), script, self.timeline.moment().1)?;
+        driver.recover();
+        Some(driver)
+    }
+
+    /// A run in which this server wins a new term with its present log.
+    #[must_use]
+    pub fn election(&self, leader: NodeId) -> Option<Witness> {
+        let mut driver = self.driver()?;
+        let is_same = logs_of(&driver.world).of(leader) == self.logs.of(leader);
+        driver
+            .play(&[Reign { term: 0, leader, appends: 0, copies: Vec::new() }])
+            .filter(|()| is_same)?;
+        Some(driver.witness)
+    }
+
+    /// Answers whether the entry at this index of a server's log can disappear from all logs.
+    #[must_use]
+    pub fn fate(&self, id: NodeId, index: usize) -> Fate {
+        let Some(prefix) = self.logs.of(id).get(..index).filter(|_| 0 < index) else {
+            return Fate::Unknown;
+        };
+        if self.safe_lengths().is_some_and(|all| index <= all[super::logs::row(id)]) {
+            return if index <= self.committed(prefix) { Fate::Committed } else { Fate::Safe };
+        }
+        let attempt = |skips_noop: bool| {
+            let mut driver = self.driver()?;
+            if skips_noop {
+                driver.skip_noop()?;
+            }
+            driver.play(&logs_of(&driver.world).losing(prefix)?)?;
+            let has = |log: &Vec<u64>| log.get(index - 1) == prefix.last();
+            (!logs_of(&driver.world).0.iter().any(has)).then_some(driver.witness)
+        };
+        attempt(false)
+            .or_else(|| attempt(true))
+            .map_or(Fate::Unknown, |it| Fate::Lost(Box::new(it)))
+    }
+}

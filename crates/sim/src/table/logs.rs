@@ -1,0 +1,195 @@
+//! A table of logs, and what follows from comparing them.
+
+use alloc::vec::Vec;
+use core::cmp::Ordering;
+use raft::{NodeId, NodeSet};
+
+/// The log of each server from S1 on, by the terms of its entries.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Logs(pub Vec<Vec<u64>>);
+
+/// The last term and the length: the greater log is more up to date (§5.4.1).
+pub(super) type Key = (u64, usize);
+
+pub(super) fn key(log: &[u64]) -> Key {
+    (log.last().copied().unwrap_or(0), log.len())
+}
+
+/// The length of the common prefix.
+pub(super) fn common(one: &[u64], other: &[u64]) -> usize {
+    one.iter().zip(other).take_while(|(a, b)| a == b).count()
+}
+
+pub(super) const fn row(id: NodeId) -> usize {
+    id.number() as usize - 1
+}
+
+/// The comparison of a voter's log with a candidate's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Vote {
+    /// Granted: the voter's last term is lower.
+    LowerTerm,
+    /// Granted: the same last term, and a log that is not longer.
+    NotLonger,
+    /// Denied: the same last term, and a longer log.
+    Longer,
+    /// Denied: the voter's last term is higher.
+    HigherTerm,
+}
+
+impl Vote {
+    /// All of them.
+    pub const ALL: [Self; 4] = [Self::LowerTerm, Self::NotLonger, Self::Longer, Self::HigherTerm];
+}
+
+/// The reason why a table cannot occur. Indexes count from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// The term at this index is lower than the one before.
+    Decreases(NodeId, usize),
+    /// Two logs have the same term at the first index, but differ at the second, earlier one.
+    Mismatch([NodeId; 2], usize, usize),
+    /// The entries of a term start at these two places.
+    StartsTwice(u64, [(NodeId, usize); 2]),
+    /// No server can have won this term and written its entries.
+    NoWinner(u64),
+    /// The server's `currentTerm` is lower than its last entry's term.
+    TermBelowLog(NodeId),
+    /// The term has entries, but no majority has reached it.
+    NoMajority(u64),
+}
+
+impl Logs {
+    /// All servers.
+    #[must_use]
+    pub fn servers(&self) -> NodeSet {
+        NodeSet::first(self.0.len() as u8)
+    }
+
+    /// The log of a server.
+    #[must_use]
+    pub fn of(&self, id: NodeId) -> &[u64] {
+        self.0.get(row(id)).map_or(&[], |it| it)
+    }
+
+    /// The highest term.
+    #[must_use]
+    pub fn highest(&self) -> u64 {
+        self.0.iter().flatten().copied().max().unwrap_or(0)
+    }
+
+    /// The vote that a candidate gets from a server in a new term.
+    #[must_use]
+    pub fn vote(&self, candidate: NodeId, voter: NodeId) -> Vote {
+        let (own, theirs) = (key(self.of(voter)), key(self.of(candidate)));
+        match own.0.cmp(&theirs.0) {
+            Ordering::Less => Vote::LowerTerm,
+            Ordering::Equal if own.1 <= theirs.1 => Vote::NotLonger,
+            Ordering::Equal => Vote::Longer,
+            Ordering::Greater => Vote::HigherTerm,
+        }
+    }
+
+    /// The servers that would vote for a candidate, itself included.
+    #[must_use]
+    pub fn voters(&self, candidate: NodeId) -> NodeSet {
+        self.servers().iter().filter(|id| key(self.of(*id)) <= key(self.of(candidate))).collect()
+    }
+
+    /// The servers that can win a new term with their present logs.
+    #[must_use]
+    pub fn electable(&self) -> NodeSet {
+        self.servers().iter().filter(|id| self.can_win(*id)).collect()
+    }
+
+    pub(super) fn can_win(&self, id: NodeId) -> bool {
+        self.servers().majority() <= self.voters(id).len()
+    }
+
+    /// The lowest key that wins an election.
+    pub(super) fn bar(&self) -> Key {
+        self.electable().iter().map(|id| key(self.of(id))).min().unwrap_or_default()
+    }
+
+    /// The common prefix of the logs at or above a key.
+    pub(super) fn prefix_from(&self, bar: Key) -> &[u64] {
+        let high = self.0.iter().map(Vec::as_slice).filter(|log| bar <= key(log));
+        high.reduce(|prefix, log| &prefix[..common(prefix, log)]).unwrap_or_default()
+    }
+
+    /// The entries that no future can remove.
+    ///
+    /// Every possible leader has them. Two rival leaders can also cut followers back to one entry past their
+    /// fork, which can make more servers electable; so the bar is lowered until that changes nothing.
+    #[must_use]
+    pub fn safe_prefix(&self) -> &[u64] {
+        let mut bar = self.bar();
+        loop {
+            let prefix = self.prefix_from(bar);
+            let high = self.0.iter().filter(|log| bar <= key(log));
+            match high.map(|log| key(&log[..log.len().min(prefix.len() + 1)])).min() {
+                Some(lower) if lower < bar => bar = lower,
+                Some(_) | None => return prefix,
+            }
+        }
+    }
+
+    /// For each server, the number of its entries that cannot be lost.
+    #[must_use]
+    pub fn safe_lengths(&self) -> Vec<usize> {
+        let prefix = self.safe_prefix();
+        self.0.iter().map(|log| common(log, prefix)).collect()
+    }
+
+    /// A flaw that shows in one log or in two.
+    pub(super) fn flaw(&self) -> Option<Flaw> {
+        let servers = self.servers();
+        let decreases = servers.iter().find_map(|id| {
+            Some(Flaw::Decreases(id, self.of(id).windows(2).position(|it| it[1] < it[0])? + 2))
+        });
+        // Each pair with the entries after its common prefix.
+        let forks = || {
+            servers
+                .iter()
+                .flat_map(|a| servers.iter().filter(move |b| a < *b).map(move |b| (a, b)))
+                .map(|(a, b)| {
+                    let same = common(self.of(a), self.of(b));
+                    ([a, b], same, &self.of(a)[same..], &self.of(b)[same..])
+                })
+        };
+        let mismatch = || {
+            forks().find_map(|(pair, same, one, other)| {
+                let place = one.iter().zip(other).position(|(a, b)| a == b)?;
+                Some(Flaw::Mismatch(pair, same + place + 1, same + 1))
+            })
+        };
+        let starts_twice = || {
+            forks().find_map(|([a, b], same, one, other)| {
+                let (first, term) =
+                    one.iter().enumerate().find(|(_, term)| other.binary_search(term).is_ok())?;
+                let second = other.partition_point(|it| it < term);
+                Some(Flaw::StartsTwice(*term, [(a, same + first + 1), (b, same + second + 1)]))
+            })
+        };
+        decreases.or_else(mismatch).or_else(starts_twice)
+    }
+
+    /// The cells that show a flaw, as server and index. Index 0 is the server's `currentTerm`.
+    #[must_use]
+    pub fn cells(&self, flaw: Flaw) -> Vec<(NodeId, usize)> {
+        let of_term = |term: u64| {
+            let all =
+                self.servers().iter().flat_map(|id| (1..).zip(self.of(id)).map(move |it| (id, it)));
+            all.filter(|(_, (_, it))| **it == term).map(|(id, (index, _))| (id, index)).collect()
+        };
+        match flaw {
+            Flaw::Decreases(id, index) => [(id, index - 1), (id, index)].into(),
+            Flaw::Mismatch([a, b], same, other) => {
+                [(a, same), (b, same), (a, other), (b, other)].into()
+            }
+            Flaw::StartsTwice(_, cells) => cells.into(),
+            Flaw::NoWinner(term) | Flaw::NoMajority(term) => of_term(term),
+            Flaw::TermBelowLog(id) => [(id, 0), (id, self.of(id).len())].into(),
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! The search for a history that leads to a table, by undoing its terms from the highest down.
+//!
+//! A log that is a prefix of a leader's can always have been copied last, and an empty log votes for anybody.
+//! So undoing a term empties such logs, removes the leader's entries, and requires that the leader can then win.
+//! A term without entries is undone in the same way, and may have had any leader.
+
+use super::logs::{Flaw, Logs, key, row};
+use alloc::vec::Vec;
+use raft::NodeId;
+
+/// The work of one leader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reign {
+    /// The term.
+    pub term: u64,
+    /// The leader.
+    pub leader: NodeId,
+    /// The number of entries that it appends.
+    pub appends: usize,
+    /// The followers that get a prefix of its log, each with the length of that prefix.
+    pub copies: Vec<(NodeId, usize)>,
+}
+
+/// The most terms that one search undoes. Choices between leaders can make it exponential.
+const MOST_STEPS: usize = 5_000;
+/// The most different terms in a table, which bounds the recursion.
+const MOST_TERMS: usize = 300;
+
+/// A search that found no history.
+#[derive(Clone, Copy)]
+enum Failure {
+    /// The lowest term whose leader could not have won.
+    At(u64),
+    Exhausted,
+}
+
+#[derive(Default)]
+struct Search {
+    /// True if a leader may have won through an entry that was overwritten later. A history that is found so
+    /// proves nothing, but a failure proves that there is none.
+    is_lenient: bool,
+    steps: usize,
+    /// The positions with a choice of leaders that have failed.
+    failed: Vec<(Logs, u64, bool, Failure)>,
+}
+
+impl Logs {
+    /// A history that ends in these logs; none if the search cannot decide.
+    ///
+    /// # Errors
+    /// The reason why there is none.
+    pub fn history(&self) -> Result<Option<Vec<Reign>>, Flaw> {
+        if let Some(flaw) = self.flaw() {
+            return Err(flaw);
+        }
+        let terms = self.0.iter().map(|log| log.chunk_by(|a, b| a == b).count()).max();
+        if MOST_TERMS < terms.unwrap_or(0) {
+            return Ok(None);
+        }
+        // Each leader after the last entry empties a log, so more of them than servers cannot help.
+        let (highest, last) = (self.highest(), self.highest() + self.0.len() as u64);
+        let mut search = Search::default();
+        for term in highest..=last {
+            match search.undo_from(self, term, false) {
+                Ok(history) => return Ok(Some(history)),
+                Err(Failure::Exhausted) => return Ok(None),
+                Err(Failure::At(_)) => {}
+            }
+        }
+        match (Search { is_lenient: true, ..Search::default() }).undo_from(self, last, false) {
+            Err(Failure::At(term)) => Err(Flaw::NoWinner(term)),
+            Ok(_) | Err(Failure::Exhausted) => Ok(None),
+        }
+    }
+
+    /// The servers other than the leader whose logs are not empty and a prefix of the leader's.
+    fn copies_of(&self, leader: NodeId) -> Vec<(NodeId, usize)> {
+        let is_copy = |id: &NodeId| {
+            *id != leader && !self.of(*id).is_empty() && self.of(leader).starts_with(self.of(*id))
+        };
+        self.servers().iter().filter(is_copy).map(|id| (id, self.of(id).len())).collect()
+    }
+
+    /// True if no other log extends this one, and no lower server has the same.
+    fn is_tip(&self, id: NodeId) -> bool {
+        let covers = |other: NodeId| {
+            self.of(other).starts_with(self.of(id))
+                && (self.of(id).len() < self.of(other).len() || other < id)
+        };
+        !self.servers().iter().any(covers)
+    }
+}
+
+impl Search {
+    /// Undoes the terms from `term` down. `has_emptied` is true if a later term has emptied a log.
+    fn undo_from(
+        &mut self,
+        logs: &Logs,
+        term: u64,
+        has_emptied: bool,
+    ) -> Result<Vec<Reign>, Failure> {
+        let highest = logs.highest();
+        let last =
+            logs.servers().iter().max_by_key(|id| (key(logs.of(*id)), core::cmp::Reverse(*id)));
+        let Some(last) = last.filter(|_| 0 < highest) else { return Ok(Vec::new()) };
+        let leaders =
+            if highest < term { self.idle_leaders(logs, has_emptied) } else { Vec::new() };
+        if leaders.is_empty() {
+            return self.undo(logs, last, highest, has_emptied);
+        }
+        if let Some((.., failure)) =
+            self.failed.iter().find(|it| (it.1, it.2) == (term, has_emptied) && it.0 == *logs)
+        {
+            return Err(*failure);
+        }
+        // With this many unused terms, every leader gets its turn in any order.
+        let has_room = logs.0.len() as u64 / 2 <= term - highest;
+        let mut lowest = u64::MAX;
+        for leader in leaders.into_iter().take(if has_room { 1 } else { usize::MAX }) {
+            match self.undo(logs, leader, term, has_emptied) {
+                Err(Failure::At(term)) => lowest = lowest.min(term),
+                result @ (Ok(_) | Err(Failure::Exhausted)) => return result,
+            }
+        }
+        self.failed.push((logs.clone(), term, has_emptied, Failure::At(lowest)));
+        Err(Failure::At(lowest))
+    }
+
+    /// The leaders of a term without entries who would empty a log.
+    fn idle_leaders(&self, logs: &Logs, has_emptied: bool) -> Vec<NodeId> {
+        let is_unused = |term: u64| !logs.0.iter().any(|log| log.binary_search(&term).is_ok());
+        let is_waived =
+            self.is_lenient && has_emptied && (logs.bar().0 + 1..logs.highest()).any(is_unused);
+        let helps = |id: &NodeId| {
+            logs.is_tip(*id) && !logs.copies_of(*id).is_empty() && (is_waived || logs.can_win(*id))
+        };
+        logs.servers().iter().filter(helps).collect()
+    }
+
+    fn undo(
+        &mut self,
+        logs: &Logs,
+        leader: NodeId,
+        term: u64,
+        has_emptied: bool,
+    ) -> Result<Vec<Reign>, Failure> {
+        self.steps += 1;
+        if MOST_STEPS < self.steps {
+            return Err(Failure::Exhausted);
+        }
+        let (copies, mut before) = (logs.copies_of(leader), logs.clone());
+        copies.iter().for_each(|(id, _)| before.0[row(*id)].clear());
+        before.0[row(leader)].retain(|it| *it != term);
+        let appends = logs.of(leader).len() - before.of(leader).len();
+        if 0 < appends && !before.can_win(leader) {
+            return Err(Failure::At(term));
+        }
+        let mut history = self.undo_from(&before, term - 1, has_emptied || !copies.is_empty())?;
+        history.push(Reign { term, leader, appends, copies });
+        Ok(history)
+    }
+}

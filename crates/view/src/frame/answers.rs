@@ -1,0 +1,164 @@
+//! The log editor, and the answers about a server and an entry.
+
+use crate::state::editor::Editor;
+use crate::state::paste::{NoTable, Rows};
+use crate::state::store::Store;
+use playback::internal::table;
+use raft::{NodeId, NodeSet};
+use scenario::{Language, say};
+use sim::internal::{Fate, Occurrence, Question};
+use sim::{InitialLogs, Timeline};
+
+/// The answers about a server and one of its entries.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Answers {
+    /// The answer to whether the entry can be lost, and true if a run shows it.
+    pub fate: Option<(String, bool)>,
+    /// The answer to whether the server can be elected, and true if a run shows it.
+    pub election: Option<(String, bool)>,
+    /// The other servers' votes, by reason: true if granted, the servers, and the reason.
+    pub votes: Vec<(bool, String, &'static str)>,
+    /// The reason why an answer is missing.
+    pub unsupported: Option<&'static str>,
+}
+
+/// The log editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EditorView {
+    /// One row for each server.
+    pub rows: Vec<EditorRow>,
+    /// The number of indexes that are shown.
+    pub columns: usize,
+    /// The selected server and index; 0 is its `currentTerm`.
+    pub cursor: (NodeId, usize),
+    /// True if the logs can occur; none if that is not known.
+    pub is_possible: Option<bool>,
+    /// The same as a sentence, with the reason.
+    pub verdict: String,
+    /// The cells that show why they cannot.
+    pub marked: Vec<(NodeId, usize)>,
+    /// The answers about the selection.
+    pub answers: Answers,
+    /// True if a change can be undone.
+    pub can_undo: bool,
+    /// The text in the field for pasting, while that is open.
+    pub text: Option<String>,
+    /// The readings of an ambiguous text.
+    pub readings: Vec<String>,
+    /// The reason why the text is no table.
+    pub error: Option<String>,
+}
+
+/// A server in the editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EditorRow {
+    /// The server.
+    pub id: NodeId,
+    /// `currentTerm`.
+    pub term: u8,
+    /// The terms of its entries.
+    pub log: Vec<u8>,
+    /// The number of entries that cannot be lost; none if there is no answer.
+    pub safe: Option<usize>,
+    /// The servers that would vote for it; none if there is no answer.
+    pub voters: Option<NodeSet>,
+}
+
+/// The fewest columns of the editor.
+const FEWEST_COLUMNS: usize = 8;
+
+impl Answers {
+    /// The answers about the entry that was selected in a run.
+    pub(crate) fn of(store: &Store, entry: (NodeId, usize)) -> Self {
+        match Question::of(store.timeline()) {
+            Ok(question) => Self::about(&question, entry, store.language),
+            Err(why) => Self {
+                unsupported: Some(table::unsupported(why, store.language)),
+                ..Self::default()
+            },
+        }
+    }
+
+    fn about(question: &Question<'_>, (id, index): (NodeId, usize), language: Language) -> Self {
+        let (logs, mut answers) = (&question.logs, Self::default());
+        if (1..=logs.of(id).len()).contains(&index) {
+            let fate = question.fate(id, index);
+            answers.fate = Some((
+                table::fate(question, (id, index), &fate, language),
+                matches!(fate, Fate::Lost(_)),
+            ));
+        } else if !question.knows_votes() {
+            answers.unsupported = question.doubt().map(|it| table::unsupported(it, language));
+        }
+        if question.knows_votes() {
+            let has_run = logs.electable().contains(id) && question.election(id).is_some();
+            answers.election = Some((table::election(logs, id, language), has_run));
+            answers.votes = table::votes(logs, id, language);
+        }
+        answers
+    }
+}
+
+impl EditorView {
+    pub(crate) fn of(store: &Store, editor: &Editor) -> Option<Self> {
+        let (timeline, language) = (Timeline::new(store.edited_script()?), store.language);
+        let question = Question::of(&timeline).ok()?;
+        let (occurrence, logs) = (question.occurrence(), &question.logs);
+        let (is_possible, marked) = match &occurrence {
+            Occurrence::Possible(_) => (Some(true), Vec::new()),
+            Occurrence::Impossible(flaw) => (Some(false), logs.cells(*flaw)),
+            Occurrence::Unknown => (None, Vec::new()),
+        };
+        let (safe, knows_votes) = (question.safe_lengths(), question.knows_votes());
+        let row = |(place, id): (usize, NodeId)| EditorRow {
+            id,
+            term: editor.start.current_term(id, logs.servers()),
+            log: editor.start.log(id).to_vec(),
+            safe: safe.as_ref().map(|all| all[place]),
+            voters: knows_votes.then(|| logs.voters(id)),
+        };
+        let longest = logs.0.iter().map(Vec::len).max().unwrap_or(0);
+        Some(Self {
+            rows: logs.servers().iter().enumerate().map(row).collect(),
+            columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MOST_ENTRIES),
+            cursor: editor.cursor,
+            is_possible,
+            verdict: table::occurrence(logs, &occurrence, language),
+            marked,
+            answers: if is_possible == Some(false) {
+                Answers::default()
+            } else {
+                Answers::about(&question, editor.cursor, language)
+            },
+            can_undo: !editor.undo.is_empty(),
+            text: editor.text.clone(),
+            readings: editor.pasted.iter().flatten().flatten().map(reading).collect(),
+            error: editor
+                .pasted
+                .as_ref()
+                .and_then(|it| it.as_ref().err())
+                .map(|it| no_table(it, language)),
+        })
+    }
+}
+
+/// A table with one line for each server.
+fn reading(rows: &Rows) -> String {
+    let line = |(number, log): (u8, &Vec<u8>)| {
+        log.iter().fold(format!("S{number}:"), |line, term| format!("{line} {term}"))
+    };
+    (1..).zip(rows).map(line).collect::<Vec<_>>().join("\n")
+}
+
+fn no_table(error: &NoTable, language: Language) -> String {
+    match error {
+        NoTable::Empty => say!(language, "table-paste-empty").to_owned(),
+        NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
+        NoTable::TooLarge => say!(
+            language,
+            "table-paste-large",
+            servers = InitialLogs::MOST_SERVERS,
+            entries = InitialLogs::MOST_ENTRIES
+        ),
+    }
+}

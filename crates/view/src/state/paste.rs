@@ -1,0 +1,215 @@
+//! Tables of logs as people write them.
+
+use sim::InitialLogs;
+
+/// The logs of a table, from S1 on.
+pub(crate) type Rows = Vec<Vec<u8>>;
+
+/// The reason why a text is no table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum NoTable {
+    Empty,
+    /// A word that is no term, with its line from 1.
+    Word(usize, String),
+    TooLarge,
+}
+
+/// A line with its label, if it has one.
+#[derive(Clone)]
+struct Line<'a> {
+    number: usize,
+    label: Option<&'a str>,
+    words: Vec<&'a str>,
+}
+
+fn is_number(word: &str) -> bool {
+    !word.is_empty() && word.bytes().all(|it| it.is_ascii_digit())
+}
+
+impl<'a> Line<'a> {
+    /// None for a line without contents, such as a Markdown rule or a comment.
+    fn of(number: usize, text: &'a str) -> Option<Self> {
+        let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
+        let is_rule = text.chars().all(|it| "-=:|+ \t`".contains(it)) && text.trim() != "-";
+        if is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|') {
+            return None;
+        }
+        let is_gap = |it: char| it.is_whitespace() || ",;|[]()*`".contains(it);
+        let words = |text: &'a str| text.split(is_gap).filter(|it| !it.is_empty());
+        let is_blank = |word: &&str| ["-", "–", "—", ".", "_", "∅", "empty"].contains(word);
+        let first_cell = text.split_once(['|', '\t']).filter(|(cell, _)| {
+            cell.contains(|it: char| it.is_alphabetic() || it == '#')
+                && words(cell).filter(|it| is_number(it)).count() < 2
+        });
+        let (label, mut rest): (_, Vec<&str>) = match text.split_once([':', '=']).or(first_cell) {
+            Some((label, rest)) => (Some(label), words(rest).collect()),
+            None => (None, words(text).collect()),
+        };
+        let mut label = label;
+        if label.is_none() {
+            let names = rest.iter().take_while(|it| !is_number(it) && !is_blank(it)).count();
+            // `Server 1 1 1 2` has a number in its label.
+            let is_noun =
+                |it: &&str| ["server", "node"].iter().any(|noun| noun.eq_ignore_ascii_case(it));
+            let names = names
+                + usize::from(rest[..names].last().is_some_and(is_noun) && names < rest.len());
+            label = rest.drain(..names).next_back();
+        }
+        while rest.last().is_some_and(is_blank) {
+            rest.pop();
+        }
+        Some(Self { number, label, words: rest })
+    }
+
+    /// True if the words count from 0 or 1.
+    fn counts(&self) -> bool {
+        2 <= self.words.len()
+            && [0, 1].into_iter().any(|first| {
+                self.words.iter().zip(first..).all(|(word, it): (_, u32)| word.parse() == Ok(it))
+            })
+    }
+}
+
+/// The possible readings of a text; more than one if it is ambiguous.
+pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
+    if let Ok(scenario) =
+        scenario::parse(text).or_else(|_| scenario::parse(&format!("raft-scenario 1\n{text}")))
+    {
+        let settings = scenario.script.settings;
+        if !settings.start.is_empty() && text.contains("servers") {
+            return fitting(
+                settings.all().iter().map(|id| settings.start.log(id).to_vec()).collect(),
+            )
+            .map(|it| vec![it]);
+        }
+    }
+    let mut lines: Vec<Line<'_>> = text
+        .split(['\n', '\r'])
+        .filter(|it| !it.is_empty() || !text.contains('\r'))
+        .zip(1..)
+        .filter_map(|(text, number)| Line::of(number, text))
+        .collect();
+    let (first, others) = lines.split_first().ok_or(NoTable::Empty)?;
+    let label = first.label.unwrap_or_default().to_lowercase();
+    let is_named = ["ind", "idx", "#", "slot", "pos", "인덱스"].iter().any(|it| label.contains(it));
+    let is_titled = ["server", "node", "log", ""].contains(&label.trim_matches([' ', '*']));
+    let may_be_header = first.counts()
+        && !others.is_empty()
+        && others.iter().all(|it| it.words.len() <= first.words.len() + 1);
+    let is_header = is_named
+        || may_be_header
+            && is_titled
+            && (others.iter().all(|it| it.label.is_some()) || first.words[0] == "0");
+    let may_be_header = may_be_header && is_titled && !is_header;
+    if is_header {
+        lines.remove(0);
+    }
+    let mut ways = vec![lines.clone()];
+    ways.extend(may_be_header.then(|| lines[1..].to_vec()));
+    for lines in ways.clone() {
+        let is_numbered = |first: u32| {
+            lines.iter().zip(first..).all(|(line, it)| {
+                line.label.is_none()
+                    && line.words.first().is_some_and(|word| word.parse() == Ok(it))
+            })
+        };
+        if 2 <= lines.len() && (is_numbered(0) || is_numbered(1)) {
+            ways.push(
+                lines
+                    .iter()
+                    .map(|it| Line { words: it.words[1..].to_vec(), ..it.clone() })
+                    .collect(),
+            );
+        }
+    }
+    // `1114455`: a digit for each entry.
+    if lines.iter().all(|it| it.words.len() <= 1)
+        && lines.iter().flat_map(|it| &it.words).any(|it| 1 < it.len() && is_number(it))
+    {
+        let digits = |line: &Line<'_>| line.words.first().map_or(0, |it| it.len());
+        ways.push(
+            lines
+                .iter()
+                .map(|it| Line {
+                    words: (0..digits(it)).filter_map(|at| it.words[0].get(at..=at)).collect(),
+                    ..it.clone()
+                })
+                .collect(),
+        );
+    }
+    let results: Vec<Result<Rows, NoTable>> = ways.iter().map(|lines| rows(lines)).collect();
+    let all: Vec<Rows> = results.iter().flatten().cloned().collect();
+    match results.into_iter().find_map(Result::err) {
+        Some(error) if all.is_empty() => Err(error),
+        Some(_) | None => Ok(all),
+    }
+}
+
+fn rows(lines: &[Line<'_>]) -> Result<Rows, NoTable> {
+    let row = |line: &Line<'_>| {
+        let term = |word: &&str| {
+            word.parse()
+                .ok()
+                .filter(|it| 0 < *it)
+                .ok_or_else(|| NoTable::Word(line.number, (*word).to_owned()))
+        };
+        line.words.iter().map(term).collect()
+    };
+    fitting(lines.iter().map(row).collect::<Result<_, _>>()?)
+}
+
+fn fitting(rows: Rows) -> Result<Rows, NoTable> {
+    if rows.iter().all(Vec::is_empty) {
+        Err(NoTable::Empty)
+    } else if InitialLogs::MOST_SERVERS < rows.len()
+        || rows.iter().any(|it| InitialLogs::MOST_ENTRIES < it.len())
+    {
+        Err(NoTable::TooLarge)
+    } else {
+        Ok(rows)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn usual_spellings_give_the_same_table() {
+        for text in [
+            "1 1 4\n1 1\n-",
+            "\u{feff}1,1,4\r\n1,1\r\n[]\r\n",
+            "S1: 1 1 4\nS2: [1, 1]\nS3:",
+            "Server 1 1 1 4\nServer 2 1 1 -\nServer 3",
+            "leader\t1\t1\t4\n(a)\t1\t1\t\n(b)\t\t\t",
+            "| | 1 | 2 | 3 |\n|---|:-:|---|---|\n| **S1** | 1 | 1 | 4 |\n| Server 2 | 1 | 1 | |\n| S3 | | | |",
+            "```text\nlog index 1 2 3\n\n(a) 1 1 4\n(b) 1 1\n(c)\n```",
+            "Server | 1 | 2 | 3\nA | 1 | 1 | 4\nB | 1 | 1\nC |",
+            "1: 1 1 4\n2: 1 1\n3: empty",
+            "log S1 1 1 4\nlog S2 1 1\nlog S3",
+            "raft-scenario 1\nservers 3\nlog S2 1 1\nlog S1 1 1 4",
+            "0 1 2\n1 1 4\n1 1\n-",
+        ] {
+            assert_eq!(readings(text), Ok(vec![vec![vec![1, 1, 4], vec![1, 1], vec![]]]), "{text}");
+        }
+        assert_eq!(readings("a 1114\nb 11"), Ok(vec![vec![vec![1, 1, 1, 4], vec![1, 1]]]));
+    }
+
+    #[test]
+    fn an_ambiguous_table_has_several_readings() {
+        for text in ["1 2 3\n1 1\n1", "1 1 1\n2 2\n3 3", "11\n12\n1"] {
+            assert_eq!(readings(text).map(|it| it.len()), Ok(2), "{text}");
+        }
+    }
+
+    #[test]
+    fn other_texts_are_errors_with_their_line() {
+        assert_eq!(readings(" \n"), Err(NoTable::Empty));
+        assert_eq!(readings("hello world"), Err(NoTable::Empty));
+        assert_eq!(readings("1 1\n\n1 x 2"), Err(NoTable::Word(3, "x".into())));
+        assert_eq!(readings("1 1\n1 - 2"), Err(NoTable::Word(2, "-".into())));
+        assert_eq!(readings("1 300"), Err(NoTable::Word(1, "300".into())));
+        assert_eq!(readings(&"1 1\n".repeat(10)), Err(NoTable::TooLarge));
+        assert_eq!(readings(&"1 ".repeat(33)), Err(NoTable::TooLarge));
+    }
+}

@@ -1,0 +1,121 @@
+//! The log editor, and runs that start with logs.
+
+use crate::manual::{open, server};
+use sim::Time;
+use view::frame::Frame;
+use view::intent::Intent;
+use view::internal::{Claim, Edit, EditorView, PRESETS, Page, manual_key};
+use view::msg::Msg;
+use view::store::Store;
+
+fn edit(store: &mut Store, edit: Edit) {
+    store.dispatch(Intent::Edit(edit));
+}
+
+fn editor(store: &mut Store) -> EditorView {
+    (*Page::of(store, false).editor.expect("the editor")).clone()
+}
+
+fn logs(store: &mut Store) -> Vec<Vec<u8>> {
+    editor(store).rows.into_iter().map(|it| it.log).collect()
+}
+
+#[test]
+fn typing_changes_the_answers_and_undo_restores_them() {
+    let mut store = open("servers=3");
+    for key in ["L", "1", " ", "1", "2", "Enter", "1", " ", "2"] {
+        store.dispatch(manual_key(key, &store).unwrap());
+    }
+    assert_eq!(
+        (logs(&mut store), editor(&mut store).is_possible),
+        (vec![vec![1, 12], vec![1, 2], vec![]], Some(true))
+    );
+    for key in ["Home", "3"] {
+        store.dispatch(manual_key(key, &store).unwrap());
+    }
+    let view = editor(&mut store);
+    assert_eq!(
+        (view.is_possible, view.marked),
+        (Some(false), vec![(server(2), 1), (server(2), 2)])
+    );
+    edit(&mut store, Edit::Undo);
+    assert_eq!(editor(&mut store).is_possible, Some(true));
+}
+
+#[test]
+fn figure_7_has_the_papers_answers_and_a_short_link() {
+    let mut store = open("servers=3;edit");
+    edit(&mut store, Edit::Preset(1));
+    let rows = editor(&mut store).rows;
+    assert_eq!(
+        rows.iter().map(|it| it.voters.unwrap().len()).collect::<Vec<_>>(),
+        [5, 4, 2, 6, 7, 3, 1]
+    );
+    assert_eq!(rows.iter().map(|it| it.safe.unwrap()).collect::<Vec<_>>(), [9, 9, 4, 9, 9, 5, 3]);
+    let (link, text) = (store.shared_link().unwrap(), scenario::print(&store.scenario()));
+    // The seed has its default.
+    let text = text.replace("seed 0\n", "");
+    assert!(link.len() <= 100 && text.lines().count() <= 10, "{link}\n{text}");
+    assert_eq!(editor(&mut open(&link)).rows, rows);
+    assert_eq!(editor(&mut open(&open(&text).link().map(|it| it + ";edit").unwrap())).rows, rows);
+}
+
+#[test]
+fn every_preset_can_occur_and_its_history_ends_in_it() {
+    for place in 0..PRESETS.len() {
+        let mut store = open("servers=3;edit");
+        edit(&mut store, Edit::Preset(place));
+        let table = logs(&mut store);
+        edit(&mut store, Edit::Show(Claim::Occurs));
+        let mut store = open(&store.link().unwrap());
+        store.dispatch(Msg::ToEnd);
+        edit(&mut store, Edit::Open);
+        assert_eq!(logs(&mut store), table);
+    }
+}
+
+#[test]
+fn an_unfinished_table_survives_a_reload() {
+    let mut store = open("servers=3;edit");
+    edit(&mut store, Edit::Paste("1 2 2\n1 3\n1 2 2".into()));
+    let (table, visit) = (logs(&mut store), store.visit());
+    let mut reloaded = open(&visit.fragment);
+    reloaded.dispatch(Msg::Reload(visit.into()));
+    assert_eq!(logs(&mut reloaded), table);
+}
+
+#[test]
+fn a_violation_after_an_impossible_start_is_attributed_to_it() {
+    let mut store = open("raft-scenario 1\nservers 3\nlog S1 1 2 3\nlog S2 1 1 3\n");
+    store.dispatch(Msg::Seek(Time::ms(2_000)));
+    let shown = format!("{:?}{:?}", Frame::of(&store), Page::of(&mut store, false).annex);
+    assert!(shown.contains("impossible start"), "{shown}");
+}
+
+#[test]
+fn no_entry_is_called_safe_while_a_rule_is_off() {
+    let answer = |rules: &str| {
+        let mut store = open(&format!("raft-scenario 1\nservers 3\n{rules}log S1 1\nlog S2 1\n"));
+        edit(&mut store, Edit::Select(server(1), 1));
+        Page::of(&mut store, false).asked.unwrap().1.fate.clone().unwrap().0
+    };
+    assert!(answer("").contains("cannot be lost"), "{}", answer(""));
+    assert!(!answer("rules off up-to-date-log\n").contains("cannot be lost"));
+}
+
+#[test]
+fn initial_logs_beyond_the_limits_are_errors_with_their_place() {
+    let long = format!("log S1{}", " 1".repeat(33));
+    for (line, place) in [
+        ("log S1 1 0", "column 10"),
+        ("log S1 256", "column 8"),
+        ("log S4 1", "column 5"),
+        ("term S1 x", "column 9"),
+        (&long, "column 72"),
+    ] {
+        let error = scenario::parse(&format!("raft-scenario 1\nservers 3\n{line}"))
+            .unwrap_err()
+            .to_string();
+        assert!(error.starts_with(&format!("line 3, {place}: expected")), "{error}");
+    }
+}

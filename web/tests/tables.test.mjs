@@ -1,0 +1,93 @@
+// The log editor, and public questions that are asked with a table of logs.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { drawn, openPage, together } from './support/browser.mjs';
+
+const here = together();
+
+async function open(t, fragment, options) {
+  const watched = await openPage(here.browser, `${here.dist.url}#${fragment}`, { ready: '.bar', ...options });
+  t.after(() => watched.close());
+  return watched.page;
+}
+
+async function click(page, name) {
+  await page.getByRole('button', { name, exact: true }).first().click();
+  await drawn(page);
+}
+
+async function paste(page, table) {
+  await click(page, 'Paste');
+  await page.locator('.pasted textarea').fill(table);
+  await click(page, 'Read the table');
+}
+
+const cell = (page, server, index) => page.locator('.grid tbody tr').nth(server - 1).locator('.entry').nth(index - 1);
+
+async function deliver(page, times) {
+  for (let time = 0; time < times; time++) await click(page, 'Deliver all');
+}
+
+/** Starts the table's run, in which S1 wins an election. */
+async function elect(page) {
+  await click(page, 'Run from here');
+  await click(page, 'S1 election');
+  await deliver(page, 2);
+}
+
+/** Each question: the start, the author's actions, and the texts that answer it. */
+const QUESTIONS = {
+  '7: a table that cannot occur within term 3': ['servers=3', (page) => paste(page, 'S1: 1 2 2\nS2: 1 3\nS3: 1 2 2'), [/only with a leader after term 3/]],
+  '8: A X C beside A B C': ['servers=3', (page) => paste(page, 'leader 1 1 3\nfollower 1 2 3\nother 1'), [/cannot occur.*Log Matching/]],
+  '9: no commit without a no-op': ['servers=3&manual=on&raft.leader-noop=off', async (page) => {
+    await paste(page, 'S1 1\nS2 1\nS3 1');
+    await elect(page);
+    await deliver(page, 2);
+  }, [/from term 1, not 2/]],
+  '12: fast backtracking': ['servers=3&manual=on&raft.fast-backtracking=on', async (page) => {
+    await paste(page, 'S1 4 6 6 6\nS2 4 5 5\nS3 4');
+    await elect(page);
+    await deliver(page, 1);
+    await page.locator('.pending li').filter({ hasText: 'S2 → S1' }).locator('.which').click();
+  }, [/conflictIndex=4/]],
+  '13: who can be elected in Figure 7': ['servers=3', async (page) => {
+    await click(page, 'Figure 7');
+    await cell(page, 2, 9).click();
+  }, [/S2 can be elected/, /cannot be lost/]],
+};
+
+for (const [question, [start, acts, answers]] of Object.entries(QUESTIONS)) {
+  test(`a link answers question ${question}`, async (t) => {
+    const page = await open(t, `${start};edit`);
+    await acts(page);
+    await click(page, 'Share');
+    const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+    t.diagnostic(`${link.split('#')[1].length} characters after #`);
+    for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+      const reader = await open(t, link.split('#')[1], viewport);
+      for (const answer of answers) await reader.getByText(answer).filter({ visible: true }).first().waitFor({ timeout: 5_000 });
+      assert.equal(await reader.locator('.notice').count(), 0);
+    }
+  });
+}
+
+test('a table is typed with the keyboard or the keypad, and its loss is played', async (t) => {
+  for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+    const page = await open(t, 'servers=3;edit', viewport);
+    if (viewport.width < 400) for (const name of ['1', 'Next', '2']) await click(page, name);
+    else await page.keyboard.type('1 2');
+    await page.getByText('These logs can occur').waitFor();
+    assert.deepEqual(await page.locator('.grid .entry:not(.is-empty)').allTextContents(), ['1', '2']);
+    await click(page, 'Play it');
+    await page.getByText('Entry 2 can be lost').filter({ visible: true }).first().waitFor();
+  }
+});
+
+test('an ambiguous table is not guessed', async (t) => {
+  const page = await open(t, 'servers=3;edit');
+  await paste(page, '1 2 3\n1 1\n1');
+  await page.locator('.readings button').last().click();
+  await drawn(page);
+  assert.equal(await page.locator('.grid tbody tr').count(), 2);
+});
