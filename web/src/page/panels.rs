@@ -40,32 +40,7 @@ impl App {
                     Roles { roles, room, language, dispatch, has_left: self.page.annex.has_left },
                 )
             }
-            Panel::Tab(Tab::Logs) => {
-                let logs = Part::of(frame, |frame| &frame.logs);
-                let lamps = Part::of(frame, |frame| &frame.lamps);
-                let pair = Part::of(frame, |frame| &frame.pair);
-                let (page, is_other) = (&self.page, !Rc::ptr_eq(frame, &self.page.frame));
-                drawn(
-                    "logs",
-                    Logs {
-                        can_ask: !is_other
-                            && !frame.is_log
-                            && frame.embed.is_none()
-                            && !page.annex.is_foreign,
-                        asked: page.asked.as_ref().filter(|_| !is_other).map(|it| it.0),
-                        table: if is_other { &page.other_table } else { &page.table }.clone(),
-                        pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
-                        logs,
-                        pair,
-                        lamps,
-                        exception: self.page.annex.exception.clone(),
-                        back_to_code: self.back_to_code.clone(),
-                        is_log: frame.is_log,
-                        language,
-                        dispatch,
-                    },
-                )
-            }
+            Panel::Tab(Tab::Logs) => self.logs(frame),
             Panel::Tab(Tab::Lesson) => {
                 let lesson = Part::of(frame, |frame| &frame.lesson);
                 drawn(
@@ -103,6 +78,34 @@ impl App {
             // One drawer shows the tool that is open.
             Panel::Tool(_) => self.drawer(),
         }
+    }
+
+    fn logs(&self, frame: &Rc<Frame>) -> Html {
+        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let logs = Part::of(frame, |frame| &frame.logs);
+        let lamps = Part::of(frame, |frame| &frame.lamps);
+        let pair = Part::of(frame, |frame| &frame.pair);
+        let (page, is_other) = (&self.page, !Rc::ptr_eq(frame, &self.page.frame));
+        drawn(
+            "logs",
+            Logs {
+                can_ask: !is_other
+                    && !frame.is_log
+                    && frame.embed.is_none()
+                    && !page.annex.is_foreign,
+                asked: page.asked.as_ref().filter(|_| !is_other).map(|it| it.0),
+                table: if is_other { &page.other_table } else { &page.table }.clone(),
+                pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
+                logs,
+                pair,
+                lamps,
+                exception: self.page.annex.exception.clone(),
+                back_to_code: self.back_to_code.clone(),
+                is_log: frame.is_log,
+                language,
+                dispatch,
+            },
+        )
     }
 
     fn cluster(&self, frame: &Rc<Frame>) -> Html {

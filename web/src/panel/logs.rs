@@ -49,20 +49,8 @@ pub(crate) struct Logs {
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self {
-            logs,
-            pair,
-            lamps,
-            table,
-            can_ask,
-            asked,
-            pinned,
-            exception,
-            is_log,
-            language,
-            back_to_code,
-            dispatch,
-        } = self;
+        let Self { logs, pair, lamps, table, can_ask, asked, pinned, .. } = self;
+        let Self { exception, is_log, language, back_to_code, dispatch, .. } = self;
         let indexes = (logs.first.0..).take(logs.columns);
         let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
         // `nextIndex` and `matchIndex` are the leader's, so they have the colour of its term.
@@ -83,10 +71,6 @@ impl Drawing for Logs {
             let hidden = table.hidden.get(place).copied().unwrap_or_default();
             let selected = asked.filter(|it| it.0 == row.id).map(|it| it.1 as u64);
             view(row, (logs.first, hidden), (term, selected), beside, *language)
-        };
-        let pinned_head = |(it, width): (&PinnedVariable, &u32)| {
-            let class = format!("number is-pinned wide-{width}");
-            html! { <th key={it.name.clone()} {class} scope="col">{ &it.name }</th> }
         };
         let class = classes!(
             table.is_compact.then_some("is-compact"),
@@ -133,6 +117,11 @@ impl Drawing for Logs {
             </section>
         }
     }
+}
+
+fn pinned_head((variable, width): (&PinnedVariable, &u32)) -> Html {
+    let class = format!("number is-pinned wide-{width}");
+    html! { <th key={variable.name.clone()} {class} scope="col">{ &variable.name }</th> }
 }
 
 /// A handler that asks about the entry that was clicked. One for the whole table keeps its cells cheap to draw.

@@ -10,18 +10,21 @@ use sim::internal::{manual_since, steps};
 
 impl Playback {
     /// True if the run is in manual mode at this moment.
+    #[doc(hidden)]
     #[must_use]
     pub const fn is_manual(&self) -> bool {
         self.log.is_none() && self.timeline.world().settings().manual
     }
 
     /// True if the run is in manual mode at this time.
+    #[doc(hidden)]
     #[must_use]
     pub fn is_manual_at(&self, time: Time) -> bool {
         self.log.is_none() && is_manual_at(self.timeline.branch().script(), time)
     }
 
     /// The number of steps since manual mode was switched on; none in automatic mode.
+    #[doc(hidden)]
     #[must_use]
     pub fn step_number(&self) -> Option<usize> {
         let since = manual_since(self.timeline.world()).filter(|_| self.log.is_none())?;

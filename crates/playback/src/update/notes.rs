@@ -14,6 +14,7 @@ impl Playback {
     }
 
     /// The pins that a person chose, if they still hold: they do until another `pin` line applies.
+    #[doc(hidden)]
     #[must_use]
     pub fn chosen_pins(&self) -> Option<&[Pin]> {
         let (replaces, pins) = self.pins.as_ref().filter(|_| self.log.is_none())?;
@@ -21,6 +22,7 @@ impl Playback {
     }
 
     /// The values that are pinned at this moment.
+    #[doc(hidden)]
     #[must_use]
     pub fn pins(&self) -> Vec<Pin> {
         let written = || self.written_pins().map(|(_, pins)| pins).unwrap_or_default();
@@ -28,12 +30,14 @@ impl Playback {
     }
 
     /// Replaces the pins.
+    #[doc(hidden)]
     pub fn set_pins(&mut self, pins: Vec<Pin>) {
         let (moment, written) = self.written_pins().unzip();
         self.pins = (written.unwrap_or_default() != pins).then_some((moment, pins));
     }
 
     /// The run as a scenario, with only the notes that describe this branch.
+    #[doc(hidden)]
     #[must_use]
     pub fn shared_scenario(&self) -> Scenario {
         let whole = self.scenario();
@@ -45,6 +49,7 @@ impl Playback {
     }
 
     /// True if a shared link would have notes that were written about another branch.
+    #[doc(hidden)]
     #[must_use]
     pub fn shares_other_notes(&self) -> bool {
         let script = self.own_run().0.script();
@@ -55,6 +60,7 @@ impl Playback {
     }
 
     /// The note about this branch at exactly this time.
+    #[doc(hidden)]
     #[must_use]
     pub fn note_here(&self) -> Option<Note> {
         self.shared_scenario().notes.into_iter().rfind(|it| it.moment.at == self.timeline.now())
@@ -70,6 +76,7 @@ impl Playback {
     }
 
     /// Shows the notes about the current branch, if it has its own.
+    #[doc(hidden)]
     pub fn unshelve_notes(&mut self) {
         if let Some(lesson) = self.shelved.remove(&self.own_branch()) {
             self.replace_notes(Some(lesson));
@@ -78,6 +85,7 @@ impl Playback {
 
     /// Sets the note at this moment, with the current pins; an empty text removes it. Other branches keep
     /// their notes. True if that is within the limits of scenarios; otherwise nothing changes.
+    #[doc(hidden)]
     pub fn write_note(&mut self, language: Language, text: &str) -> bool {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
         let mut scenario = self.shared_scenario();

@@ -141,7 +141,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
                             is_lost && !has(&table_of(&replayed(&witness)), index, *term),
                             "{table:?}"
                         ),
-                        fate => assert!(
+                        fate @ (Fate::Committed | Fate::Safe | Fate::Unknown) => assert!(
                             !is_lost && fate == Fate::Safe,
                             "{table:?}: S{number} {index} {fate:?}"
                         ),
@@ -175,7 +175,8 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             }
             match question.occurrence() {
                 Occurrence::Possible(witness) => assert_eq!(table_of(&replayed(&witness)), *table),
-                other => assert_eq!(other, Occurrence::Unknown, "seed {seed}: {table:?}"),
+                Occurrence::Impossible(flaw) => panic!("seed {seed}: {table:?}: {flaw:?}"),
+                Occurrence::Unknown => {}
             }
             let id = server(1 + dice.below(servers.into()) as u8);
             let log = question.logs.of(id);

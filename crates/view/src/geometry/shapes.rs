@@ -81,6 +81,10 @@ pub fn inside(all: &str, id: &str) -> String {
     }
 }
 
+/// A client, as the outline of a laptop in a box of 16 by 12.
+#[doc(hidden)]
+pub const CLIENT: &str = "M3 1h10v7H3zM.5 11h15";
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -96,7 +100,3 @@ mod tests {
         assert_eq!(inside(MARKS, "mark-none"), "");
     }
 }
-
-/// A client, as the outline of a laptop in a box of 16 by 12.
-#[doc(hidden)]
-pub const CLIENT: &str = "M3 1h10v7H3zM.5 11h15";

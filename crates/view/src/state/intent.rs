@@ -41,22 +41,31 @@ pub enum Intent {
     /// Go on, as a presenter's remote asks: past an open question only at the second time.
     Advance,
     /// Pin this value, or unpin it.
+    #[doc(hidden)]
     Pin(Pin),
     /// Pin the selected message, or unpin it.
+    #[doc(hidden)]
     PinSelected,
     /// Select a pending message, without hiding the list on a small screen.
+    #[doc(hidden)]
     Preview(MessageId),
     /// Open the field for a note at this moment, with the note that is there.
+    #[doc(hidden)]
     BeginNote,
     /// Change the text in that field; none closes it.
+    #[doc(hidden)]
     TypeNote(Option<String>),
     /// Save the note.
+    #[doc(hidden)]
     SaveNote,
     /// Share a link that opens in the lab, or on the stage.
+    #[doc(hidden)]
     ShareInLab(bool),
     /// The log table is this many pixels wide.
+    #[doc(hidden)]
     LogWidth(u32),
     /// Shrink entries to their terms when they do not fit, or scroll instead.
+    #[doc(hidden)]
     ShrinkLogs(bool),
     /// Edit the logs, or ask about an entry.
     #[doc(hidden)]
