@@ -100,6 +100,11 @@ impl Analysis {
                 sentences.extend(votes.map(|(is_granted, who, why)| {
                     format!("  {} {who}: {why}", if is_granted { '✓' } else { '✗' })
                 }));
+                sentences.extend(
+                    question
+                        .is_disrupted()
+                        .then(|| scenario::say!(language, "elect-assumes").to_owned()),
+                );
             }
             sentences.extend(
                 fates

@@ -32,6 +32,12 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
     }
     let session = server.as_ref().map(own::Server::session).transpose()?;
     let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
+    if let Some((logs, flaw)) = sim::internal::impossible_start(&wanted.settings) {
+        let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
+        return Err(format!(
+            "expected initial logs that can occur, since any violation may follow from these. {flaw}"
+        ));
+    }
     wanted.settings.own = session.as_ref().map(|it| it.program());
     script.iter_mut().for_each(|it| it.settings.own = wanted.settings.own);
     let campaign = Campaign {

@@ -160,7 +160,7 @@ fn draw_cell(
     };
     let dashes = if cell.is_durable { dashes } else { "1.500 2.500" };
     pen.raw(&format!("<rect {place} fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"1.4\" stroke-dasharray=\"{dashes}\"/>"));
-    if width < NARROWEST_COMMAND {
+    if width < NARROWEST_COMMAND || cell.label.is_empty() {
         let (x, y, ink) = ((x + width / 2.0).px(), (y + 17.0).px(), palette.ink);
         let look = format!(
             "x=\"{x}\" y=\"{y}\" text-anchor=\"middle\" font-weight=\"600\" fill=\"{ink}\""

@@ -69,7 +69,7 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<Keyb
         } else if (event.ctrl_key() || event.meta_key()) && is_for_editor() {
             let edit = [("z", Edit::Undo), ("Enter", Edit::Run)]
                 .into_iter()
-                .find(|it| it.0 == event.key());
+                .find(|it| it.0 == event.key() && !event.shift_key());
             edit.into_iter().for_each(|(_, edit)| keys.emit(Heard::Told(Intent::Edit(edit))));
         }
     };

@@ -401,8 +401,12 @@ fn analyze_answers_or_says_that_it_cannot() {
     };
     assert_eq!(answers("log S1 1 1\nlog S2 1\n", &[]), r#"true ["S1","S2"] 1"#);
     assert_eq!(answers("log S1 1 2\nlog S2 1 3\nlog S3 1 4\n", &[]), "false null null");
+    let later = "log S1 1 2\nlog S2 1 2\nlog S3 1 3\n";
+    assert_eq!(answers(&format!("{later}term S1 4\n"), &[]), "false null null");
+    assert!(answers(&format!("{later}term S1 4\nterm S2 4\n"), &[]).starts_with("true"));
     assert_eq!(answers("rules off up-to-date-log\nlog S1 1\nlog S2 1\n", &[]), "true null null");
     assert_eq!(answers("at 1s put x 1\n", &["--at", "2s"]), r#"true ["S1","S2","S3"] 2"#);
     assert_eq!(answers("at 1s put x 1\nat 2s snapshot S1\n", &["--at", "3s"]), "null null null");
     assert_eq!(lab(&["analyze", "-"], "raft-scenario 1\nlog S9 1\n").0, 2);
+    assert_eq!(lab(&["find", "-"], "raft-scenario 1\nlog S1 2 1\n").0, 2);
 }

@@ -73,15 +73,31 @@ fn logs_of(world: &World) -> Logs {
     Logs(world.servers().iter().map(terms).collect())
 }
 
-/// A flaw in the servers' `currentTerm`s.
-fn flaw_in_terms(logs: &Logs, term: impl Fn(NodeId) -> u64) -> Option<Flaw> {
-    let (servers, highest) = (logs.servers(), logs.highest());
-    let behind =
-        servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| term(*id) < *last));
-    let reached = servers.iter().filter(|id| highest <= term(*id)).count();
-    behind
-        .map(Flaw::TermBelowLog)
-        .or((reached < servers.majority()).then_some(Flaw::NoMajority(highest)))
+/// A history of logs whose servers have these `currentTerm`s; none if the search cannot decide. Default terms say
+/// nothing about later leaders, so they do not bound it.
+fn history(
+    logs: &Logs,
+    settings: &Settings,
+    term: impl Fn(NodeId) -> u64,
+) -> Result<Option<Vec<Reign>>, Flaw> {
+    let (servers, highest, history) = (logs.servers(), logs.highest(), logs.history()?);
+    if let Some(id) =
+        servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| term(*id) < *last))
+    {
+        return Err(Flaw::TermBelowLog(id));
+    }
+    let has_majority =
+        |least: &u64| servers.majority() <= servers.iter().filter(|id| *least <= term(*id)).count();
+    let reached = servers.iter().map(&term).filter(has_majority).max().unwrap_or(0);
+    if reached < highest {
+        return Err(Flaw::NoMajority(highest));
+    }
+    let are_stated =
+        settings.start.is_empty() || servers.iter().any(|id| settings.start.term(id).is_some());
+    if are_stated && history.iter().flatten().any(|it| reached < it.term) {
+        return logs.history_until(reached).map_err(|_| Flaw::NeedsLaterTerm(reached));
+    }
+    Ok(history)
 }
 
 /// The initial logs of a run and their flaw, if they cannot occur.
@@ -94,10 +110,7 @@ pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
     }
     let logs =
         Logs(all.iter().map(|id| start.log(id).iter().copied().map(u64::from).collect()).collect());
-    let flaw = logs
-        .history()
-        .err()
-        .or_else(|| flaw_in_terms(&logs, |id| start.current_term(id, all).into()))?;
+    let flaw = history(&logs, settings, |id| start.current_term(id, all).into()).err()?;
     Some((logs, flaw))
 }
 
@@ -164,13 +177,10 @@ impl<'a> Question<'a> {
     pub fn occurrence(&self) -> Occurrence {
         let world = self.timeline.world();
         let term = |id| world.server(id).map_or(0, |it| it.node().current_term().0);
-        let history = match self.logs.history() {
+        let history = match history(&self.logs, world.settings(), term) {
             Ok(history) => history,
             Err(flaw) => return Occurrence::Impossible(flaw),
         };
-        if let Some(flaw) = flaw_in_terms(&self.logs, term) {
-            return Occurrence::Impossible(flaw);
-        }
         let replayed = history.and_then(|history| {
             let settings = Settings {
                 servers: self.logs.0.len() as u8,
@@ -185,6 +195,14 @@ impl<'a> Question<'a> {
                 .then_some(driver.witness)
         });
         replayed.map_or(Occurrence::Unknown, |it| Occurrence::Possible(Box::new(it)))
+    }
+
+    /// True if a server is down or paused, or the network is partitioned. The answers assume that this ends.
+    #[must_use]
+    pub fn is_disrupted(&self) -> bool {
+        let world = self.timeline.world();
+        let is_out = |it: &Server| it.standing() == Standing::Down || it.is_frozen();
+        1 < world.groups().len() || world.servers().iter().any(is_out)
     }
 
     /// True if the future depends on the logs alone: no server leads or campaigns, no message is in flight, and

@@ -57,6 +57,8 @@ pub enum Flaw {
     TermBelowLog(NodeId),
     /// The term has entries, but no majority has reached it.
     NoMajority(u64),
+    /// The logs need a leader after this term, which is the highest that a majority has reached.
+    NeedsLaterTerm(u64),
 }
 
 impl Logs {
@@ -189,6 +191,7 @@ impl Logs {
             }
             Flaw::StartsTwice(_, cells) => cells.into(),
             Flaw::NoWinner(term) | Flaw::NoMajority(term) => of_term(term),
+            Flaw::NeedsLaterTerm(_) => self.servers().iter().map(|id| (id, 0)).collect(),
             Flaw::TermBelowLog(id) => [(id, 0), (id, self.of(id).len())].into(),
         }
     }

@@ -50,6 +50,11 @@ impl Logs {
     /// # Errors
     /// The reason why there is none.
     pub fn history(&self) -> Result<Option<Vec<Reign>>, Flaw> {
+        self.history_until(u64::MAX)
+    }
+
+    /// The same, with no leader after this term or that of the last entry.
+    pub(super) fn history_until(&self, term: u64) -> Result<Option<Vec<Reign>>, Flaw> {
         if let Some(flaw) = self.flaw() {
             return Err(flaw);
         }
@@ -58,7 +63,8 @@ impl Logs {
             return Ok(None);
         }
         // Each leader after the last entry empties a log, so more of them than servers cannot help.
-        let (highest, last) = (self.highest(), self.highest() + self.0.len() as u64);
+        let highest = self.highest();
+        let last = term.clamp(highest, highest + self.0.len() as u64);
         let mut search = Search::default();
         for term in highest..=last {
             match search.undo_from(self, term, false) {

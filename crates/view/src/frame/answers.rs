@@ -18,7 +18,7 @@ pub struct Answers {
     pub election: Option<(String, bool)>,
     /// The other servers' votes, by reason: true if granted, the servers, and the reason.
     pub votes: Vec<(bool, String, &'static str)>,
-    /// The reason why an answer is missing.
+    /// The reason why an answer is missing, or an assumption that does not hold yet.
     pub unsupported: Option<&'static str>,
 }
 
@@ -94,6 +94,7 @@ impl Answers {
             let has_run = logs.electable().contains(id) && question.election(id).is_some();
             answers.election = Some((table::election(logs, id, language), has_run));
             answers.votes = table::votes(logs, id, language);
+            answers.unsupported = question.is_disrupted().then(|| say!(language, "elect-assumes"));
         }
         answers
     }
@@ -144,7 +145,7 @@ impl EditorView {
 
 /// A table with one line for each server.
 fn reading(rows: &Rows) -> String {
-    let line = |(number, log): (u8, &Vec<u8>)| {
+    let line = |(number, (log, _)): (u8, &(Vec<u8>, _))| {
         log.iter().fold(format!("S{number}:"), |line, term| format!("{line} {term}"))
     };
     (1..).zip(rows).map(line).collect::<Vec<_>>().join("\n")
@@ -154,6 +155,7 @@ fn no_table(error: &NoTable, language: Language) -> String {
     match error {
         NoTable::Empty => say!(language, "table-paste-empty").to_owned(),
         NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
+        NoTable::Start(line) => say!(language, "table-paste-start", line = line),
         NoTable::TooLarge => say!(
             language,
             "table-paste-large",

@@ -157,7 +157,19 @@ fn row(
         let index = Index(index);
         let entry = node.log().entry(index)?;
         let is_corrupt = server.disk().corrupt() == Some(index);
-        let cell = cell(node, index, entry, rival);
+        let mut cell = cell(node, index, entry, rival);
+        // An initial entry has no command, and is no leader's no-op.
+        let is_initial = |id| {
+            world
+                .settings()
+                .start
+                .log(id)
+                .get(index.0 as usize - 1)
+                .is_some_and(|it| u64::from(*it) == entry.term.0)
+        };
+        if world.all().iter().any(is_initial) {
+            (cell.label, cell.brief) = Default::default();
+        }
         // A crash loses what a server knows of commits, and nothing that was saved.
         let is_saved = || is_down && is_safe(world, index, entry.term);
         Some(Cell { is_corrupt, is_committed: cell.is_committed || is_saved(), ..cell })

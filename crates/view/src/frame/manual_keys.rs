@@ -22,7 +22,7 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
             "Tab" => return None,
             _ if 1 < key.len() && key.starts_with('F') => return None,
             "Escape" if editor.text.is_some() => Edit::Type(None),
-            "Escape" => Edit::Close,
+            "Escape" if editor.undo.is_empty() => Edit::Close,
             _ => Edit::Key(key.to_owned()),
         }));
     }

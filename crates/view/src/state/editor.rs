@@ -114,9 +114,12 @@ impl Editor {
     }
 
     /// Replaces the table.
-    pub(crate) fn load(&mut self, rows: &[Vec<u8>]) {
+    pub(crate) fn load(&mut self, rows: &[(Vec<u8>, Option<u8>)]) {
         let (mut start, servers) = (InitialLogs::default(), rows.len() as u8);
-        NodeSet::first(servers).iter().zip(rows).for_each(|(id, log)| _ = start.set_log(id, log));
+        for (id, (log, term)) in NodeSet::first(servers).iter().zip(rows) {
+            start.set_log(id, log);
+            start.set_term(id, *term);
+        }
         self.change(start, servers);
         (self.text, self.pasted) = (None, None);
         self.select(self.cursor.0, 1);

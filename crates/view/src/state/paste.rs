@@ -2,8 +2,8 @@
 
 use sim::InitialLogs;
 
-/// The logs of a table, from S1 on.
-pub(crate) type Rows = Vec<Vec<u8>>;
+/// The log and the stated `currentTerm` of each server, from S1 on.
+pub(crate) type Rows = Vec<(Vec<u8>, Option<u8>)>;
 
 /// The reason why a text is no table.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,6 +11,8 @@ pub(crate) enum NoTable {
     Empty,
     /// A word that is no term, with its line from 1.
     Word(usize, String),
+    /// An index header, on this line, that does not start at 0 or 1.
+    Start(usize),
     TooLarge,
 }
 
@@ -58,7 +60,24 @@ impl<'a> Line<'a> {
         while rest.last().is_some_and(is_blank) {
             rest.pop();
         }
+        // An empty cell between two terms, or a pair such as `(1,1)`, must not shift the entries.
+        let cells =
+            text.split([',', '\t', '|', ';']).map(str::trim).skip_while(|it| !is_number(it));
+        let has_gap = cells.skip_while(|it| !it.is_empty()).any(is_number);
+        let mut pairs = text
+            .split_inclusive([')', ']'])
+            .filter(|it| it.contains(',') && it.contains(['(', '[']));
+        rest.extend(pairs.nth(1).map(|it| it.trim_matches([' ', ','])).or(has_gap.then_some("")));
         Some(Self { number, label, words: rest })
+    }
+
+    /// The number in a label such as `S3` or `Server 3`, and the term in one such as `S3 (term 5)`.
+    fn numbers(&self) -> (Option<u8>, Option<u8>) {
+        let label = self.label.unwrap_or_default().to_lowercase();
+        let first =
+            |text: &str| text.split(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse().ok());
+        let (name, term) = label.split_once("term").unwrap_or((&label, ""));
+        (first(name), first(term))
     }
 
     /// True if the words count from 0 or 1.
@@ -72,17 +91,15 @@ impl<'a> Line<'a> {
 
 /// The possible readings of a text; more than one if it is ambiguous.
 pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
-    if let Ok(scenario) =
-        scenario::parse(text).or_else(|_| scenario::parse(&format!("raft-scenario 1\n{text}")))
-    {
-        let settings = scenario.script.settings;
-        if !settings.start.is_empty() && text.contains("servers") {
-            return fitting(
-                settings.all().iter().map(|id| settings.start.log(id).to_vec()).collect(),
-            )
-            .map(|it| vec![it]);
-        }
+    if let Some(rows) = of_scenario(text) {
+        return fitting(rows).map(|it| vec![it]);
     }
+    // `[[1, 1], [1]]` has a log in each inner list.
+    let text = &if text.trim_start().starts_with("[[") {
+        text.replace("],", "]\n")
+    } else {
+        text.to_owned()
+    };
     let mut lines: Vec<Line<'_>> = text
         .split(['\n', '\r'])
         .filter(|it| !it.is_empty() || !text.contains('\r'))
@@ -101,8 +118,14 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
             && is_titled
             && (others.iter().all(|it| it.label.is_some()) || first.words[0] == "0");
     let may_be_header = may_be_header && is_titled && !is_header;
-    if is_header {
+    if is_header && first.words.first().is_some_and(|it| is_number(it) && !["0", "1"].contains(it))
+    {
+        return Err(NoTable::Start(first.number));
+    } else if is_header {
         lines.remove(0);
+    }
+    if lines.iter().all(|it| it.numbers().0.is_some()) {
+        sim::ascend(&mut lines, |it| it.numbers().0);
     }
     let mut ways = vec![lines.clone()];
     ways.extend(may_be_header.then(|| lines[1..].to_vec()));
@@ -145,6 +168,29 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
     }
 }
 
+/// The initial logs of a scenario, or of its `log` and `term` lines alone.
+fn of_scenario(text: &str) -> Option<Rows> {
+    let is_whole = text.to_lowercase().contains("servers");
+    let headed = |header: &str| scenario::parse(&format!("{header}{text}")).ok();
+    let header = if is_whole { "raft-scenario 1\n" } else { "raft-scenario 1\nservers 9\n" };
+    let settings = headed("").or_else(|| headed(header))?.script.settings;
+    let start = Some(settings.start).filter(|it| !it.is_empty())?;
+    let named = settings.all().iter().filter(|id| text.to_uppercase().contains(&id.to_string()));
+    let count = if is_whole || text.contains("raft-scenario") {
+        settings.servers
+    } else {
+        named.last()?.number()
+    };
+    Some(
+        settings
+            .all()
+            .iter()
+            .take(count.into())
+            .map(|id| (start.log(id).to_vec(), start.term(id)))
+            .collect(),
+    )
+}
+
 fn rows(lines: &[Line<'_>]) -> Result<Rows, NoTable> {
     let row = |line: &Line<'_>| {
         let term = |word: &&str| {
@@ -153,16 +199,16 @@ fn rows(lines: &[Line<'_>]) -> Result<Rows, NoTable> {
                 .filter(|it| 0 < *it)
                 .ok_or_else(|| NoTable::Word(line.number, (*word).to_owned()))
         };
-        line.words.iter().map(term).collect()
+        Ok((line.words.iter().map(term).collect::<Result<_, _>>()?, line.numbers().1))
     };
     fitting(lines.iter().map(row).collect::<Result<_, _>>()?)
 }
 
 fn fitting(rows: Rows) -> Result<Rows, NoTable> {
-    if rows.iter().all(Vec::is_empty) {
+    if rows.iter().all(|it| it.0.is_empty()) {
         Err(NoTable::Empty)
     } else if InitialLogs::MOST_SERVERS < rows.len()
-        || rows.iter().any(|it| InitialLogs::MOST_ENTRIES < it.len())
+        || rows.iter().any(|it| InitialLogs::MOST_ENTRIES < it.0.len())
     {
         Err(NoTable::TooLarge)
     } else {
@@ -173,6 +219,21 @@ fn fitting(rows: Rows) -> Result<Rows, NoTable> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn table(logs: &[&[u8]]) -> Rows {
+        logs.iter().map(|it| (it.to_vec(), None)).collect()
+    }
+
+    #[test]
+    fn a_stated_term_is_kept() {
+        for text in ["log S1 1 2\nlog S2 1\nterm S2 5", "S1: 1 2\nS2 (term 5): 1"] {
+            assert_eq!(
+                readings(text),
+                Ok(vec![vec![(vec![1, 2], None), (vec![1], Some(5))]]),
+                "{text}"
+            );
+        }
+    }
 
     #[test]
     fn usual_spellings_give_the_same_table() {
@@ -188,11 +249,13 @@ mod tests {
             "1: 1 1 4\n2: 1 1\n3: empty",
             "log S1 1 1 4\nlog S2 1 1\nlog S3",
             "raft-scenario 1\nservers 3\nlog S2 1 1\nlog S1 1 1 4",
+            "S3:\nS1: 1 1 4\nS2: 1 1",
+            "[[1, 1, 4], [1, 1], []]",
             "0 1 2\n1 1 4\n1 1\n-",
         ] {
-            assert_eq!(readings(text), Ok(vec![vec![vec![1, 1, 4], vec![1, 1], vec![]]]), "{text}");
+            assert_eq!(readings(text), Ok(vec![table(&[&[1, 1, 4], &[1, 1], &[]])]), "{text}");
         }
-        assert_eq!(readings("a 1114\nb 11"), Ok(vec![vec![vec![1, 1, 1, 4], vec![1, 1]]]));
+        assert_eq!(readings("a 1114\nb 11"), Ok(vec![table(&[&[1, 1, 1, 4], &[1, 1]])]));
     }
 
     #[test]
@@ -208,6 +271,9 @@ mod tests {
         assert_eq!(readings("hello world"), Err(NoTable::Empty));
         assert_eq!(readings("1 1\n\n1 x 2"), Err(NoTable::Word(3, "x".into())));
         assert_eq!(readings("1 1\n1 - 2"), Err(NoTable::Word(2, "-".into())));
+        assert_eq!(readings("S1,1,,2\nS2,1"), Err(NoTable::Word(1, String::new())));
+        assert_eq!(readings("S1: (1,1) (2,1)"), Err(NoTable::Word(1, "(2,1)".into())));
+        assert_eq!(readings("index 10 11\nS1 1 1"), Err(NoTable::Start(1)));
         assert_eq!(readings("1 300"), Err(NoTable::Word(1, "300".into())));
         assert_eq!(readings(&"1 1\n".repeat(10)), Err(NoTable::TooLarge));
         assert_eq!(readings(&"1 ".repeat(33)), Err(NoTable::TooLarge));

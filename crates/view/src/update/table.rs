@@ -36,12 +36,14 @@ impl Store {
                 editor.load(
                     &logs
                         .split(' ')
-                        .map(|log| log.bytes().map(|it| it - b'0').collect())
+                        .map(|log| (log.bytes().map(|it| it - b'0').collect(), None))
                         .collect::<Vec<_>>(),
                 );
             }
             (Edit::Servers(count), Some(editor)) => editor.set_servers(count),
-            (Edit::Clear, Some(editor)) => editor.load(&vec![Vec::new(); editor.servers.into()]),
+            (Edit::Clear, Some(editor)) => {
+                editor.load(&vec![(Vec::new(), None); editor.servers.into()])
+            }
             (Edit::Undo, Some(editor)) => editor.undo(),
             (Edit::Type(text), Some(editor)) => (editor.text, editor.pasted) = (text, None),
             (Edit::Paste(text), Some(editor)) => match readings(&text) {
