@@ -40,7 +40,7 @@ impl<'a> Line<'a> {
         let words = |text: &'a str| text.split(is_gap).filter(|it| !it.is_empty());
         let is_blank = |word: &&str| ["-", "–", "—", ".", "_", "∅", "empty"].contains(word);
         let first_cell = text.split_once(['|', '\t']).filter(|(cell, _)| {
-            cell.contains(|it: char| it.is_alphabetic() || it == '#')
+            cell.contains(|it: char| it.is_ascii_alphabetic() || !it.is_ascii() || it == '#')
                 && words(cell).filter(|it| is_number(it)).count() < 2
         });
         let (label, mut rest): (_, Vec<&str>) = match text.split_once([':', '=']).or(first_cell) {
@@ -73,7 +73,7 @@ impl<'a> Line<'a> {
 
     /// The number in a label such as `S3` or `Server 3`, and the term in one such as `S3 (term 5)`.
     fn numbers(&self) -> (Option<u8>, Option<u8>) {
-        let label = self.label.unwrap_or_default().to_lowercase();
+        let label = self.label.unwrap_or_default().to_ascii_lowercase();
         let first =
             |text: &str| text.split(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse().ok());
         let (name, term) = label.split_once("term").unwrap_or((&label, ""));
@@ -107,7 +107,7 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
         .filter_map(|(text, number)| Line::of(number, text))
         .collect();
     let (first, others) = lines.split_first().ok_or(NoTable::Empty)?;
-    let label = first.label.unwrap_or_default().to_lowercase();
+    let label = first.label.unwrap_or_default().to_ascii_lowercase();
     let is_named = ["ind", "idx", "#", "slot", "pos", "인덱스"].iter().any(|it| label.contains(it));
     let is_titled = ["server", "node", "log", ""].contains(&label.trim_matches([' ', '*']));
     let may_be_header = first.counts()
@@ -170,12 +170,13 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
 
 /// The initial logs of a scenario, or of its `log` and `term` lines alone.
 fn of_scenario(text: &str) -> Option<Rows> {
-    let is_whole = text.to_lowercase().contains("servers");
+    let is_whole = text.to_ascii_lowercase().contains("servers");
     let headed = |header: &str| scenario::parse(&format!("{header}{text}")).ok();
     let header = if is_whole { "raft-scenario 1\n" } else { "raft-scenario 1\nservers 9\n" };
     let settings = headed("").or_else(|| headed(header))?.script.settings;
     let start = Some(settings.start).filter(|it| !it.is_empty())?;
-    let named = settings.all().iter().filter(|id| text.to_uppercase().contains(&id.to_string()));
+    let named =
+        settings.all().iter().filter(|id| text.to_ascii_uppercase().contains(&id.to_string()));
     let count = if is_whole || text.contains("raft-scenario") {
         settings.servers
     } else {
