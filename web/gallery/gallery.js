@@ -4,7 +4,8 @@ const PANELS = ['cluster', 'timeline', 'why', 'logs', 'client', 'lesson', 'roles
 const LESSONS = [
   'why-consensus', 'three-roles', 'clean-election', 'split-votes', 'newer-leader', 'way-of-a-command',
   'leader-crashes', 'majorities', 'cut-off-leader', 'back-from-isolation', 'up-to-date-log',
-  'conflicting-logs', 'old-entry', 'snapshots', 'changing-members', 'stale-read', 'asked-twice',
+  'conflicting-logs', 'old-entry', 'figure-7',
+  'snapshots', 'changing-members', 'stale-read', 'asked-twice',
   'first-on-disk', 'made-fast', 'where-raft-stops', 'raft-and-paxos', 'short-log-leads',
   'figure-8-in-paxos', 'entries-change-term', 'real-systems',
 ];

@@ -43,7 +43,8 @@ const QUESTIONS = {
   '9: no commit without a no-op': ['servers=3&manual=on&raft.leader-noop=off', async (page) => {
     await paste(page, 'S1 1\nS2 1\nS3 1');
     await elect(page);
-    await deliver(page, 2);
+    await deliver(page, 1);
+    await page.locator('.pending li').filter({ hasText: 'S2 → S1' }).locator('.which').click();
   }, [/from term 1, not 2/]],
   '12: fast backtracking': ['servers=3&manual=on&raft.fast-backtracking=on', async (page) => {
     await paste(page, 'S1 4 6 6 6\nS2 4 5 5\nS3 4');

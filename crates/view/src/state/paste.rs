@@ -160,6 +160,11 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
                 .collect(),
         );
     }
+    valid(&ways)
+}
+
+/// The readings that are tables, or else the first one's error.
+fn valid(ways: &[Vec<Line<'_>>]) -> Result<Vec<Rows>, NoTable> {
     let results: Vec<Result<Rows, NoTable>> = ways.iter().map(|lines| rows(lines)).collect();
     let all: Vec<Rows> = results.iter().flatten().cloned().collect();
     match results.into_iter().find_map(Result::err) {
