@@ -88,6 +88,16 @@ pub fn violation(
             if differs != index =>
         {
             let term = trace.entry(now.state.log, index).map_or(term, |entry| entry.term);
+            if broken.violation.other == Some(server) {
+                return say!(
+                    language,
+                    "log-prefix-changed",
+                    server = this,
+                    term = term,
+                    index = index,
+                    differs = differs
+                );
+            }
             say!(
                 language,
                 "log-mismatch",
@@ -97,6 +107,9 @@ pub fn violation(
                 index = index,
                 differs = differs
             )
+        }
+        (Property::LogMatching, ..) if other == Some(server) => {
+            say!(language, "log-entry-changed", server = this, index = index)
         }
         (Property::StateMachineSafety, ..) if other == Some(server) => {
             say!(language, "log-commit-changed", server = this, index = index)

@@ -5,6 +5,7 @@
 use crate::cluster::state::{Moment, State};
 use crate::format::symptom::Symptom;
 use crate::line::report::{Basis, Report};
+use alloc::collections::VecDeque;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
@@ -80,6 +81,36 @@ pub struct Finding {
     /// True if the peer was reached again afterwards, or the stopped server started again.
     pub is_over: bool,
     last: Time,
+    /// The lines that would still count for a period that started at `last`.
+    window: VecDeque<Quote>,
+}
+
+impl Finding {
+    fn add(&mut self, quote: Quote) {
+        if self.is_over {
+            (self.count, self.quote) = (0, quote);
+            self.window.clear();
+        }
+        (self.count, self.last, self.is_over) = (self.count + 1, quote.time, false);
+        self.window.push_back(quote);
+        self.slide(quote.time);
+    }
+
+    fn slide(&mut self, now: Time) {
+        while self.window.pop_front_if(|it| it.time.0 + BEFORE < now.0).is_some() {}
+    }
+
+    /// Drops the lines that are too old for a period that starts now. True if the finding still counts.
+    fn narrow(&mut self, now: Time) -> bool {
+        self.slide(now);
+        // A peer stays unreachable from the first line on, and some products say so only once.
+        if self.symptom == Symptom::Unreachable {
+            return !self.is_over && (self.count == 1 || !self.window.is_empty());
+        }
+        let Some(first) = self.window.front() else { return false };
+        (self.quote, self.count) = (*first, self.window.len() as u32);
+        !self.is_over
+    }
 }
 
 /// The state of a cluster at the end of its log.
@@ -193,10 +224,7 @@ impl Outages {
             failures.filter(|it| is_pair(it)).for_each(|it| it.is_over = true);
         }
         if let Some(known) = findings.iter_mut().find(|it| it.symptom == symptom && is_pair(it)) {
-            if known.is_over {
-                (known.count, known.quote) = (0, quote);
-            }
-            (known.count, known.last, known.is_over) = (known.count + 1, quote.time, false);
+            known.add(quote);
         } else if symptom < Symptom::Reachable {
             if findings.len() == MOST_FINDINGS {
                 // Symptoms are ordered by importance. The oldest of the least important one makes room.
@@ -204,7 +232,8 @@ impl Outages {
                 findings.remove((0..MOST_FINDINGS).max_by_key(rank).unwrap_or(0));
             }
             let (peer, last) = (peer.map(String::from), quote.time);
-            findings.push(Finding { symptom, server, peer, count: 1, quote, is_over: false, last });
+            let (count, is_over, window) = (1, false, VecDeque::from([quote]));
+            findings.push(Finding { symptom, server, peer, count, quote, is_over, last, window });
         }
     }
 
@@ -280,6 +309,7 @@ impl Outages {
             if ends_leadership && is_unconfirmed && is_leader && !is_result {
                 if open.is_partial {
                     (open.start, open.is_partial, open.elections) = (quote, false, 0);
+                    open.findings.retain_mut(|it| it.narrow(now.time));
                 }
                 (open.server, open.shown_by) = (now.server, quote);
                 open.opening = opening.unwrap_or(open.opening);
@@ -313,13 +343,12 @@ impl Outages {
     /// Starts a period, with the recent symptoms that still matter.
     fn begin(&mut self, opening: Opening, now: &Moment, quote: Quote) -> Outage {
         let mut findings = core::mem::take(&mut self.recent);
-        let lasts = |it: &Finding| it.symptom == Symptom::Unreachable && it.count == 1;
         // Earlier vote requests belong to an election that is over.
         let is_vote = |it: &Finding| {
             matches!(it.symptom, Symptom::Asked | Symptom::Answered | Symptom::Denied)
         };
         findings.retain(|it| !is_vote(it) || it.quote == quote);
-        findings.retain(|it| !it.is_over && (lasts(it) || now.time.0 <= it.last.0 + BEFORE));
+        findings.retain_mut(|it| it.narrow(now.time));
         Outage {
             start: quote,
             shown_by: quote,

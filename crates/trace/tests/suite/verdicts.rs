@@ -435,7 +435,8 @@ fn a_line_that_names_the_next_leader_starts_no_outage() {
 }
 
 fn merged(texts: &[&str]) -> Trace {
-    let mut log = Log::new(&["a.log", "b.log"], Options::default());
+    let mut log =
+        Log::new(&["a.log", "b.log", "c.log", "d.log"][..texts.len().max(2)], Options::default());
     texts.iter().enumerate().for_each(|(input, text)| log.push(input, text));
     Trace::clone(&log.clusters()[0])
 }
@@ -577,5 +578,48 @@ fn a_leader_that_crashed_is_not_the_last_known_leader() {
         "db7 crashed",
     ] {
         assert_eq!(status(line), (Status::Leader(0), 2), "{line}");
+    }
+}
+
+#[test]
+fn an_outage_counts_only_the_refusals_of_the_thirty_seconds_before_it() {
+    let refusal = |time: &str| {
+        format!(
+            "{time} c3 [logterm: 3, index: 9, vote: a1] ignored MsgPreVote from b2 [logterm: 3, index: 9] at term 3: lease is not expired\n"
+        )
+    };
+    let leader = "12:00:00 a1 became leader at term 3\n12:01:50 a1 stepped down to follower since quorum is not active\n";
+    // With a candidate, the refusals are part of a period in which only that server had no leader.
+    let candidate = "12:00:09 b2 became pre-candidate at term 3\n";
+    let busy = "12:00:08 a1 became leader at term 3\n12:00:15 a1 [term 3] starts to transfer leadership to c3\n";
+    for others in [&[][..], &[candidate, busy]] {
+        for (times, expected) in [
+            (&["12:00:10", "12:00:20"][..], None),
+            (&["12:00:10", "12:00:35", "12:01:00", "12:01:25", "12:01:45"], Some((2, 85))),
+        ] {
+            let refusals: String = times.iter().map(|it| refusal(it)).collect();
+            let trace = merged(&[&[leader, &refusals], others].concat());
+            let findings = &trace.outages().last().expect("an outage").findings;
+            let found = findings.iter().find(|it| it.symptom.id() == "rejected-leader");
+            assert_eq!(found.map(|it| (it.count, it.quote.time.0 / 1_000_000)), expected);
+        }
+    }
+}
+
+#[test]
+fn a_consul_leader_that_restarts_has_not_stepped_down() {
+    let line = |time: u8, text: &str| format!("2026-01-05T10:00:{time}.000Z [INFO]  {text}\n");
+    let node = |role: &str| {
+        let field = role.to_lowercase();
+        format!(
+            "agent.server.raft: entering {field} state: {field}=\"Node at 10.0.0.1:8300 [{role}]\""
+        )
+    };
+    for between in [
+        "agent.server.raft: initial configuration: index=1 servers=\"[{Suffrage:Voter ID:a Address:10.0.0.1:8300}]\"",
+        "agent.server: shutting down server",
+    ] {
+        let log = line(10, &node("Leader")) + &line(20, between) + &line(21, &node("Follower"));
+        assert_eq!(merged(&[&log]).outages().last().expect("an outage").opening, Opening::Stopped);
     }
 }
