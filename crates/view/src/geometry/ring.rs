@@ -170,6 +170,9 @@ impl Ring {
     }
 }
 
+/// The distance from the centre of a message's icon to its edge, at full size.
+const ICON: f64 = 9.0;
+
 /// The position of a message that has travelled this share of its way, from the edge of one
 /// server's circle to the edge of the other's. Messages keep to the right, so that two that meet
 /// pass each other.
@@ -178,10 +181,13 @@ pub fn along(from: Point, to: Point, radius: f64, way: f64) -> Spot {
     let distance = from.distance(to).max(0.001);
     let (x, y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
     let lane = LANE.min(radius / 2.0);
-    let edge = (radius * radius - lane * lane).sqrt();
+    let size = (radius / 28.0).clamp(0.55, 1.0);
+    // The whole icon stays outside the circle, so that it hides no term.
+    let outside = radius + ICON * size;
+    let edge = (outside * outside - lane * lane).sqrt().min(distance / 2.0);
     let made = edge + (distance - 2.0 * edge).max(0.0) * way.clamp(0.0, 1.0);
     let point = Point::new(from.x + x * made - y * lane, from.y + y * made + x * lane);
-    Spot { point, heading: y.atan2(x).to_degrees(), size: (radius / 28.0).clamp(0.55, 1.0) }
+    Spot { point, heading: y.atan2(x).to_degrees(), size }
 }
 
 /// The angle of a place, clockwise from the right; the first two share the top.
@@ -366,8 +372,8 @@ mod tests {
     #[test]
     fn a_message_begins_and_ends_at_the_edges_of_the_circles() {
         let (from, to) = (Point::new(100.0, 80.0), Point::new(300.0, 240.0));
-        assert!((along(from, to, 40.0, 0.0).point.distance(from) - 40.0).abs() < 0.001);
-        assert!((along(from, to, 40.0, 1.0).point.distance(to) - 40.0).abs() < 0.001);
+        assert!((along(from, to, 40.0, 0.0).point.distance(from) - 40.0 - ICON).abs() < 0.001);
+        assert!((along(from, to, 40.0, 1.0).point.distance(to) - 40.0 - ICON).abs() < 0.001);
         let half = along(from, to, 40.0, 0.5).point;
         assert!((half.distance(from) - half.distance(to)).abs() < 0.001);
     }
