@@ -1,8 +1,9 @@
-//! The search for a run that violates a property: one worker for each processor.
+//! The searches of the page: the random one has a worker for each processor, and the exhaustive one has one.
 
 use crate::workers::{self, Pool};
 use std::rc::Rc;
 use view::finder::{Finder, News, Task};
+use view::internal::{Inquire, InquiryTask};
 use wasm_bindgen::JsValue;
 
 /// The most workers of one search, including those that replace one that died.
@@ -50,8 +51,29 @@ impl Threads {
     }
 }
 
+/// Starts an exhaustive search, which ends when the pool is dropped.
+pub(crate) fn inquire(task: &InquiryTask, tell: impl Fn(Inquire) + 'static) -> Pool {
+    let (mut pool, began) = (Pool::new(), js_sys::Date::now());
+    let hear = move |news| {
+        let news = if let workers::News::Message(it) = news {
+            serde_wasm_bindgen::from_value(it).ok()
+        } else {
+            None
+        };
+        tell(news.map_or(Inquire::Stop, |it| Inquire::Hear(it, js_sys::Date::now() - began)));
+    };
+    pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(hear));
+    pool
+}
+
 /// Searches until the page ends this worker.
 pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
+    if let Ok(task) = serde_wasm_bindgen::from_value::<InquiryTask>(task.clone()) {
+        task.run(&mut |news| send(serde_wasm_bindgen::to_value(&news).unwrap_or_default()));
+        // Without an answer, the page would wait for ever.
+        send(JsValue::NULL);
+        return;
+    }
     let task: Option<Task> = serde_wasm_bindgen::from_value(task).ok();
     if let Some(mut finder) = task.as_ref().and_then(Finder::new) {
         while send(serde_wasm_bindgen::to_value(&finder.advance()).unwrap_or_default()) {}

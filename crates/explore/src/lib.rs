@@ -3,6 +3,8 @@
 //! [`Search::advance`] plays random clusters, and shortens each run that breaks. It has no clock and
 //! no thread, and its work is counted in records: the same start finds the same run on every machine.
 //!
+//! The module `exhaustive` instead tries every order of events within bounds.
+//!
 //! Invariant: a found run breaks its property again whenever its script is played.
 
 #![no_std]
@@ -14,6 +16,7 @@ mod attempt;
 mod deed;
 mod dice;
 mod effect;
+mod exhaustive;
 pub mod history;
 mod influence;
 mod judge;
@@ -37,6 +40,15 @@ pub use search::{Phase, Progress, Search};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::exhaustive::bounds::{Bound, Bounds};
+    pub use crate::exhaustive::goal::Goal;
+    pub use crate::exhaustive::ladder::{Requirement, requirement, small_cluster};
+    pub use crate::exhaustive::model::{Model, State, Step};
+    pub use crate::exhaustive::pass::{Pass, Status};
+    pub use crate::exhaustive::reductions::Reductions;
+    pub use crate::exhaustive::replay::Example;
+    pub use crate::exhaustive::search::{Answer, Exhaustive, Halt, Plan, Report};
+    pub use crate::exhaustive::start::{Obstacle, Start, obstacle};
     pub use crate::judge::is_limit;
     pub use crate::liveness::{Liveness, LivenessWatch, Stall};
     pub use crate::search::{half_shortened, is_at_limit, run_length};

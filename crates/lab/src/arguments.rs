@@ -1,6 +1,7 @@
 //! The command line. Help, completions and the man page are generated from these types.
 
 use clap::{Args, Parser, Subcommand};
+use explore::internal::Bound;
 use explore::{Fault, Share};
 use scenario::Language;
 use sim::Time;
@@ -215,6 +216,18 @@ pub(crate) struct Find {
     /// Number of threads [default: number of CPUs].
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
+    /// Try every order of events within bounds, instead of random runs. Without RUN, the cluster is
+    /// new and has three servers, unless a disabled rule needs other settings.
+    #[arg(long, conflicts_with_all = ["faults", "records", "seed", "shard", "jobs", "all_rules", "merge"])]
+    pub(crate) exhaustive: bool,
+    /// Search only within these bounds, such as terms=2,commands=1. Kinds: terms, crashes, commands,
+    /// heartbeats, duplicates, stalls, timeouts; those not named are 0. By default they are raised
+    /// step by step.
+    #[arg(long, value_name = "KIND=N", value_delimiter = ',', requires = "exhaustive", value_parser = bound)]
+    pub(crate) bounds: Vec<(Bound, u8)>,
+    /// Memory limit of --exhaustive in megabytes, up to 4095.
+    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = 1024, value_parser = clap::value_parser!(u16).range(1..4096))]
+    pub(crate) memory: u16,
     /// Print JSON Lines: each failing run, then a summary.
     #[arg(long)]
     pub(crate) json: bool,
@@ -375,6 +388,14 @@ fn language(code: &str) -> Result<Language, String> {
     let all =
         || Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ");
     Language::from_code(code).ok_or_else(|| format!("expected one of {}", all()))
+}
+
+fn bound(text: &str) -> Result<(Bound, u8), String> {
+    let (name, count) = text.split_once('=').ok_or("expected KIND=N, such as terms=2")?;
+    let bound = Bound::ALL.into_iter().find(|it| it.id().eq_ignore_ascii_case(name.trim()));
+    let bound =
+        bound.ok_or_else(|| format!("expected one of {}", Bound::ALL.map(Bound::id).join(", ")))?;
+    Ok((bound, count.trim().parse().map_err(|_| "expected a number from 0 to 255 after =")?))
 }
 
 #[cfg(test)]

@@ -39,6 +39,17 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     let none =
         || format!("{}: expected --with, or a line such as compare raft pre-vote on", asked.run);
     let comparison = given.transpose()?.or(scenario.teaching.comparison).ok_or_else(none)?;
+    let (before, mut after) = (scenario.script.settings, scenario.script.settings);
+    comparison
+        .change
+        .amounts(&before)
+        .into_iter()
+        .for_each(|(it, amount)| _ = it.set(&mut after, amount));
+    for id in
+        before.all().without(after.all()).iter().filter(|id| !before.start.log(*id).is_empty())
+    {
+        note!("warning: with {}, {id} and its initial log are left out", comparison.change);
+    }
     if let Some(seeds) = asked.seeds {
         say(&medians(&scenario, &comparison, seeds)?)?;
         return Ok(ExitCode::SUCCESS);

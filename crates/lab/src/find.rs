@@ -1,6 +1,7 @@
 //! `find`: searches for a short run in which a property breaks.
 
 mod campaign;
+mod exhaustive;
 mod finding;
 mod merge;
 mod report;
@@ -29,6 +30,10 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         let scenario = source.scenario()?;
         server = own::Server::of(&source, &scenario, server.as_ref())?;
         script = Some(scenario.script);
+    }
+    if asked.exhaustive {
+        let wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
+        return exhaustive::find(asked, &wanted, script, server.is_some());
     }
     let session = server.as_ref().map(own::Server::session).transpose()?;
     let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;

@@ -113,6 +113,13 @@ impl Durable {
         self.cut_in = term;
     }
 
+    /// Forgets the term of the last cut, which only matters for writes that are still in progress.
+    pub(crate) fn forget_cut(&mut self) {
+        if self.asked.is_empty() {
+            self.cut_in = Term(0);
+        }
+    }
+
     /// Records that the entries after `last` were replaced in their places. Requested writes speak of
     /// the log up to there.
     pub(crate) fn replaced_after(&mut self, last: Index) {

@@ -16,6 +16,8 @@ mod durable;
 mod election;
 mod flush;
 mod following;
+#[doc(hidden)]
+pub mod internal;
 mod landmarks;
 mod log;
 mod membership;

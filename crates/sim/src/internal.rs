@@ -1,13 +1,16 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
 pub use crate::act::setting::set;
+pub use crate::check::properties::SentVote;
+pub use crate::check::properties::monitor::Monitor;
 pub use crate::cluster::console::Stamped;
 pub use crate::cluster::manual::STEP;
 pub use crate::records::mark::is_routine;
+pub use crate::server::state::Summary;
 pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, impossible_start};
 pub use crate::table::logs::{Flaw, Logs, Vote};
 pub use crate::table::past::Reign;
-pub use crate::table::witness::Witness;
+pub use crate::table::witness::{Driver, Witness};
 
 use crate::act::{Act, SettingAct};
 use crate::check::liveness;
@@ -103,4 +106,27 @@ pub fn switches_manual(act: &Act) -> Option<bool> {
 #[must_use]
 pub fn set_manual(is_on: bool) -> Option<Act> {
     set("manual", Amount::Switch(is_on))
+}
+
+/// The history that the safety checks remember.
+#[must_use]
+pub fn monitor(world: &World) -> Monitor {
+    world.cluster.checks.monitor()
+}
+
+/// The last vote that a server sent.
+#[must_use]
+pub fn last_vote(world: &World, server: raft::NodeId) -> Option<SentVote> {
+    world.cluster.checks.last_vote(server)
+}
+
+/// Applies the settings that are not part of a node's `Config`.
+pub const fn configure(node: &mut raft::Node, settings: &crate::Settings) {
+    settings.configure(node);
+}
+
+/// The number of the current branch's actions that lie before this moment.
+#[must_use]
+pub const fn acts_done(timeline: &Timeline) -> usize {
+    timeline.acts_done()
 }

@@ -17,6 +17,7 @@ pub mod found;
 pub mod frame;
 pub mod geometry;
 mod host;
+mod inquiry;
 mod page;
 pub mod portable;
 mod route;
@@ -50,6 +51,13 @@ pub use compat::{asked, told};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::frame::answers::{Answers, EditorRow, EditorView};
+    pub use crate::frame::inquiry::{InquiryView, Offer, figure_8_title};
+    pub use crate::inquiry::worker::{InquiryNews, InquiryTask};
+    pub use crate::state::inquiry::Inquire;
+    /// The answers of an exhaustive search, in words.
+    pub mod inquiry {
+        pub use crate::inquiry::sentences::{bounds, grouped, hints, obstacle, rest, scope};
+    }
     pub use crate::frame::manual_keys::manual_key;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};

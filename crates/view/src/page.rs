@@ -9,6 +9,7 @@ use crate::stage::Telling;
 use crate::state::choice::Tool;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
+use crate::update::inquiry::FIGURE_8;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
 use raft::NodeId;
 use sim::Note;
@@ -44,8 +45,12 @@ pub struct Page {
     pub other_pinned: Option<Rc<Pinned>>,
     /// The log editor, while it is open.
     pub editor: Option<Rc<EditorView>>,
-    /// The entry that was asked about, with the answers.
-    pub asked: Option<((NodeId, usize), Rc<Answers>)>,
+    /// The entry that was asked about.
+    pub entry: Option<(NodeId, usize)>,
+    /// The What if panel, while it is open.
+    pub asked: Option<Rc<Answers>>,
+    /// True if the lesson ends with the questions about Figure 8.
+    pub asks_figure_8: bool,
     /// True if the run starts from given logs.
     pub has_initial_logs: bool,
     /// The text of the note that is being written, and the moment that it will be attached to.
@@ -106,7 +111,11 @@ impl Page {
                 .editor
                 .as_ref()
                 .and_then(|it| seldom(|| EditorView::of(store, it).map(Rc::new))),
-            asked: store.entry.map(|it| seldom(|| (it, Rc::new(Answers::of(store, it))))),
+            entry: store.entry,
+            asked: (store.asks_what_if() && !store.is_moving())
+                .then(|| seldom(|| Rc::new(Answers::of(store)))),
+            asks_figure_8: store.embedded.is_none()
+                && store.play.lesson().is_some_and(|it| it.name == Some(FIGURE_8)),
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
             sharing: Sharing {

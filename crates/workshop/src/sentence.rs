@@ -8,6 +8,7 @@ use core::fmt::Display;
 use raft::Rule;
 use scenario::{Language, Line, fill, key, say};
 use sim::Property;
+use view::internal::inquiry::grouped;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
@@ -128,13 +129,4 @@ fn unmatched_bracket(code: &str) -> Option<(Line, &'static str)> {
         },
         closes,
     ))
-}
-
-/// `3,412`.
-fn grouped(count: usize) -> String {
-    if count < 1_000 {
-        count.to_string()
-    } else {
-        format!("{},{:03}", count / 1_000, count % 1_000)
-    }
 }

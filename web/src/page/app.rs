@@ -78,6 +78,8 @@ pub(crate) struct App {
     pub(super) host: Option<Host>,
     /// The threads of a search.
     pub(super) threads: Option<Threads>,
+    /// The thread of an exhaustive search.
+    pub(super) inquiry: Option<crate::workers::Pool>,
     /// Reads the log again while it grows.
     pub(super) follower: Option<Follower>,
     /// The moving picture that is to be shared.
@@ -116,6 +118,7 @@ impl Component for App {
             watch: None,
             host,
             threads: None,
+            inquiry: None,
             follower: None,
             film: Drawn::default(),
         }
@@ -134,7 +137,8 @@ impl Component for App {
                 if let (Pane::Embed, Some(host)) = (pane, &mut self.host) {
                     host.grow((size.height * ports::unit()).ceil() + FRAME_PX);
                 }
-                self.store.dispatch(Intent::LogWidth(self.sizes.logs.width as u32));
+                let effects = self.store.dispatch(Intent::LogWidth(self.sizes.logs.width as u32));
+                effects.into_iter().for_each(|effect| self.carry_out(ctx, effect, None));
                 self.tell(ctx, Msg::Columns(self.sizes.columns()).into()) || before != self.sizes
             }
             Heard::Key(event) => self.press_key(ctx, &event),

@@ -2,7 +2,7 @@
 
 use super::app::{AGAIN_MS, App, FOCUS_TRIES};
 use super::events::Heard;
-use crate::finder::Threads;
+use crate::finder::{self, Threads};
 use crate::logs::Follower;
 use crate::panel::{client, drawer, lesson, menu};
 use crate::{ports, whole};
@@ -10,7 +10,8 @@ use gloo_timers::callback::Timeout;
 use view::choice::Place;
 use view::finder::Task;
 use view::frame::PageFile;
-use view::internal::Effect;
+use view::intent::Intent;
+use view::internal::{Effect, InquiryTask};
 use view::msg::{Ask, Msg};
 use view::stage::Screen;
 use view::store::Request;
@@ -33,6 +34,7 @@ impl App {
         match effect {
             Effect::Request(request) => self.fulfil(ctx, request, before),
             Effect::FollowLog(does) => self.follower = does.then(|| Follower::new(&self.dispatch)),
+            Effect::Inquire(task) => self.inquire(ctx, task.as_deref()),
             Effect::Screen(screen) => {
                 self.watch = None;
                 ports::fill_screen(screen == Screen::Present);
@@ -86,6 +88,13 @@ impl App {
             move |news, ms| told.send_message(Heard::Told(Msg::Drawer(Ask::Hear(news, ms)).into()));
         let fail = move || died.send_message(Heard::ThreadDied);
         self.threads = Some(Threads::start(task, hear, fail));
+    }
+
+    #[inline(never)]
+    fn inquire(&mut self, ctx: &Context<Self>, task: Option<&InquiryTask>) {
+        let link = ctx.link().clone();
+        let tell = move |it| link.send_message(Heard::Told(Intent::Inquire(it)));
+        self.inquiry = task.map(|task| finder::inquire(task, tell));
     }
 
     /// Updates the address after this many milliseconds.

@@ -6,10 +6,12 @@ use super::notice::notice;
 use super::tabs;
 use crate::markup::html;
 use crate::panel::drawing::drawn;
-use crate::panel::editor::{LogEditor, what_if};
+use crate::panel::editor::LogEditor;
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
+use crate::panel::what_if::what_if;
 use crate::panel::why::why_line;
+use scenario::say;
 use view::choice::{Panel, Tab};
 use yew::prelude::*;
 
@@ -47,10 +49,10 @@ impl App {
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.asked.as_ref().map(|_| "is-asked"), self.page.presents_lab.then_some("is-enlarged"))}>
+                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.asked.as_ref().map(|_| "is-asked"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}>
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
-                    { tabs::tabs(frame, self.page.pending.is_some(), &self.dispatch) }
+                    { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
                     <div class="column story">
                         { self.panel(Panel::Tab(Tab::Roles)) }
                         { self.panel(Panel::Tab(Tab::Logs)) }
@@ -59,7 +61,7 @@ impl App {
                     { self.other_panels() }
                     <div class="column talk">
                         { self.panel(Panel::Tab(Tab::Lesson)) }
-                        { for self.page.asked.as_ref().map(|(_, answers)| what_if(answers, language, &self.dispatch)) }
+                        { for self.page.asked.as_ref().map(|answers| what_if(answers, language, &self.dispatch)) }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }
@@ -75,5 +77,12 @@ impl App {
                 </p>
             </>
         }
+    }
+
+    /// The name of the panel that has the tab of Why, if another one does.
+    fn instead_of_why(&self) -> Option<&'static str> {
+        let language = self.page.frame.language;
+        let what_if = self.page.asked.as_ref().map(|_| say!(language, "table-what-if"));
+        what_if.or_else(|| self.page.pending.as_ref().map(|_| say!(language, "pending-tab")))
     }
 }

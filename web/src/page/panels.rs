@@ -54,6 +54,7 @@ impl App {
                         fits_stage: self.page.annex.fits_stage,
                         is_presented: self.page.presents_lab,
                         has_initial_logs: self.page.has_initial_logs && frame.embed.is_none(),
+                        asks_figure_8: self.page.asks_figure_8,
                         pinned: self.page.pinned.clone(),
                     },
                 )
@@ -93,7 +94,7 @@ impl App {
                     && !frame.is_log
                     && frame.embed.is_none()
                     && !page.annex.is_foreign,
-                asked: page.asked.as_ref().filter(|_| !is_other).map(|it| it.0),
+                asked: page.entry.filter(|_| !is_other),
                 table: if is_other { &page.other_table } else { &page.table }.clone(),
                 pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
                 logs,

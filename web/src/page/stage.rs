@@ -47,6 +47,7 @@ impl App {
                         if !telling.status.is_empty() {
                             <p class="telling-status">{ &telling.status }</p>
                         }
+                        if lesson.is_last && self.page.asks_figure_8 { { crate::panel::what_if::figure_8(language, dispatch) } }
                         { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div class="telling-turn">

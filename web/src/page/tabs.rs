@@ -10,8 +10,9 @@ use view::frame::Frame;
 use view::msg::Msg;
 use yew::prelude::*;
 
-/// The row of names. Where there is room for all panels, it is not drawn.
-pub(crate) fn tabs(frame: &Frame, is_manual: bool, dispatch: &Dispatch) -> Html {
+/// The row of names. Where there is room for all panels, it is not drawn. `why` names the panel that
+/// replaces Why.
+pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
     let (shown, language, is_looking) = (frame.tab, frame.language, frame.is_looking);
     let selection = frame.inspector.as_ref().map(|inspector| {
         let name = inspector.server.map(|id| id.to_string());
@@ -21,7 +22,7 @@ pub(crate) fn tabs(frame: &Frame, is_manual: bool, dispatch: &Dispatch) -> Html 
     let tab = |tab: &Tab| {
         let tab = *tab;
         let (class, name) = (classes!("tab", class(tab)), language.part("panel", tab.id(), 0));
-        let name = if is_manual && tab == Tab::Why { say!(language, "pending-tab") } else { name };
+        let name = why.filter(|_| tab == Tab::Why).unwrap_or(name);
         html! {
             <button key={name} {class} aria-current={(tab == shown).then_some("true")}
                 onclick={tells(dispatch, Msg::Show(tab))}>{ name }</button>

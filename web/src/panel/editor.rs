@@ -1,8 +1,9 @@
-//! The log editor, and the answers about a server and an entry.
+//! The log editor.
 
-use super::button::{button, sign_button, tells};
+use super::button::{button, tells};
 use super::drawing::Drawing;
 use super::term_class;
+use super::what_if::answers;
 use crate::dispatch::Dispatch;
 use crate::markup::html;
 use raft::{NodeId, Term};
@@ -11,56 +12,13 @@ use sim::InitialLogs;
 use std::rc::Rc;
 use view::geometry::{Ring, Round, Size, path};
 use view::intent::Intent;
-use view::internal::{Answers, Claim, Edit, EditorRow, EditorView, PRESETS};
+use view::internal::{Claim, Edit, EditorRow, EditorView, PRESETS};
 use view::words::Language;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The name of the table.
 pub(crate) const GRID: &str = "log-grid";
-
-/// The answers, each with the button that plays it.
-fn answers(answers: &Answers, language: Language, dispatch: &Dispatch) -> Html {
-    let answer = |answer: &Option<(String, bool)>, claim: Claim| {
-        html! {
-            if let Some((text, has_run)) = answer {
-                <p key={text.clone()}>
-                    { text }{ " " }
-                    if *has_run { { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) } }
-                </p>
-            }
-        }
-    };
-    let vote = |(is_granted, servers, reason): &(bool, String, &'static str)| {
-        html! {
-            <li key={format!("{servers}{reason}")} class={is_granted.then_some("is-granted")}>
-                <b translate="no">{ if *is_granted { "✓ " } else { "✕ " } }{ servers }</b>{ " " }<span class="hint">{ *reason }</span>
-            </li>
-        }
-    };
-    html! {
-        <div class="answers-of-logs" tabindex="0" role="group" aria-label={say!(language, "table-what-if")}>
-            { answer(&answers.fate, Claim::Lost) }
-            { answer(&answers.election, Claim::Elected) }
-            <ul>{ for answers.votes.iter().map(vote) }</ul>
-            if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
-        </div>
-    }
-}
-
-/// The panel with the answers about an entry of a run.
-#[inline(never)]
-pub(crate) fn what_if(all: &Answers, language: Language, dispatch: &Dispatch) -> Html {
-    html! {
-        <section class="panel what-if" aria-label={say!(language, "table-what-if")} aria-live="polite">
-            <div class="panel-head">
-                <h2>{ say!(language, "table-what-if") }</h2>
-                { sign_button("plain icon small", say!(language, "close"), "×", Intent::Edit(Edit::Close), dispatch) }
-            </div>
-            { answers(all, language, dispatch) }
-        </section>
-    }
-}
 
 /// The editor, in the place of all panels.
 #[derive(PartialEq)]

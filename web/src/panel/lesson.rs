@@ -37,6 +37,8 @@ pub(crate) struct Lesson {
     pub(crate) is_presented: bool,
     /// True if the run starts from given logs, which the last note offers to edit.
     pub(crate) has_initial_logs: bool,
+    /// True if the last note offers the questions about Figure 8.
+    pub(crate) asks_figure_8: bool,
     /// The pinned values, for screens on which the log table is another tab.
     pub(crate) pinned: Option<Rc<Pinned>>,
 }
@@ -52,6 +54,7 @@ impl Drawing for Lesson {
             exercise,
             is_presented,
             has_initial_logs,
+            asks_figure_8,
             pinned,
         } = self;
         let tell = |msg: Msg| tells(dispatch, msg);
@@ -90,6 +93,7 @@ impl Drawing for Lesson {
                     if lesson.is_last && *has_initial_logs {
                         <p>{ button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }</p>
                     }
+                    if lesson.is_last && *asks_figure_8 { { super::what_if::figure_8(*language, dispatch) } }
                     { write_it(lesson, exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
                 </div>

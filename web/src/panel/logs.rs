@@ -17,7 +17,7 @@ use sim::Standing;
 use std::rc::Rc;
 use view::frame::{self, Cell, Concern, LogRow};
 use view::intent::Intent;
-use view::internal::{Edit, Pinned, PinnedVariable, Table};
+use view::internal::{Edit, Inquire, Pinned, PinnedVariable, Table};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -87,7 +87,10 @@ impl Drawing for Logs {
                     if table.is_crowded {
                         { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
                     }
-                    if *can_ask { { button("small edit", say!(language, "table-edit"), Intent::Edit(Edit::Open), dispatch) } }
+                    if *can_ask {
+                        { button("small edit", say!(language, "table-what-if"), Intent::Inquire(Inquire::Open), dispatch) }
+                        { button("small edit", say!(language, "table-edit"), Intent::Edit(Edit::Open), dispatch) }
+                    }
                     if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }
                 </div>
                 <div data-name={TABLE} class="log-scroll" tabindex="0" role="group" aria-label={say!(language, "panel.logs")}>

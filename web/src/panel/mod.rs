@@ -34,6 +34,7 @@ pub(crate) mod sign;
 mod status;
 pub(crate) mod text;
 pub(crate) mod timeline;
+pub(crate) mod what_if;
 pub(crate) mod why;
 pub(crate) mod word;
 

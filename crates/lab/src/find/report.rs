@@ -111,7 +111,7 @@ pub(super) fn summary(result: &Result, jobs: usize) -> String {
     })
 }
 
-fn json(value: &impl Serialize) -> String {
+pub(super) fn json(value: &impl Serialize) -> String {
     // Texts and numbers can always be written as JSON.
     serde_json::to_string(value).unwrap_or_default() + "\n"
 }

@@ -410,3 +410,35 @@ fn analyze_answers_or_says_that_it_cannot() {
     assert_eq!(lab(&["analyze", "-"], "raft-scenario 1\nlog S9 1\n").0, 2);
     assert_eq!(lab(&["find", "-"], "raft-scenario 1\nlog S1 2 1\n").0, 2);
 }
+
+#[test]
+fn the_exhaustive_search_has_three_answers_and_names_what_it_lacks() {
+    let find = |more: &[&str], input| lab(&[&["find", "--exhaustive"], more].concat(), input);
+    let (code, scenario, _) = find(&["--off", "has-entries", "--seconds", "600"], "");
+    assert_eq!((code, lab(&["check", "-"], &scenario).0), (1, 0), "{scenario}");
+    let from_moment = ["-", "--at", "400ms", "--off", "has-entries", "--seconds", "600"];
+    let (code, scenario, _) = find(&from_moment, GOOD);
+    assert_eq!((code, lab(&["check", "-"], &scenario).0), (1, 0), "{scenario}");
+    for (more, answer) in [
+        (["--bounds", "terms=2", "--seconds", "600"], r#""answer":"none""#),
+        (["--bounds", "terms=9", "--memory", "1"], r#""answer":"not finished""#),
+    ] {
+        let (code, json, _) = find(&[&more[..], &["--json"]].concat(), "");
+        assert!(code == 0 && json.contains(answer), "{json}");
+    }
+    for (more, expected) in
+        [(["--off", "drops-log"], "random search"), (["--bounds", "term=1"], "terms")]
+    {
+        let (code, _, error) = find(&more, "");
+        assert!(code == 2 && error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn initial_logs_are_not_left_out_or_misnamed_in_silence() {
+    let logs = "raft-scenario 1\nservers 5\nlog S5 1\nterm S5 1\n";
+    let (code, _, warning) = lab(&["compare", "-", "--with", "servers 3"], logs);
+    assert!(code == 0 && warning.contains("S5 and its initial log"), "{warning}");
+    let (_, _, error) = lab(&["run", "-"], "raft-scenario 1\nrules off leader-noop\n");
+    assert!(error.contains("raft leader-noop off"), "{error}");
+}

@@ -60,6 +60,10 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub entry: Option<(u8, usize)>,
+    /// True if the What if panel has searched for a violation.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub searches: bool,
 }
 
 /// A branch, as a link to its end.
@@ -112,6 +116,7 @@ impl Playback {
             note: None,
             table: None,
             entry: None,
+            searches: false,
         }
     }
 

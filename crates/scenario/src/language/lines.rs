@@ -192,6 +192,7 @@ static KINDS: &[(&str, Line)] = &[
     ("nothing-found", line("nothing-found.election.later")),
     ("find-share", line("find-share.never")),
     ("cause", line("cause.not-on-disk")),
+    ("bound", line("bound.terms")),
     ("unread", line("unread.print")),
     ("word", line("word.leader")),
 ];

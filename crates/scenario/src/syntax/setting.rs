@@ -129,7 +129,19 @@ fn rules(words: &mut Words<'_>) -> Result<RuleSet, ParseError> {
     let names: Vec<(&str, Rule)> = can_be_off.map(|rule| (rule.id(), *rule)).collect();
     let mut rules = RuleSet::NONE;
     while rules.is_empty() || words.peek().is_some() {
-        rules = rules.with(words.choice(&names, Some(phrase!("wants-rule")))?);
+        // Some mechanisms have a rule's name and a switch of their own.
+        let name = words.peek().map(|it| alloc::format!("raft {}", it.text.to_ascii_lowercase()));
+        let switch = name.filter(|name| {
+            Setting::ALL.iter().any(|it| it.name == name && matches!(it.unsaid, Amount::Switch(_)))
+        });
+        let rule =
+            words.choice(&names, Some(phrase!("wants-rule"))).map_err(|error| match switch {
+                Some(name) => {
+                    error.with_hint(phrase!("hint-similar", word = alloc::format!("{name} off")))
+                }
+                None => error,
+            });
+        rules = rules.with(rule?);
     }
     Ok(rules)
 }

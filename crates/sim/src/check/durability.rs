@@ -36,6 +36,11 @@ impl Durability {
     }
 }
 
+/// True if these servers are enough to keep a committed entry.
+pub(super) fn is_majority(configuration: &Configuration, holders: NodeSet) -> bool {
+    configuration.vote_result(holders, NodeSet::EMPTY) == VoteResult::Won
+}
+
 /// True if this disk has the entry, and all earlier ones intact.
 fn keeps(server: &Server, checks: &Checks, index: Index, term: Term) -> bool {
     let is_sound = server.disk.corrupt().is_none_or(|corrupt| index < corrupt);
@@ -54,8 +59,7 @@ impl Durability {
     ) {
         let holders = servers.iter().filter(|server| keeps(server, checks, last, term));
         let holders = holders.map(|server| server.node.id()).collect();
-        let agreed = self.configuration.vote_result(holders, NodeSet::EMPTY);
-        let is_short = agreed != VoteResult::Won;
+        let is_short = !is_majority(&self.configuration, holders);
         let (index, of_term) = self.acknowledged;
         let has = |server: &Server| {
             checks.holds(server.node.log(), index, of_term) || keeps(server, checks, index, of_term)

@@ -6,7 +6,7 @@ use crate::server::standing::Standing;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
-use raft::{Body, Chunked, Entries, Index, Log, LogPosition, Message, NodeId, Payload, Term};
+use raft::{Body, Chunked, Entries, Index, Log, LogPosition, Message, Node, NodeId, Payload, Term};
 
 /// A property that must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -142,7 +142,7 @@ pub struct Violation {
 }
 
 /// An unbroken run of entries of one term, as some server first wrote them.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Stretch {
     term: Term,
     first: Index,
@@ -152,7 +152,7 @@ struct Stretch {
 }
 
 /// A committed entry, and the term in which the first server learned of the commit.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Committed {
     term: Term,
     /// The operation. In Paxos, a later leader writes the same one again in its own term.
@@ -198,6 +198,46 @@ fn broken_between(before: &Summary, after: &Summary) -> impl Iterator<Item = (Pr
     ]
     .into_iter()
     .filter_map(|(is_broken, property, index)| is_broken.then_some((property, index)))
+}
+
+/// A term, and the candidate that a server voted for in it.
+pub type SentVote = (Term, NodeId);
+
+/// The vote that a message gives. A request for votes is a vote for its sender.
+fn vote_in(Message { from: server, to, term, body }: &Message) -> Option<SentVote> {
+    let candidate = match body {
+        Body::RequestVoteRequest { .. } | Body::PaxosVoteRequest { .. } => *server,
+        Body::RequestVoteResponse { granted: true }
+        | Body::PaxosVoteResponse { granted: true, .. } => *to,
+        Body::RequestVoteResponse { granted: false }
+        | Body::PaxosVoteResponse { granted: false, .. }
+        | Body::AppendEntriesRequest { .. }
+        | Body::AppendEntriesResponse { .. }
+        | Body::ReadIndexRequest { .. }
+        | Body::ReadIndexResponse { .. }
+        | Body::PreVoteRequest { .. }
+        | Body::PreVoteResponse { .. }
+        | Body::InstallSnapshotRequest { .. }
+        | Body::InstallSnapshotResponse { .. }
+        | Body::TimeoutNow => return None,
+    };
+    Some((*term, candidate))
+}
+
+/// The violation, if a vote contradicts the last one that the server sent.
+fn second_vote(
+    server: NodeId,
+    last: Option<SentVote>,
+    (term, candidate): SentVote,
+) -> Option<Violation> {
+    let (property, other) = (Property::OneVotePerTerm, Some(candidate));
+    last.filter(|(in_term, first)| *in_term == term && *first != candidate).map(|_| Violation {
+        property,
+        server,
+        other,
+        term,
+        index: Index::ZERO,
+    })
 }
 
 fn place(index: Index) -> usize {
@@ -267,16 +307,15 @@ impl Checks {
         within.next()
     }
 
-    /// `server` writes `entries` after `previous`.
+    /// `node` writes `entries` after `previous`.
     pub(crate) fn on_write(
         &mut self,
         before: &Summary,
-        server: &Server,
+        node: &Node,
         previous: Index,
         entries: &Entries,
         broken: &mut Vec<Violation>,
     ) {
-        let node = server.node();
         let violation = |property, index| Violation {
             property,
             server: node.id(),
@@ -326,34 +365,10 @@ impl Checks {
         true
     }
 
-    /// A server sends `message`: its own request for votes is a vote for itself.
+    /// A server sends `message`.
     pub(crate) fn on_sent(&mut self, message: &Message, broken: &mut Vec<Violation>) {
-        let Message { from: server, to, term, body } = message;
-        let candidate = match body {
-            Body::RequestVoteRequest { .. } | Body::PaxosVoteRequest { .. } => *server,
-            Body::RequestVoteResponse { granted: true }
-            | Body::PaxosVoteResponse { granted: true, .. } => *to,
-            Body::RequestVoteResponse { granted: false }
-            | Body::PaxosVoteResponse { granted: false, .. }
-            | Body::AppendEntriesRequest { .. }
-            | Body::AppendEntriesResponse { .. }
-            | Body::ReadIndexRequest { .. }
-            | Body::ReadIndexResponse { .. }
-            | Body::PreVoteRequest { .. }
-            | Body::PreVoteResponse { .. }
-            | Body::InstallSnapshotRequest { .. }
-            | Body::InstallSnapshotResponse { .. }
-            | Body::TimeoutNow => return,
-        };
-        let last = self.votes.insert(*server, (*term, candidate));
-        if last.is_some_and(|(in_term, other)| in_term == *term && other != candidate) {
-            broken.push(Violation {
-                property: Property::OneVotePerTerm,
-                server: *server,
-                other: Some(candidate),
-                term: *term,
-                index: Index::ZERO,
-            });
+        if let Some(vote) = vote_in(message) {
+            broken.extend(second_vote(message.from, self.votes.insert(message.from, vote), vote));
         }
     }
 
@@ -366,11 +381,19 @@ impl Checks {
         broken: &mut Vec<Violation>,
     ) {
         let after = server.summary();
-        if *before == after {
-            return;
+        if *before != after {
+            self.on_change((before, &after), server.node(), others, broken);
         }
-        let node = server.node();
-        for (property, index) in broken_between(before, &after) {
+    }
+
+    fn on_change(
+        &mut self,
+        (before, after): (&Summary, &Summary),
+        node: &Node,
+        others: &[Server],
+        broken: &mut Vec<Violation>,
+    ) {
+        for (property, index) in broken_between(before, after) {
             let (server, term) = (node.id(), after.term);
             broken.push(Violation { property, server, other: None, term, index });
         }
@@ -383,7 +406,7 @@ impl Checks {
         let mut index = before.applied.max(node.log().compacted().index.previous());
         while index < after.applied {
             index = index.next();
-            self.on_applied(server, index, others, broken);
+            self.on_applied(node, index, others, broken);
         }
     }
 
@@ -401,19 +424,23 @@ impl Checks {
             self.look_at_paxos_leader(leader, term, log, broken);
             return;
         }
-        // Log Matching makes the last committed entry speak for all before it.
+        if let Some((index, by)) = self.missing(term, log) {
+            let (property, other) = (Property::LeaderCompleteness, Some(by));
+            broken.push(Violation { property, server: leader, other, term, index });
+        }
+    }
+
+    /// The committed entry that a leader of this term lacks, and the server that committed it. Log Matching makes
+    /// the last entry that was committed in an earlier term speak for all before it.
+    fn missing(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
         let mut last = self.committed_through();
         while let Some(committed) = self.committed.get(place(last)).filter(|_| Index::ZERO < last) {
             if committed.learned_in < term {
-                if !log.holds(last, committed.term) {
-                    let property = Property::LeaderCompleteness;
-                    let other = Some(committed.by);
-                    broken.push(Violation { property, server: leader, other, term, index: last });
-                }
-                break;
+                return (!log.holds(last, committed.term)).then_some((last, committed.by));
             }
             last = last.previous();
         }
+        None
     }
 
     /// In Paxos no entry speaks for those before it.
@@ -433,16 +460,16 @@ impl Checks {
         }
     }
 
-    /// `server` learned that its entry at `index` is committed, and applied it.
+    /// `node` learned that its entry at `index` is committed, and applied it.
     fn on_applied(
         &mut self,
-        server: &Server,
+        node: &Node,
         index: Index,
         others: &[Server],
         broken: &mut Vec<Violation>,
     ) {
-        let (by, learned_in) = (server.node().id(), server.node().current_term());
-        let log = server.node().log();
+        let (by, learned_in) = (node.id(), node.current_term());
+        let log = node.log();
         let Some(term) = log.term_at(index) else { return };
         if let Some(known) = self.committed.get(place(index)) {
             let is_same =
@@ -475,5 +502,6 @@ impl Checks {
     }
 }
 
+pub(crate) mod monitor;
 #[cfg(test)]
 mod tests;

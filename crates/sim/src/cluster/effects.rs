@@ -51,9 +51,7 @@ impl Cluster {
         let before = server.summary();
         let now = server.clock.shows(self.now);
         let mut output = core::mem::take(&mut self.output);
-        server.node.repair_losses(self.settings.repairs_losses);
-        server.node.use_noop(self.settings.leader_noop);
-        server.node.track_every_vote(0 < self.settings.revision);
+        self.settings.configure(&mut server.node);
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {
                 let (note, memory) = (results.note.take(), &mut running.memory);
@@ -328,7 +326,8 @@ impl Cluster {
         let Some(place) = self.place(id) else { return };
         let Some(server) = self.servers.get_mut(place) else { return };
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
-            self.checks.on_write(before, server, *previous, entries, &mut followed.violations);
+            let broken = &mut followed.violations;
+            self.checks.on_write(before, &server.node, *previous, entries, broken);
             server.tally.appends(*previous, entries.len(), self.now);
         }
         server.disk.push(write_id, write, self.now);

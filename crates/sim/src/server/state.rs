@@ -189,9 +189,27 @@ impl Server {
     }
 
     pub(crate) fn summary(&self) -> Summary {
-        let node = &self.node;
-        Summary {
-            standing: self.standing(),
+        Summary { standing: self.standing(), ..Summary::of(&self.node) }
+    }
+}
+
+/// The values that are compared before and after each step of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Summary {
+    pub(crate) standing: Standing,
+    pub(crate) term: Term,
+    pub(crate) voted_for: Option<NodeId>,
+    pub(crate) commit: Index,
+    pub(crate) applied: Index,
+    pub(crate) last: Index,
+}
+
+impl Summary {
+    /// The summary of a server that is up.
+    #[must_use]
+    pub fn of(node: &Node) -> Self {
+        Self {
+            standing: Standing::from(node),
             term: node.current_term(),
             voted_for: node.voted_for(),
             commit: node.commit_index(),
@@ -199,15 +217,4 @@ impl Server {
             last: node.log().last_index(),
         }
     }
-}
-
-/// The values that are compared before and after each step of a server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Summary {
-    pub(crate) standing: Standing,
-    pub(crate) term: Term,
-    pub(crate) voted_for: Option<NodeId>,
-    pub(crate) commit: Index,
-    pub(crate) applied: Index,
-    pub(crate) last: Index,
 }

@@ -78,6 +78,13 @@ impl Default for Settings {
 }
 
 impl Settings {
+    /// Applies the settings that are not part of a node's `Config`.
+    pub(crate) const fn configure(&self, node: &mut raft::Node) {
+        node.repair_losses(self.repairs_losses);
+        node.use_noop(self.leader_noop);
+        node.track_every_vote(0 < self.revision);
+    }
+
     /// All servers.
     #[must_use]
     pub fn all(&self) -> NodeSet {

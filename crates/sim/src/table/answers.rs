@@ -3,7 +3,7 @@
 use super::logs::{Flaw, Logs, common};
 use super::past::Reign;
 use super::witness::{Driver, Witness};
-use crate::act::{Act, DiskAct, ServerAct, SettingAct};
+use crate::act::{Act, DiskAct, MessageAct, ServerAct, SettingAct, Several};
 use crate::play::run::Script;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
@@ -14,6 +14,7 @@ use crate::settings::setting::Amount;
 use crate::settings::values::Settings;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+use core::cell::OnceCell;
 use raft::{Index, NodeId};
 
 /// The answer to "can these logs occur?".
@@ -65,6 +66,7 @@ pub struct Question<'a> {
     timeline: &'a Timeline,
     /// The logs.
     pub logs: Logs,
+    doubt: OnceCell<Option<Unsupported>>,
 }
 
 fn logs_of(world: &World) -> Logs {
@@ -92,12 +94,19 @@ fn history(
     if reached < highest {
         return Err(Flaw::NoMajority(highest));
     }
-    let are_stated =
-        settings.start.is_empty() || servers.iter().any(|id| settings.start.term(id).is_some());
-    if are_stated && history.iter().flatten().any(|it| reached < it.term) {
-        return logs.history_until(reached).map_err(|_| Flaw::NeedsLaterTerm(reached));
+    let limits = limits(logs, settings, term);
+    let needs_later =
+        settings.start.is_empty() && history.iter().flatten().any(|it| reached < it.term);
+    if needs_later || !limits.is_empty() {
+        return logs.history_until(reached, &limits).map_err(|_| Flaw::NeedsLaterTerm(reached));
     }
     Ok(history)
+}
+
+/// The `currentTerm` of each server if the table states one; otherwise nothing.
+fn limits(logs: &Logs, settings: &Settings, term: impl Fn(NodeId) -> u64) -> Vec<u64> {
+    let are_stated = logs.servers().iter().any(|id| settings.start.term(id).is_some());
+    logs.servers().iter().filter(|_| are_stated).map(term).collect()
 }
 
 /// The initial logs of a run and their flaw, if they cannot occur.
@@ -134,13 +143,17 @@ impl<'a> Question<'a> {
         ];
         match reasons.into_iter().find(|(is_so, _)| *is_so) {
             Some((_, reason)) => Err(reason),
-            None => Ok(Self { timeline, logs: logs_of(world) }),
+            None => Ok(Self { timeline, logs: logs_of(world), doubt: OnceCell::new() }),
         }
     }
 
     /// The reason why Raft's guarantees do not hold in this run, if there is one.
     #[must_use]
     pub fn doubt(&self) -> Option<Unsupported> {
+        *self.doubt.get_or_init(|| self.first_doubt())
+    }
+
+    fn first_doubt(&self) -> Option<Unsupported> {
         let (timeline, settings) = (self.timeline, &self.timeline.branch().script().settings);
         let markers = timeline
             .branch()
@@ -190,8 +203,12 @@ impl<'a> Question<'a> {
             };
             let mut driver =
                 Driver::new(World::new(settings, 0), Script { settings, ..Script::default() }, 0)?;
+            driver.limits = limits(&self.logs, world.settings(), term);
             driver.play(&history)?;
-            (logs_of(&driver.world) == self.logs && driver.world.broken().is_empty())
+            // Timeouts can raise any term afterwards.
+            let mut terms = driver.world.servers().iter().zip(&driver.limits);
+            let are_within = terms.all(|(it, limit)| it.node().current_term().0 <= *limit);
+            (are_within && logs_of(&driver.world) == self.logs && driver.world.broken().is_empty())
                 .then_some(driver.witness)
         });
         replayed.map_or(Occurrence::Unknown, |it| Occurrence::Possible(Box::new(it)))
@@ -239,10 +256,8 @@ impl<'a> Question<'a> {
     }
 
     fn driver(&self) -> Option<Driver> {
-        let mut script = self.timeline.branch().script().clone();
-        script.acts.truncate(self.timeline.acts_done());
-        let mut driver =
-            Driver::new(self.timeline.world().clone(), script, self.timeline.moment().1)?;
+        let mut driver = Driver::at(self.timeline)?;
+        driver.step(MessageAct::DropAll(Several::All));
         driver.recover();
         Some(driver)
     }

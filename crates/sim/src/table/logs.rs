@@ -136,13 +136,6 @@ impl Logs {
         }
     }
 
-    /// For each server, the number of its entries that cannot be lost.
-    #[must_use]
-    pub fn safe_lengths(&self) -> Vec<usize> {
-        let prefix = self.safe_prefix();
-        self.0.iter().map(|log| common(log, prefix)).collect()
-    }
-
     /// A flaw that shows in one log or in two.
     pub(super) fn flaw(&self) -> Option<Flaw> {
         let servers = self.servers();

@@ -6,7 +6,7 @@
 
 use super::logs::{Flaw, Logs, key, row};
 use alloc::vec::Vec;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 
 /// The work of one leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +35,9 @@ enum Failure {
 }
 
 #[derive(Default)]
-struct Search {
+struct Search<'a> {
+    /// For each server, the last term in which it can vote or receive entries. Empty if there is no limit.
+    limits: &'a [u64],
     /// True if a leader may have won through an entry that was overwritten later. A history that is found so
     /// proves nothing, but a failure proves that there is none.
     is_lenient: bool,
@@ -50,11 +52,16 @@ impl Logs {
     /// # Errors
     /// The reason why there is none.
     pub fn history(&self) -> Result<Option<Vec<Reign>>, Flaw> {
-        self.history_until(u64::MAX)
+        self.history_until(u64::MAX, &[])
     }
 
-    /// The same, with no leader after this term or that of the last entry.
-    pub(super) fn history_until(&self, term: u64) -> Result<Option<Vec<Reign>>, Flaw> {
+    /// The same, with no leader after this term or that of the last entry, and with no server past its limit. The
+    /// limits can only make the answer unknown.
+    pub(super) fn history_until(
+        &self,
+        term: u64,
+        limits: &[u64],
+    ) -> Result<Option<Vec<Reign>>, Flaw> {
         if let Some(flaw) = self.flaw() {
             return Err(flaw);
         }
@@ -65,7 +72,7 @@ impl Logs {
         // Each leader after the last entry empties a log, so more of them than servers cannot help.
         let highest = self.highest();
         let last = term.clamp(highest, highest + self.0.len() as u64);
-        let mut search = Search::default();
+        let mut search = Search { limits, ..Search::default() };
         for term in highest..=last {
             match search.undo_from(self, term, false) {
                 Ok(history) => return Ok(Some(history)),
@@ -79,12 +86,25 @@ impl Logs {
         }
     }
 
-    /// The servers other than the leader whose logs are not empty and a prefix of the leader's.
-    fn copies_of(&self, leader: NodeId) -> Vec<(NodeId, usize)> {
+    /// The present servers other than the leader whose logs are not empty and a prefix of the leader's.
+    fn copies_of(&self, leader: NodeId, present: NodeSet) -> Vec<(NodeId, usize)> {
         let is_copy = |id: &NodeId| {
             *id != leader && !self.of(*id).is_empty() && self.of(leader).starts_with(self.of(*id))
         };
-        self.servers().iter().filter(is_copy).map(|id| (id, self.of(id).len())).collect()
+        present.iter().filter(is_copy).map(|id| (id, self.of(id).len())).collect()
+    }
+
+    /// The servers whose limits allow this term.
+    fn present(&self, term: u64, limits: &[u64]) -> NodeSet {
+        self.servers()
+            .iter()
+            .filter(|id| limits.get(row(*id)).is_none_or(|it| term <= *it))
+            .collect()
+    }
+
+    /// True if a present server gets a majority from the present ones.
+    fn can_win_among(&self, id: NodeId, present: NodeSet) -> bool {
+        present.contains(id) && self.servers().majority() <= self.voters(id).and(present).len()
     }
 
     /// True if no other log extends this one, and no lower server has the same.
@@ -97,7 +117,7 @@ impl Logs {
     }
 }
 
-impl Search {
+impl Search<'_> {
     /// Undoes the terms from `term` down. `has_emptied` is true if a later term has emptied a log.
     fn undo_from(
         &mut self,
@@ -110,7 +130,7 @@ impl Search {
             logs.servers().iter().max_by_key(|id| (key(logs.of(*id)), core::cmp::Reverse(*id)));
         let Some(last) = last.filter(|_| 0 < highest) else { return Ok(Vec::new()) };
         let leaders =
-            if highest < term { self.idle_leaders(logs, has_emptied) } else { Vec::new() };
+            if highest < term { self.idle_leaders(logs, term, has_emptied) } else { Vec::new() };
         if leaders.is_empty() {
             return self.undo(logs, last, highest, has_emptied);
         }
@@ -133,12 +153,15 @@ impl Search {
     }
 
     /// The leaders of a term without entries who would empty a log.
-    fn idle_leaders(&self, logs: &Logs, has_emptied: bool) -> Vec<NodeId> {
+    fn idle_leaders(&self, logs: &Logs, term: u64, has_emptied: bool) -> Vec<NodeId> {
+        let present = logs.present(term, self.limits);
         let is_unused = |term: u64| !logs.0.iter().any(|log| log.binary_search(&term).is_ok());
         let is_waived =
             self.is_lenient && has_emptied && (logs.bar().0 + 1..logs.highest()).any(is_unused);
         let helps = |id: &NodeId| {
-            logs.is_tip(*id) && !logs.copies_of(*id).is_empty() && (is_waived || logs.can_win(*id))
+            logs.is_tip(*id)
+                && !logs.copies_of(*id, present).is_empty()
+                && (is_waived || logs.can_win_among(*id, present))
         };
         logs.servers().iter().filter(helps).collect()
     }
@@ -154,11 +177,12 @@ impl Search {
         if MOST_STEPS < self.steps {
             return Err(Failure::Exhausted);
         }
-        let (copies, mut before) = (logs.copies_of(leader), logs.clone());
+        let present = logs.present(term, self.limits);
+        let (copies, mut before) = (logs.copies_of(leader, present), logs.clone());
         copies.iter().for_each(|(id, _)| before.0[row(*id)].clear());
         before.0[row(leader)].retain(|it| *it != term);
         let appends = logs.of(leader).len() - before.of(leader).len();
-        if 0 < appends && !before.can_win(leader) {
+        if 0 < appends && !before.can_win_among(leader, present) {
             return Err(Failure::At(term));
         }
         let mut history = self.undo_from(&before, term - 1, has_emptied || !copies.is_empty())?;

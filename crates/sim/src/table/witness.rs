@@ -7,6 +7,7 @@ use crate::client::request::Target;
 use crate::cluster::manual::STEP;
 use crate::network::message::MessageId;
 use crate::play::run::{Cue, Script};
+use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::server::disk::DiskState;
 use crate::server::standing::Standing;
@@ -30,9 +31,14 @@ pub struct Witness {
 }
 
 /// A world that is steered step by step.
-pub(super) struct Driver {
-    pub(super) world: World,
-    pub(super) witness: Witness,
+#[derive(Clone, Debug)]
+pub struct Driver {
+    /// The world after the steps so far.
+    pub world: World,
+    /// The run so far.
+    pub witness: Witness,
+    /// For each server, the last term of which it may learn. Empty if there is no limit.
+    pub(super) limits: Vec<u64>,
 }
 
 /// The most steps of a witness; a scenario can hold no more actions.
@@ -41,12 +47,21 @@ const MOST_STEPS: usize = 10_000;
 const MOST_TIMEOUTS: usize = 300;
 
 impl Driver {
+    /// Continues a run from its current moment.
+    #[must_use]
+    pub fn at(timeline: &Timeline) -> Option<Self> {
+        let mut script = timeline.branch().script().clone();
+        script.acts.truncate(timeline.acts_done());
+        Self::new(timeline.world().clone(), script, timeline.moment().1)
+    }
+
     /// Continues a run, whose script ends at this world, in manual mode. `after` counts the events at this time.
     pub(super) fn new(world: World, script: Script, after: u32) -> Option<Self> {
         let begins = world.now();
         let mut driver = Self {
             world,
             witness: Witness { script, begins, reigns: Vec::new(), skips_noop: false },
+            limits: Vec::new(),
         };
         if !driver.world.settings().manual {
             driver.perform(Cue { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
@@ -74,7 +89,7 @@ impl Driver {
     }
 
     /// Takes a step; none, without a change, if it is not possible.
-    fn step(&mut self, act: impl Into<Act>) -> Option<()> {
+    pub fn step(&mut self, act: impl Into<Act>) -> Option<()> {
         self.perform(Cue { at: self.world.now() + STEP, after: 0, act: act.into() })
     }
 
@@ -91,9 +106,11 @@ impl Driver {
     }
 
     /// Heals the network, and starts every server. Steps that change nothing are refused, and so left out.
-    pub(super) fn recover(&mut self) {
-        self.step(MessageAct::DropAll(Several::All));
+    pub fn recover(&mut self) {
         self.step(LinkAct::Heal());
+        if 0 < self.world.settings().link.loss_ppm {
+            set::<Act>("network loss", Amount::Share(0)).and_then(|it| self.step(it));
+        }
         for id in self.world.all().iter() {
             self.step(ServerAct::Restart(id));
             self.step(ServerAct::Resume(id));
@@ -158,6 +175,11 @@ impl Driver {
         }
         self.step(MessageAct::DropAll(Several::All));
         self.step(ServerAct::ElectionTimeout(id))?;
+        for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
+            if limit < term {
+                self.step(MessageAct::Drop(MessageId { from: id, to, number: 0 }))?;
+            }
+        }
         // Requests and replies, twice with a pre-vote.
         for _ in 0..4 {
             if !self.leads(id) {

@@ -212,3 +212,41 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
         assert!(!matches!(fate(&damaged), Fate::Safe | Fate::Committed));
     }
 }
+
+#[test]
+fn a_history_never_takes_a_server_past_its_stated_term() {
+    let mut counts = [0; 3];
+    for (servers, longest, highest) in [(3, 2, 3), (4, 1, 3), (5, 1, 3)] {
+        for table in small_tables(servers, longest, highest) {
+            for choice in 0..3_u64.pow(servers as u32) {
+                let mut settings = starting_with(&table).branch().script().settings;
+                // Each server is at its last entry's term, at the highest term, or after it.
+                let term = |(place, log): (usize, &Vec<u64>)| {
+                    let choices = [log.last().copied().unwrap_or(0), highest, highest + 1];
+                    choices[(choice / 3_u64.pow(place as u32) % 3) as usize]
+                };
+                let terms: Vec<u64> = table.iter().enumerate().map(term).collect();
+                (1..)
+                    .zip(&terms)
+                    .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(*it as u8)));
+                let timeline = Timeline::new(Script { settings, ..Script::default() });
+                match Question::of(&timeline).unwrap().occurrence() {
+                    Occurrence::Possible(witness) => {
+                        let world = replayed(&witness);
+                        let mut reached =
+                            world.servers().iter().map(|it| it.node().current_term().0);
+                        assert!(
+                            terms.iter().all(|it| reached.next() <= Some(*it)),
+                            "{table:?} {terms:?}"
+                        );
+                        counts[0] += 1;
+                    }
+                    Occurrence::Impossible(_) => counts[1] += 1,
+                    Occurrence::Unknown => counts[2] += 1,
+                }
+            }
+        }
+    }
+    println!("possible, impossible, unknown: {counts:?}");
+    assert!(counts[2] * 5 < counts[0], "{counts:?}");
+}

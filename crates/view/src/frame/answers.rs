@@ -1,10 +1,12 @@
 //! The log editor, and the answers about a server and an entry.
 
+use super::inquiry::InquiryView;
 use crate::state::editor::Editor;
 use crate::state::paste::{NoTable, Rows};
 use crate::state::store::Store;
+use explore::internal::{Goal, obstacle};
 use playback::internal::table;
-use raft::{NodeId, NodeSet};
+use raft::{Index, LogPosition, NodeId, NodeSet, Term};
 use scenario::{Language, say};
 use sim::internal::{Fate, Occurrence, Question};
 use sim::{InitialLogs, Timeline};
@@ -20,6 +22,8 @@ pub struct Answers {
     pub votes: Vec<(bool, String, &'static str)>,
     /// The reason why an answer is missing, or an assumption that does not hold yet.
     pub unsupported: Option<&'static str>,
+    /// The questions for the exhaustive search: those that the logs leave open, and the one about safety.
+    pub inquiries: Vec<InquiryView>,
 }
 
 /// The log editor.
@@ -68,21 +72,44 @@ pub struct EditorRow {
 const FEWEST_COLUMNS: usize = 8;
 
 impl Answers {
-    /// The answers about the entry that was selected in a run.
-    pub(crate) fn of(store: &Store, entry: (NodeId, usize)) -> Self {
-        match Question::of(store.timeline()) {
-            Ok(question) => Self::about(&question, entry, store.language),
-            Err(why) => Self {
-                unsupported: Some(table::unsupported(why, store.language)),
-                ..Self::default()
-            },
+    /// The answers about the moment of a run, and about the entry that was selected in it.
+    pub(crate) fn of(store: &Store) -> Self {
+        let (mut answers, mut goals) = (Self::default(), Vec::new());
+        match (store.entry, Question::of(store.timeline())) {
+            (Some((id, index)), Ok(question)) => {
+                let is_known;
+                (answers, is_known) = Self::about(&question, (id, index), store.language);
+                let term = question.logs.of(id).get(index.wrapping_sub(1)).filter(|_| !is_known);
+                let entry =
+                    term.map(|it| LogPosition { index: Index(index as u64), term: Term(*it) });
+                goals.extend(entry.map(Goal::Loss));
+                goals.extend((!question.knows_votes()).then_some(Goal::Election(id)));
+                goals.retain(|it| obstacle(store.timeline(), *it).is_none());
+                // The search's answer replaces "not known".
+                let is_searched =
+                    |it: &Goal| matches!(it, Goal::Loss(_)) && store.inquiries.of(*it).is_some();
+                answers.fate = answers.fate.filter(|_| !goals.iter().any(is_searched));
+            }
+            (Some(_), Err(why)) => {
+                answers.unsupported = Some(table::unsupported(why, store.language))
+            }
+            (None, _) => {}
         }
+        goals.push(Goal::Violation(None));
+        answers.inquiries = goals.into_iter().map(|it| InquiryView::of(store, it)).collect();
+        answers
     }
 
-    fn about(question: &Question<'_>, (id, index): (NodeId, usize), language: Language) -> Self {
-        let (logs, mut answers) = (&question.logs, Self::default());
+    /// The answers from the logs alone, and true if the entry's fate is known.
+    fn about(
+        question: &Question<'_>,
+        (id, index): (NodeId, usize),
+        language: Language,
+    ) -> (Self, bool) {
+        let (logs, mut answers, mut is_known) = (&question.logs, Self::default(), true);
         if (1..=logs.of(id).len()).contains(&index) {
             let fate = question.fate(id, index);
+            is_known = fate != Fate::Unknown;
             answers.fate = Some((
                 table::fate(question, (id, index), &fate, language),
                 matches!(fate, Fate::Lost(_)),
@@ -96,7 +123,7 @@ impl Answers {
             answers.votes = table::votes(logs, id, language);
             answers.unsupported = question.is_disrupted().then(|| say!(language, "elect-assumes"));
         }
-        answers
+        (answers, is_known)
     }
 }
 
@@ -129,7 +156,7 @@ impl EditorView {
             answers: if is_possible == Some(false) {
                 Answers::default()
             } else {
-                Answers::about(&question, editor.cursor, language)
+                Answers::about(&question, editor.cursor, language).0
             },
             can_undo: !editor.undo.is_empty(),
             text: editor.text.clone(),

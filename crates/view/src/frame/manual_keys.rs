@@ -2,6 +2,7 @@
 
 use super::pending::{Pending, oldest_first};
 use crate::state::editor::Edit;
+use crate::state::inquiry::Inquire;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -29,7 +30,10 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
     let (is_manual, selected) = (store.play.is_manual(), store.selected.message());
     let act = match key {
         "L" => return Some(Intent::Edit(Edit::Open)),
-        "Escape" if store.entry.is_some() => return Some(Intent::Edit(Edit::Close)),
+        "Escape" if store.asks_what_if() => return Some(Intent::Edit(Edit::Close)),
+        "q" if store.entry.is_none() && store.selected.server().is_none() => {
+            return Some(Intent::Inquire(Inquire::Open));
+        }
         // The last entry of the selected server, and then each one before it.
         "q" => {
             let (id, index) = store.entry.map(|(id, index)| (id, index - 1)).or_else(|| {

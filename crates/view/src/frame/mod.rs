@@ -15,6 +15,7 @@ mod drawer;
 mod embed;
 mod find;
 mod header;
+pub(crate) mod inquiry;
 mod inspector;
 pub mod keys;
 mod lamps;

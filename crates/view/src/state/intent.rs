@@ -2,6 +2,7 @@
 //! exhaustive and released.
 
 use crate::state::editor::Edit;
+use crate::state::inquiry::Inquire;
 use crate::state::load::Load;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
@@ -70,6 +71,9 @@ pub enum Intent {
     /// Edit the logs, or ask about an entry.
     #[doc(hidden)]
     Edit(Edit),
+    /// A message about an exhaustive search.
+    #[doc(hidden)]
+    Inquire(Inquire),
 }
 
 impl From<Msg> for Intent {

@@ -2,6 +2,7 @@
 
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::editor::Edit;
+use crate::state::inquiry::Inquire;
 use crate::state::intent::Intent;
 use crate::state::msg::{Ask, LessonAsk, Msg};
 
@@ -38,6 +39,7 @@ impl Intent {
                 | Self::Pin(_)
                 | Self::PinSelected
                 | Self::Edit(_)
+                | Self::Inquire(Inquire::Open | Inquire::Start(_))
         )
     }
 
@@ -51,6 +53,7 @@ impl Intent {
                 | Self::LogWidth(_)
                 | Self::Screen(_)
                 | Self::Load(_)
+                | Self::Inquire(Inquire::Hear(..))
         )
     }
 
@@ -77,7 +80,10 @@ impl Intent {
             | Self::TypeNote(_)
             | Self::ShareInLab(_) => Kind::Run,
             Self::Edit(Edit::Run | Edit::Show(_)) => Kind::Opens,
-            Self::Edit(_) => Kind::Run,
+            Self::Inquire(Inquire::Play(_) | Inquire::FromFind | Inquire::Figure8(_)) => {
+                Kind::Opens
+            }
+            Self::Edit(_) | Self::Inquire(_) => Kind::Run,
             Self::Press(_) | Self::SaveNote => Kind::Deed,
         }
     }

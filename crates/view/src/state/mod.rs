@@ -11,6 +11,7 @@ pub mod film;
 pub mod foreign;
 pub(crate) mod groups;
 pub(crate) mod hunt;
+pub(crate) mod inquiry;
 pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;

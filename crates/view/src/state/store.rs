@@ -3,6 +3,7 @@
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
 use crate::finder::Task;
+use crate::inquiry::worker::InquiryTask;
 use crate::state::choice::{Place, Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
@@ -11,6 +12,7 @@ use crate::state::editor::Editor;
 use crate::state::embed::Embedded;
 use crate::state::foreign::Foreign;
 use crate::state::groups::Composing;
+use crate::state::inquiry::Inquiries;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
 use crate::state::notice::{Notice, Notices};
@@ -55,6 +57,8 @@ pub struct Store {
     pub(crate) editor: Option<Box<Editor>>,
     /// The entry that was asked about at this moment, by its server and its index.
     pub(crate) entry: Option<(NodeId, usize)>,
+    /// The exhaustive searches about this moment.
+    pub(crate) inquiries: Inquiries,
     /// True if the run's initial logs cannot occur.
     pub(crate) is_start_impossible: bool,
     pub(crate) dialogs: Dialogs,
@@ -110,6 +114,8 @@ pub enum Effect {
     FollowLog(bool),
     /// The lesson has moved to this screen.
     Screen(Screen),
+    /// Run this exhaustive search in the place of an earlier one, or none.
+    Inquire(Option<Box<InquiryTask>>),
 }
 
 impl Store {
@@ -152,6 +158,7 @@ impl Store {
             is_start_impossible: is_start_impossible(&play),
             editor: None,
             entry: None,
+            inquiries: Inquiries::default(),
             play,
             player: Player::default(),
             window: Window { from: Time::ZERO, length: Window::USUAL },
@@ -286,6 +293,11 @@ impl Store {
             Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
         settings.raft.paxos = false;
         Some(Script { settings, ..Script::default() })
+    }
+
+    /// True if the What if panel is open.
+    pub(crate) const fn asks_what_if(&self) -> bool {
+        self.entry.is_some() || self.inquiries.is_open
     }
 
     /// The timeline shows the part where the moment is.

@@ -25,6 +25,7 @@ impl Store {
         let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
         effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
         effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
+        effects.extend(self.inquiry_effect());
         effects
     }
 
@@ -57,7 +58,7 @@ impl Store {
         let (kind, mut requests) = (intent.kind(), Vec::new());
         let (deeds, stood) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let (edits, asked) = (intent.edits(), self.entry);
+        let (edits, asked) = (intent.edits(), (self.entry, self.inquiries.count));
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let is_stopped = intent.interrupts() && self.play.stop();
@@ -79,11 +80,12 @@ impl Store {
         }
         let stands = self.standing_place();
         // An answer holds for one moment.
-        if self.entry == asked
+        if (self.entry, self.inquiries.count) == asked
             && kind != Kind::Address
             && stands.map(|it| (it.0, it.2)) != stood.map(|it| (it.0, it.2))
         {
             self.entry = None;
+            self.inquiries.clear();
         }
         let is_elsewhere = stands.is_some() && stands != stood;
         if self.past.deeds != deeds || is_elsewhere {
@@ -152,6 +154,7 @@ impl Store {
             Intent::LogWidth(width) => self.layout.log_width = Some(width),
             Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
             Intent::Edit(edit) => self.edit(edit),
+            Intent::Inquire(inquire) => self.inquire(inquire, requests),
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }

@@ -30,10 +30,13 @@ impl Store {
         Request::Search(Some(task))
     }
 
-    /// True if a search can go on from this moment: nothing broke yet, and the run is not too long.
+    /// True if a search can go on from this moment: its start can occur, nothing is violated yet, and the run
+    /// is not too long.
     pub(crate) fn can_hunt_from_now(&self) -> bool {
         let world = self.timeline().world();
-        world.broken().is_empty() && self.timeline().record() < explore::MOST_RECORDS
+        !self.is_start_impossible
+            && world.broken().is_empty()
+            && self.timeline().record() < explore::MOST_RECORDS
     }
 
     /// The run up to this moment, as text.

@@ -6,6 +6,7 @@ mod dispatch;
 mod embed;
 mod foreign;
 mod hunt;
+pub(crate) mod inquiry;
 mod lesson;
 mod log;
 mod menu;

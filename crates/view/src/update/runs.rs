@@ -8,6 +8,7 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
 use crate::update::tools::BEFORE_IT_BREAKS;
+use explore::internal::Goal;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
@@ -96,6 +97,7 @@ impl Store {
         self.layout = old.layout.for_another_run();
         (self.embedded, self.learned, self.foreign) = (old.embedded, old.learned, old.foreign);
         (self.drawer.tool, self.drawer.is_wide) = (old.drawer.tool, old.drawer.is_wide);
+        self.inquiries = old.inquiries.for_another_run();
         (self.drawer.hunt, self.drawer.quest) = (old.drawer.hunt, old.drawer.quest);
         let timeline = old.play.timeline();
         let is_untouched = timeline.branches().len() == 1
@@ -160,6 +162,7 @@ impl Store {
         visit.note.clone_from(&self.note);
         visit.table = self.editor.as_ref().and_then(|_| self.link().ok());
         visit.entry = self.entry.map(|(id, index)| (id.number(), index));
+        visit.searches = self.inquiries.of(Goal::Violation(None)).is_some();
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }
@@ -180,6 +183,9 @@ impl Store {
         self.show_notes();
         self.note.clone_from(&visit.note);
         self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
+        if visit.searches {
+            self.start_inquiry(Goal::Violation(None));
+        }
         let table = visit.table.as_ref().and_then(|it| scenario::link::decode(it).ok());
         self.editor = table
             .and_then(|it| Editor::new(it.script.settings.start, it.script.settings.servers))

@@ -7,6 +7,7 @@ use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
+use explore::internal::Goal;
 use raft::NodeId;
 use scenario::Pin;
 use scenario::link::LinkError;
@@ -20,6 +21,8 @@ const PIN: &str = "pin.";
 /// The words that open the log editor, and the answer about an entry.
 const EDIT: &str = "edit";
 const ENTRY: &str = "entry";
+/// The word that starts the exhaustive search for a violation.
+const SEARCH: &str = "search";
 
 fn with_words(mut link: String, words: &[String]) -> String {
     for word in words {
@@ -40,7 +43,7 @@ impl Store {
 
     /// The link to the beginning of the open lesson, on the chosen screen.
     pub(crate) fn link_to_beginning(&self) -> Option<String> {
-        if self.editor.is_some() || self.entry.is_some() {
+        if self.editor.is_some() || self.asks_what_if() {
             return None;
         }
         let mut words = self.pin_words();
@@ -96,6 +99,8 @@ impl Store {
             words.push(LAB.to_owned());
         }
         words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
+        let searches = self.asks_what_if() && self.inquiries.of(Goal::Violation(None)).is_some();
+        words.extend(searches.then(|| SEARCH.to_owned()));
         words.extend(self.pin_words());
         words
     }
@@ -136,8 +141,8 @@ impl Store {
         pins.into_iter().for_each(|pins| self.play.set_pins(pins));
     }
 
-    /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask. True if
-    /// the word is one of those.
+    /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask, or starts
+    /// the search. True if the word is one of those.
     fn show_table_word(&mut self, word: &str) -> bool {
         let (name, cell) =
             word.split_once('.').map_or((word, None), |(name, cell)| (name, Some(cell)));
@@ -147,9 +152,10 @@ impl Store {
             Some((id, index.parse().ok()?))
         });
         match (name, cell) {
-            _ if self.embedded.is_some() => return name == EDIT || name == ENTRY,
+            _ if self.embedded.is_some() => return [EDIT, ENTRY, SEARCH].contains(&name),
             (EDIT, None | Some(Some(_))) => self.open_editor(),
             (ENTRY, Some(Some(_))) => {}
+            (SEARCH, None) => self.start_inquiry(Goal::Violation(None)),
             _ => return false,
         }
         cell.flatten().into_iter().for_each(|(id, index)| self.edit(Edit::Select(id, index)));

@@ -21,7 +21,10 @@ impl Store {
                 self.seek(sim::Time::ZERO);
                 self.open_editor();
             }
-            (Edit::Close, _) => (self.editor, self.entry) = (None, None),
+            (Edit::Close, _) => {
+                (self.editor, self.entry, self.inquiries.is_open) = (None, None, false);
+                self.inquiries.running = None;
+            }
             (Edit::Select(id, index), None) => self.ask_about(id, index),
             (Edit::Show(claim), _) => self.show_claim(claim),
             (Edit::Run, Some(_)) => {
@@ -85,6 +88,7 @@ impl Store {
         self.dialogs.close();
         self.selected.clear();
         (self.entry, self.composing, self.drawer.tool) = (None, None, None);
+        self.inquiries.running = None;
     }
 
     fn ask_about(&mut self, id: NodeId, index: usize) {

@@ -97,7 +97,7 @@ fn no_entry_is_called_safe_while_a_rule_is_off() {
     let answer = |rules: &str| {
         let mut store = open(&format!("raft-scenario 1\nservers 3\n{rules}log S1 1\nlog S2 1\n"));
         edit(&mut store, Edit::Select(server(1), 1));
-        Page::of(&mut store, false).asked.unwrap().1.fate.clone().unwrap().0
+        Page::of(&mut store, false).asked.unwrap().fate.clone().unwrap().0
     };
     assert!(answer("").contains("cannot be lost"), "{}", answer(""));
     assert!(!answer("rules off up-to-date-log\n").contains("cannot be lost"));

@@ -101,7 +101,7 @@ fn broken_by_write(checks: &mut Checks, server: &Server, first: u64) -> Vec<Prop
     let mut broken = vec![];
     let entries = server.node.log().entries_from(Index(first), usize::MAX);
     let before = server.summary();
-    checks.on_write(&before, server, Index(first).previous(), &entries, &mut broken);
+    checks.on_write(&before, server.node(), Index(first).previous(), &entries, &mut broken);
     broken.into_iter().map(|violation| violation.property).collect()
 }
 

@@ -1,0 +1,117 @@
+//! The order in which a search raises its bounds.
+//!
+//! Each rung includes the one before, so the last one that finished is the largest. A heartbeat or a command
+//! multiplies the states by far more than a term does, so a disabled rule moves the events that it needs forward.
+
+use super::bounds::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
+use super::bounds::{Bound, Bounds};
+use raft::{Rule, RuleSet};
+use sim::Settings;
+
+/// A setting without which a disabled rule does no harm within small bounds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Requirement {
+    /// With three servers, the leader and one follower are a majority.
+    FiveServers,
+    /// With larger batches, the leader's no-op arrives together with the older entries.
+    SingleEntries,
+    /// The rule concerns pre-votes.
+    PreVote,
+}
+
+impl Requirement {
+    /// The scenario line that meets it.
+    #[must_use]
+    pub const fn line(self) -> &'static str {
+        match self {
+            Self::FiveServers => "servers 5",
+            Self::SingleEntries => "raft batch 1",
+            Self::PreVote => "raft pre-vote on",
+        }
+    }
+
+    /// True if these settings meet it.
+    #[must_use]
+    pub const fn is_met(self, settings: &Settings) -> bool {
+        match self {
+            Self::FiveServers => 4 <= settings.servers,
+            Self::SingleEntries => settings.raft.batch == 1 || !settings.leader_noop,
+            Self::PreVote => settings.raft.pre_vote,
+        }
+    }
+
+    /// Changes the settings so that they meet it.
+    const fn meet(self, settings: &mut Settings) {
+        match self {
+            Self::FiveServers => settings.servers = 5,
+            Self::SingleEntries => settings.raft.batch = 1,
+            Self::PreVote => settings.raft.pre_vote = true,
+        }
+    }
+}
+
+/// Bounds in the order in which they are raised, each by one.
+type Rungs = &'static [Bound];
+
+/// The rules whose absence the model can show, with the rungs that lead there from a new cluster.
+const RULES: [(&str, Rungs, Option<Requirement>); 12] = [
+    ("keeps-vote", &[], None),
+    ("commits", &[], Some(Requirement::FiveServers)),
+    ("pre-vote-is-no-vote", &[], Some(Requirement::PreVote)),
+    ("entries-on-disk", &[Stalls], None),
+    ("counts-itself", &[Stalls], None),
+    ("vote-on-disk", &[Stalls, Crashes], None),
+    ("has-entries", &[Commands], None),
+    ("up-to-date-log", &[Commands, Terms, Terms], None),
+    ("current-term-only", &[Terms, Terms, Terms], Some(Requirement::SingleEntries)),
+    ("refusal-matches-nothing", &[Commands, Heartbeats, Terms], None),
+    ("acknowledges", &[Commands, Heartbeats, Terms], None),
+    ("learns-commit", &[Commands, Heartbeats, Terms], None),
+];
+
+/// The rungs after the first term, if all rules are on.
+const USUAL: Rungs = &[Crashes, Terms, Commands, Terms, Heartbeats, Duplicates, Stalls];
+
+/// True if the model has the events that this rule decides.
+pub(super) fn is_modelled(rule: Rule) -> bool {
+    RULES.iter().any(|(id, ..)| *id == rule.id())
+}
+
+/// The setting that a disabled rule needs to do harm.
+#[must_use]
+pub fn requirement(rule: Rule) -> Option<Requirement> {
+    RULES.iter().find(|(id, ..)| *id == rule.id())?.2
+}
+
+/// A new cluster in manual mode in which these disabled rules can do harm, with three servers if those are enough.
+#[must_use]
+pub fn small_cluster(off: RuleSet) -> Settings {
+    let mut settings = Settings { servers: 3, manual: true, ..Settings::default() };
+    settings.raft.off = off;
+    off.iter().filter_map(requirement).for_each(|it| it.meet(&mut settings));
+    settings
+}
+
+/// The bounds after these; the first ones after [`Bounds::default`].
+pub(super) fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
+    let is_off = |id: &str| settings.raft.off.iter().any(|rule| rule.id() == id);
+    let of_rules = RULES.iter().filter(|(id, ..)| is_off(id)).map(|(_, rungs, _)| *rungs);
+    let first_beyond = |rungs: Rungs| {
+        let mut sum = Bounds::default().with(Terms, 1);
+        rungs.iter().copied().find(|bound| {
+            sum[*bound] += 1;
+            bounds[*bound] < sum[*bound]
+        })
+    };
+    let lowest = USUAL.iter().copied().min_by_key(|bound| bounds[*bound]);
+    let next = of_rules.chain([USUAL]).find_map(first_beyond).or(lowest);
+    let next = next.filter(|_| 0 < bounds[Terms]).unwrap_or(Terms);
+    with_timeouts(bounds.with(next, bounds[next].saturating_add(1)), settings)
+}
+
+/// Allows a pre-vote or a quorum check for each term, and one for a second candidate.
+pub(super) fn with_timeouts(bounds: Bounds, settings: &Settings) -> Bounds {
+    let needs = settings.raft.pre_vote || settings.raft.check_quorum;
+    let least = if needs { bounds[Terms].saturating_add(1) } else { 0 };
+    bounds.with(Timeouts, bounds[Timeouts].max(least))
+}

@@ -1,0 +1,294 @@
+//! The states of a cluster, and the steps between them.
+
+use super::bounds::{Bound, Bounds};
+use super::goal::Goal;
+use super::reductions::Reductions;
+use super::replica::Event;
+use super::start::{MOST_SERVERS, Start};
+use super::tables::{Aging, Brief, Outcome, Properties, Tables, bit};
+use alloc::vec::Vec;
+use raft::{Log, LogPosition, Node, Term};
+use sim::Property;
+
+/// A cluster, by the numbers that its model gives to servers, messages and check histories.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    pub(super) head: Head,
+    /// The events that are left; terms are not counted here.
+    pub(super) left: Bounds,
+    /// The messages in flight, ascending.
+    pub(super) messages: Vec<u32>,
+}
+
+/// The part of a state that a covering state must share.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Head {
+    pub(super) servers: [u32; MOST_SERVERS],
+    pub(super) monitor: u32,
+    /// The lowest term in which steps are still taken.
+    pub(super) phase: u32,
+}
+
+/// An event at one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The server, counted from 0.
+    pub(super) server: usize,
+    pub(super) event: Event,
+    /// True if a copy of the message stays in flight.
+    pub(super) duplicates: bool,
+}
+
+/// The transition system of one search.
+#[derive(Clone, Debug)]
+pub struct Model {
+    pub(super) tables: Tables,
+    pub(super) reductions: Reductions,
+    pub(super) size: usize,
+    first: State,
+    goal: Goal,
+    bounds: Bounds,
+    /// The highest term at the start.
+    known_term: Term,
+}
+
+impl Model {
+    /// The model of a start. The reductions must be among those of [`Reductions::sound`].
+    #[must_use]
+    pub fn new(start: &Start, goal: Goal, bounds: Bounds, mut reductions: Reductions) -> Self {
+        reductions.is_symmetric &= !matches!(goal, Goal::Election(_));
+        let mut tables = Tables::new(start.settings, start.clocks.clone(), reductions.forgets);
+        let mut first = State { left: bounds, ..State::default() };
+        for (number, replica) in first.head.servers.iter_mut().zip(&start.replicas) {
+            *number = tables.add_replica(replica.clone());
+        }
+        first.head.monitor = tables.add_monitor(start.monitor.clone());
+        for message in &start.messages {
+            insert(&mut first.messages, tables.add_message(message.clone()));
+        }
+        let (size, known_term) = (start.replicas.len(), start.term);
+        let mut model =
+            Self { tables, reductions, size, first: State::default(), goal, bounds, known_term };
+        first.messages.retain(|it| !model.is_dead(&first.head, *it));
+        model.first = first;
+        model
+    }
+
+    /// The state at the start.
+    #[must_use]
+    pub const fn first(&self) -> &State {
+        &self.first
+    }
+
+    /// The servers of a state.
+    pub fn nodes(&self, state: &State) -> impl Iterator<Item = &Node> {
+        state.head.servers[..self.size].iter().map(|it| &self.tables.replicas[*it].node)
+    }
+
+    fn brief(&self, head: &Head, server: usize) -> &Brief {
+        &self.tables.briefs[head.servers[server] as usize]
+    }
+
+    /// Lists the steps that may be possible in a state.
+    pub fn steps(&self, State { head, left, messages }: &State, steps: &mut Vec<Step>) {
+        steps.clear();
+        let twins = self.twins(head);
+        let mut add = |server: usize, event, duplicates| {
+            if twins >> server & 1 == 0 {
+                steps.push(Step { server, event, duplicates });
+            }
+        };
+        for copies in messages.chunk_by(|one, other| one == other) {
+            let server = self.tables.labels[copies[0] as usize].to;
+            add(server, Event::Receive(copies[0]), false);
+            if 0 < left[Bound::Duplicates] {
+                add(server, Event::Receive(copies[0]), true);
+            }
+        }
+        let command = self.bounds[Bound::Commands] - left[Bound::Commands];
+        for server in 0..self.size {
+            let it = self.brief(head, server);
+            let may = |bound| 0 < left[bound] && u64::from(head.phase) <= it.term.0;
+            let events = [
+                (it.has_election_timer, Event::ElectionTimeout),
+                (it.has_heartbeat_timer && may(Bound::Heartbeats), Event::HeartbeatTimeout),
+                (it.is_leader && may(Bound::Commands), Event::Command(command.wrapping_add(1))),
+                (may(Bound::Crashes), Event::Crash),
+                (!it.is_stalled && may(Bound::Stalls), Event::Stall),
+                (it.is_stalled, Event::Sync),
+            ];
+            events.into_iter().filter(|it| it.0).for_each(|(_, event)| add(server, event, false));
+        }
+    }
+
+    /// The retired servers that equal a lower one, one bit each. Neither has sent anything in this term, so the
+    /// others treat both alike; in a term that began before the start, they may not.
+    fn twins(&self, head: &Head) -> u16 {
+        if !self.reductions.is_symmetric || u64::from(head.phase) <= self.known_term.0 {
+            return 0;
+        }
+        let is_twin = |server: &usize| {
+            let it = self.brief(head, *server);
+            it.term.0 < head.phase.into()
+                && (0..*server).any(|lower| self.brief(head, lower).holding == it.holding)
+        };
+        (1..self.size).filter(is_twin).fold(0, |all, server| all | 1 << server)
+    }
+
+    /// The first state of a new term without the servers' names; none for any other state.
+    pub(super) fn anonymous(&self, old: &State, new: &State) -> Option<(Head, Bounds)> {
+        let is_new_term =
+            old.head.phase < new.head.phase && self.known_term.0 < new.head.phase.into();
+        let mut head = Some(new.head).filter(|_| self.reductions.is_symmetric && is_new_term)?;
+        head.servers = self.holdings(&head);
+        Some((head, new.left))
+    }
+
+    /// The servers' holdings, ascending.
+    fn holdings(&self, head: &Head) -> [u32; MOST_SERVERS] {
+        let mut all = [0; MOST_SERVERS];
+        (0..self.size).for_each(|server| all[server] = self.brief(head, server).holding);
+        sim::ascend(&mut all[..self.size], |it| *it);
+        all
+    }
+
+    /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
+    /// the bounds or a reduction leaves it out.
+    pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
+        let (from, before) = (old.head.servers[step.server], *self.brief(&old.head, step.server));
+        let outcome = self.tables.outcome(from, step.event);
+        let term = self.tables.briefs[outcome.to as usize].term;
+        let last_term = self.known_term.0 + u64::from(self.bounds[Bound::Terms]);
+        let is_idle = outcome.to == from && outcome.sent.0 == outcome.sent.1;
+        if last_term < term.0 || term.0 < old.head.phase.into() || is_idle && self.reductions.covers
+        {
+            return None;
+        }
+        (new.head, new.left) = (old.head, old.left);
+        if let Some(bound) = cost(step, term == before.term) {
+            new.left[bound] = old.left[bound].checked_sub(1)?;
+        }
+        new.messages.clone_from(&old.messages);
+        if let (Event::Receive(message), false) = (step.event, step.duplicates) {
+            new.messages.remove(old.messages.binary_search(&message).ok()?);
+        }
+        let begins_phase = self.reductions.orders && u64::from(old.head.phase) < term.0;
+        if begins_phase {
+            self.begin_phase(&mut new.head, term);
+        }
+        new.head.servers[step.server] = outcome.to;
+        if begins_phase || term != before.term || before.is_candidate {
+            new.messages.retain(|it| !self.is_dead(&new.head, *it));
+        }
+        for message in &self.tables.sent[outcome.sent.0 as usize..outcome.sent.1 as usize] {
+            if !self.is_dead(&new.head, *message) {
+                insert(&mut new.messages, *message);
+            }
+        }
+        Some(self.reaches_goal(&mut new.head, (from, step), outcome))
+    }
+
+    /// True if a message can no longer change anything.
+    #[inline]
+    fn is_dead(&self, head: &Head, message: u32) -> bool {
+        let label = &self.tables.labels[message as usize];
+        let receiver = self.brief(head, label.to);
+        let is_late =
+            |is_granted| label.term == receiver.term && !(is_granted && receiver.is_candidate);
+        self.reductions.prunes
+            && (label.term.0 < receiver.term.0.max(head.phase.into())
+                || label.vote.is_some_and(is_late))
+    }
+
+    /// Retires the servers of earlier terms, and forgets the history that only they could contradict.
+    fn begin_phase(&mut self, head: &mut Head, term: Term) {
+        head.phase = term.0 as u32;
+        for server in 0..self.size {
+            if self.brief(head, server).term < term {
+                head.servers[server] = self.tables.retired(head.servers[server], term);
+            }
+        }
+        if !matches!(self.goal, Goal::Violation(_)) {
+            return;
+        }
+        head.monitor = self.tables.aged(head.monitor, Aging::ForgetBefore(term));
+        // From now on an old entry can only be copied from a log.
+        if self.known_term < term {
+            head.monitor = self.tables.aged(head.monitor, Aging::ForgetWrites);
+            for holding in &self.holdings(head)[..self.size] {
+                head.monitor = self.tables.aged(head.monitor, Aging::Know(*holding));
+            }
+        }
+    }
+
+    fn reaches_goal(
+        &mut self,
+        head: &mut Head,
+        (from, step): (u32, Step),
+        outcome: Outcome,
+    ) -> bool {
+        let replicas = &self.tables.replicas;
+        match self.goal {
+            Goal::Violation(property) => {
+                (outcome.is_checked || outcome.writes)
+                    && self.violated(head, (from, step.event), outcome) & property.map_or(!0, bit)
+                        != 0
+            }
+            Goal::Loss(LogPosition { index, term }) => {
+                let has = |log: &Log| log.holds(index, term);
+                let mut all = head.servers[..self.size].iter().map(|it| &replicas[*it]);
+                outcome.writes && !all.any(|it| has(it.node.log()) || has(&it.disk().log))
+            }
+            Goal::Election(id) => {
+                let (old, first) =
+                    (&replicas[from].node, &replicas[self.first.head.servers[step.server]].node);
+                let was_leader = self.tables.briefs[from as usize].is_leader;
+                let wins = !was_leader && self.brief(head, step.server).is_leader;
+                wins && old.id() == id && old.log() == first.log()
+            }
+        }
+    }
+
+    fn violated(
+        &mut self,
+        head: &mut Head,
+        (from, event): (u32, Event),
+        outcome: Outcome,
+    ) -> Properties {
+        let (known, mut broken) = (self.tables.monitors[head.monitor].committed_through(), 0);
+        if outcome.is_checked {
+            (head.monitor, broken) = self.tables.verdict(head.monitor, from, event);
+        }
+        let Tables { replicas, monitors, briefs, .. } = &self.tables;
+        let (monitor, servers) = (&monitors[head.monitor], &head.servers[..self.size]);
+        let commits = known < monitor.committed_through();
+        let mut leaders = servers.iter().filter(|it| briefs[**it as usize].is_leader);
+        if commits && !leaders.all(|it| monitor.is_complete(&replicas[*it].node)) {
+            broken |= bit(Property::LeaderCompleteness);
+        }
+        let disks = servers.iter().map(|it| (replicas[*it].node.id(), &replicas[*it].disk().log));
+        if (commits || outcome.writes)
+            && !monitor.is_kept(replicas[from].node.configuration().0, disks)
+        {
+            broken |= bit(Property::CommittedIsKept);
+        }
+        broken
+    }
+}
+
+/// The bound that a step counts against.
+const fn cost(step: Step, keeps_term: bool) -> Option<Bound> {
+    match step.event {
+        Event::ElectionTimeout if keeps_term => Some(Bound::Timeouts),
+        Event::HeartbeatTimeout => Some(Bound::Heartbeats),
+        Event::Crash => Some(Bound::Crashes),
+        Event::Stall => Some(Bound::Stalls),
+        Event::Command(_) => Some(Bound::Commands),
+        Event::Receive(_) if step.duplicates => Some(Bound::Duplicates),
+        Event::ElectionTimeout | Event::Sync | Event::Receive(_) => None,
+    }
+}
+
+fn insert(messages: &mut Vec<u32>, message: u32) {
+    messages.insert(messages.partition_point(|it| *it < message), message);
+}

@@ -1,0 +1,100 @@
+//! One breadth-first search within fixed bounds.
+
+use super::bounds::Bounds;
+use super::model::{Head, Model, State, Step};
+use super::pool::Map;
+use super::store::Store;
+use alloc::vec::Vec;
+
+/// The result of a slice of work.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// Some states are not expanded yet.
+    Open,
+    /// No state reaches the goal.
+    Exhausted,
+    /// These steps reach the goal, and no fewer do.
+    Reached(Vec<Step>),
+}
+
+/// A search as a value.
+#[derive(Clone, Debug)]
+pub struct Pass {
+    pub(super) model: Model,
+    store: Store,
+    /// The first states of new terms, without the servers' names.
+    anonymous: Map<(Head, Bounds), ()>,
+    /// The number of states that are expanded.
+    done: usize,
+}
+
+impl Pass {
+    /// A search that has seen only the first state.
+    #[must_use]
+    pub fn new(model: Model) -> Self {
+        let mut store = Store::new(model.size, model.reductions.covers);
+        store.add(model.first(), None);
+        Self { model, store, anonymous: Map::default(), done: 0 }
+    }
+
+    /// The number of states so far.
+    #[must_use]
+    pub const fn states(&self) -> usize {
+        self.store.len()
+    }
+
+    /// An estimate of the memory in bytes.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        self.store.bytes() + self.model.tables.bytes() + self.anonymous.allocation_size()
+    }
+
+    /// Calls `visit` with each state so far.
+    pub fn visit(&self, visit: &mut dyn FnMut(&Model, &State)) {
+        let mut state = State::default();
+        for row in 0..self.store.len() {
+            self.store.read(row, &mut state);
+            visit(&self.model, &state);
+        }
+    }
+
+    /// Expands at most this many states.
+    pub fn advance(&mut self, most: usize) -> Status {
+        let (mut old, mut new, mut steps) = (State::default(), State::default(), Vec::new());
+        for _ in 0..most {
+            if self.done == self.store.len() {
+                return Status::Exhausted;
+            }
+            self.store.read(self.done, &mut old);
+            self.model.steps(&old, &mut steps);
+            for step in &steps {
+                let Some(is_goal) = self.model.next(&old, *step, &mut new) else { continue };
+                if is_goal {
+                    return Status::Reached(self.path(*step));
+                }
+                let key = self.model.anonymous(&old, &new);
+                if key.is_none_or(|key| self.anonymous.insert(key, ()).is_none()) {
+                    self.store.add(&new, Some(self.done));
+                }
+            }
+            self.done += 1;
+        }
+        Status::Open
+    }
+
+    /// The steps to the state that is being expanded, and then this one. They are found again, not stored.
+    fn path(&mut self, last: Step) -> Vec<Step> {
+        let [mut old, mut wanted, mut new] = core::array::from_fn(|_| State::default());
+        let (mut path, mut steps) = (Vec::new(), Vec::new());
+        for pair in self.store.path(self.done).windows(2) {
+            self.store.read(pair[0], &mut old);
+            self.store.read(pair[1], &mut wanted);
+            self.model.steps(&old, &mut steps);
+            let leads_there =
+                |step: &&Step| self.model.next(&old, **step, &mut new).is_some() && new == wanted;
+            path.extend(steps.iter().find(leads_there));
+        }
+        path.push(last);
+        path
+    }
+}

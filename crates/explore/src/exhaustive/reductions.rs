@@ -1,0 +1,38 @@
+//! The ways in which a search avoids states that can show nothing new.
+
+use super::bounds::{Bound, Bounds};
+use raft::Rule;
+use sim::Settings;
+
+/// The reductions of a search. Each keeps the reachable logs and commit indexes, and a shortest path.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Reductions {
+    /// True if fields that no step reads are cleared.
+    pub forgets: bool,
+    /// True if a state is skipped when the same servers were seen with more messages and more events left.
+    pub covers: bool,
+    /// True if denied votes, late votes and messages from earlier terms are dropped. For requests this is
+    /// an assumption, which every answer states: the rejection of one can make its sender step down or resend.
+    pub prunes: bool,
+    /// True if steps come in the order of their resulting terms. Any run can be sorted so, because a server's term
+    /// never falls and a message is sent in its own term. Servers left behind keep only log and commit index.
+    pub orders: bool,
+    /// True if only one of several interchangeable servers takes the next step.
+    pub is_symmetric: bool,
+}
+
+impl Reductions {
+    /// The reductions that are sound with these settings and bounds.
+    #[must_use]
+    pub fn sound(settings: &Settings, bounds: Bounds) -> Self {
+        let config = &settings.raft;
+        // A crash can lower a term that is not on disk, and a stale pre-vote counts if it is taken for a vote.
+        let prunes = bounds[Bound::Stalls] == 0 && !config.off.contains(Rule::PreVoteIsNoVote);
+        // With these two, a server's answer depends on whom it heard in an earlier term.
+        let orders = prunes && !config.pre_vote && !config.stickiness;
+        // Without these rules, the core's choice depends on the servers' numbers.
+        let uses_numbers =
+            config.off.contains(Rule::Commits) || config.off.contains(Rule::KeepsVote);
+        Self { forgets: true, covers: true, prunes, orders, is_symmetric: orders && !uses_numbers }
+    }
+}

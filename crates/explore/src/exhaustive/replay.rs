@@ -1,0 +1,99 @@
+//! The replay of a path in the ordinary simulator, without which no path is shown.
+
+use super::goal::Goal;
+use super::model::{Model, Step};
+use super::replica::{Event, command};
+use super::start::Start;
+use raft::{Message, NodeId};
+use sim::internal::{Driver, Monitor, Witness};
+use sim::{
+    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, Run, ServerAct,
+    Standing, Target, Violation, World,
+};
+
+/// A run that reaches a goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Example {
+    /// The run.
+    pub witness: Witness,
+    /// The violation with which it ends, if that was the goal.
+    pub violation: Option<Violation>,
+}
+
+/// The run of a path, with only those actions of the recovery that it needs; none if the simulator disagrees.
+pub(super) fn replay(
+    start: &Start,
+    (model, goal): (&Model, Goal),
+    path: &[Step],
+) -> Option<Example> {
+    let play = |recovery: &[Act]| {
+        let mut driver = start.paused.clone();
+        recovery.iter().try_for_each(|act| driver.step(act.clone()))?;
+        path.iter().try_for_each(|step| take(&mut driver, model, *step))?;
+        reached(start, goal, &driver.world).map(|_| driver.witness)
+    };
+    let (mut recovery, mut witness) = (start.recovery.clone(), play(&start.recovery)?);
+    for place in (0..recovery.len()).rev() {
+        let act = recovery.remove(place);
+        match play(&recovery) {
+            Some(shorter) => witness = shorter,
+            None => recovery.insert(place, act),
+        }
+    }
+    // A link has only the script, so that alone must show it too.
+    let (mut run, end) = (Run::new(&witness.script), witness.script.acts.last()?.at);
+    while run.step(&witness.script, end).is_some() {}
+    Some(Example { violation: reached(start, goal, run.world())?, witness })
+}
+
+fn take(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
+    let id = NodeId::new(step.server as u8 + 1)?;
+    match step.event {
+        Event::ElectionTimeout => driver.step(ServerAct::ElectionTimeout(id)),
+        Event::HeartbeatTimeout => driver.step(ServerAct::HeartbeatTimeout(id)),
+        Event::Crash => {
+            driver.step(ServerAct::Crash(id))?;
+            driver.step(ServerAct::Restart(id))
+        }
+        Event::Stall => driver.step(DiskAct::Becomes(id, DiskState::Stalled)),
+        Event::Sync => driver.step(DiskAct::Becomes(id, DiskState::Fine)),
+        Event::Command(number) => driver.step(ClientAct::ask(Target::Server(id), command(number))),
+        Event::Receive(number) => {
+            let message = &model.tables.messages[number];
+            if step.duplicates {
+                driver.step(MessageAct::Duplicate(find(&driver.world, message)?))?;
+            }
+            driver.step(MessageAct::Deliver(find(&driver.world, message)?))
+        }
+    }
+}
+
+/// The name of a message in flight; that of its link if it is the oldest there.
+fn find(world: &World, message: &Message) -> Option<MessageId> {
+    let on_link =
+        || world.messages().filter(|it| (it.id.from, it.id.to) == (message.from, message.to));
+    let age = |it: &&InFlight| (it.sent_at, it.id.number);
+    let found = on_link().filter(|it| it.message == *message).min_by_key(age)?.id;
+    let is_oldest = on_link().min_by_key(age)?.id == found;
+    Some(if is_oldest { MessageId { number: 0, ..found } } else { found })
+}
+
+/// None if the goal is not reached; otherwise the violation, if the goal is one.
+fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>> {
+    match goal {
+        Goal::Violation(property) => {
+            let mut all =
+                world.broken().iter().map(|(_, it)| *it).skip(start.paused.world.broken().len());
+            let counts = |it: Property| {
+                property.map_or(Monitor::PROPERTIES.contains(&it), |wanted| wanted == it)
+            };
+            all.find(|it| counts(it.property)).map(Some)
+        }
+        Goal::Loss(entry) => {
+            let mut logs =
+                world.servers().iter().flat_map(|it| [it.node().log(), &it.disk().durable().log]);
+            (!logs.any(|log| log.holds(entry.index, entry.term))).then_some(None)
+        }
+        Goal::Election(id) => (world.server(id)?.standing() == Standing::Leader).then_some(None),
+    }
+}

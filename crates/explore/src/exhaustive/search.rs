@@ -1,0 +1,150 @@
+//! The search that raises its bounds step by step, and its three answers.
+
+use super::bounds::Bounds;
+use super::goal::Goal;
+use super::ladder::{raised, with_timeouts};
+use super::model::Model;
+use super::pass::{Pass, Status};
+use super::reductions::Reductions;
+use super::replay::{Example, replay};
+use super::start::{Obstacle, Start, obstacle};
+use sim::Timeline;
+
+/// The bounds of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Plan {
+    /// Ever larger ones, from the smallest on.
+    Rising,
+    /// Ever larger ones, from those at which an earlier search stopped.
+    RisingFrom(Bounds),
+    /// Only these.
+    Within(Bounds),
+}
+
+/// The answer so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer<T> {
+    /// Yes. No run within the current bounds has fewer steps.
+    Found(T),
+    /// No, in this many states within these bounds.
+    NoneWithin(Bounds, usize),
+    /// No search has finished.
+    NotFinished,
+}
+
+/// The reason why a search has ended without an example.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Halt {
+    /// The requested bounds are searched.
+    Complete,
+    /// The memory limit is reached.
+    Memory,
+    /// The model has found a path that the simulator does not follow.
+    Replay,
+}
+
+/// The state of a search. `T` is the form in which it holds an example.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Report<T = Example> {
+    /// The answer for the largest bounds that have one.
+    pub answer: Answer<T>,
+    /// The bounds that are being searched, or were last.
+    pub bounds: Bounds,
+    /// The number of states within those so far.
+    pub states: usize,
+    /// The reason why the search cannot continue.
+    pub halt: Option<Halt>,
+}
+
+impl<T> Report<T> {
+    /// True if more work cannot change the answer.
+    #[must_use]
+    pub const fn is_final(&self) -> bool {
+        self.halt.is_some() || matches!(self.answer, Answer::Found(_))
+    }
+}
+
+/// An exhaustive search as a value. It has no clock: the caller decides when to stop.
+#[derive(Clone, Debug)]
+pub struct Exhaustive {
+    start: Start,
+    goal: Goal,
+    /// True if the bounds are not raised.
+    is_fixed: bool,
+    most_bytes: usize,
+    pass: Pass,
+    report: Report,
+}
+
+/// The highest memory limit. The store addresses its bytes with 32 bits.
+const MOST_BYTES: usize = 4_095 << 20;
+
+impl Exhaustive {
+    /// A search from the current moment of a run.
+    ///
+    /// # Errors
+    /// The reason why it could not answer.
+    pub fn new(
+        timeline: &Timeline,
+        goal: Goal,
+        plan: Plan,
+        most_bytes: usize,
+    ) -> Result<Self, Obstacle> {
+        obstacle(timeline, goal).map_or(Ok(()), Err)?;
+        let start = Start::of(timeline)?;
+        let (is_fixed, bounds) = match plan {
+            Plan::Rising => (false, raised(Bounds::default(), &start.settings)),
+            Plan::RisingFrom(bounds) => (false, bounds),
+            Plan::Within(bounds) => (true, with_timeouts(bounds, &start.settings)),
+        };
+        Ok(Self {
+            pass: pass(&start, goal, bounds),
+            report: Report { answer: Answer::NotFinished, bounds, states: 1, halt: None },
+            most_bytes: most_bytes.min(MOST_BYTES),
+            start,
+            goal,
+            is_fixed,
+        })
+    }
+
+    /// The state of the search.
+    #[must_use]
+    pub const fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// Expands at most this many states, unless the report is final.
+    pub fn advance(&mut self, states: usize) -> &Report {
+        if self.report.is_final() {
+            return &self.report;
+        }
+        let (status, report) = (self.pass.advance(states), &mut self.report);
+        report.states = self.pass.states();
+        match status {
+            Status::Open => {
+                report.halt = (self.most_bytes < self.pass.bytes()).then_some(Halt::Memory)
+            }
+            Status::Reached(path) => {
+                match replay(&self.start, (&self.pass.model, self.goal), &path) {
+                    Some(example) => report.answer = Answer::Found(example),
+                    None => report.halt = Some(Halt::Replay),
+                }
+            }
+            Status::Exhausted => {
+                report.answer = Answer::NoneWithin(report.bounds, report.states);
+                let next = raised(report.bounds, &self.start.settings);
+                if self.is_fixed || next == report.bounds {
+                    report.halt = Some(Halt::Complete);
+                } else {
+                    (report.bounds, report.states) = (next, 1);
+                    self.pass = pass(&self.start, self.goal, next);
+                }
+            }
+        }
+        &self.report
+    }
+}
+
+fn pass(start: &Start, goal: Goal, bounds: Bounds) -> Pass {
+    Pass::new(Model::new(start, goal, bounds, Reductions::sound(&start.settings, bounds)))
+}

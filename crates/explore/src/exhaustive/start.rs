@@ -1,0 +1,119 @@
+//! The moment from which a search starts.
+
+use super::goal::Goal;
+use super::ladder::is_modelled;
+use super::replica::Replica;
+use alloc::vec::Vec;
+use raft::{LocalTime, Message, Rule, Term};
+use sim::internal::{Driver, Monitor, Question, Unsupported, impossible_start, monitor};
+use sim::{Act, Property, Settings, Timeline};
+
+/// The most servers of a search.
+pub(super) const MOST_SERVERS: usize = 9;
+
+/// The reason why a search cannot answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// The members have changed.
+    Membership,
+    /// The servers take snapshots.
+    Snapshots,
+    /// The leader serves reads from a lease.
+    Leases,
+    /// Leaders are elected as in Paxos.
+    Paxos,
+    /// The servers run another program.
+    Program,
+    /// Clients have sessions.
+    Sessions,
+    /// A disk has a corrupt entry.
+    CorruptDisk,
+    /// There are more than nine servers.
+    Servers,
+    /// A rule is off that decides events which the model does not have.
+    Rule(Rule),
+    /// The property concerns clients or time.
+    Property(Property),
+    /// A property is violated already.
+    Violated(Property),
+    /// The initial logs cannot occur, so any violation may follow from them.
+    ImpossibleStart,
+    /// The run has no room for more actions.
+    TooLong,
+}
+
+/// A moment of a run in manual mode, after every server has restarted and the network has healed.
+#[derive(Clone, Debug)]
+pub struct Start {
+    /// The run before the recovery.
+    pub(super) paused: Driver,
+    /// The actions of the recovery.
+    pub(super) recovery: Vec<Act>,
+    pub(super) settings: Settings,
+    pub(super) replicas: Vec<Replica>,
+    /// The time on each server's clock, which stands still.
+    pub(super) clocks: Vec<LocalTime>,
+    pub(super) messages: Vec<Message>,
+    pub(super) monitor: Monitor,
+    /// The highest term of a server or a message.
+    pub(super) term: Term,
+}
+
+impl Start {
+    /// The current moment of a run.
+    ///
+    /// # Errors
+    /// The feature that the model does not have.
+    pub fn of(timeline: &Timeline) -> Result<Self, Obstacle> {
+        missing_feature(timeline).map_or(Ok(()), Err)?;
+        let paused = Driver::at(timeline).ok_or(Obstacle::TooLong)?;
+        let mut driver = paused.clone();
+        driver.recover();
+        let (world, known) = (&driver.world, paused.witness.script.acts.len());
+        let replicas = world.servers().iter().map(|it| Replica::of(world, it));
+        let messages: Vec<Message> = world.messages().map(|it| it.message.clone()).collect();
+        let terms = world.servers().iter().map(|it| it.node().current_term());
+        Ok(Self {
+            recovery: driver.witness.script.acts[known..].iter().map(|it| it.act.clone()).collect(),
+            settings: *world.settings(),
+            replicas: replicas.collect::<Option<_>>().ok_or(Obstacle::TooLong)?,
+            clocks: world.servers().iter().map(|it| it.clock().shows(world.now())).collect(),
+            monitor: monitor(world),
+            term: terms.chain(messages.iter().map(|it| it.term)).max().unwrap_or_default(),
+            messages,
+            paused,
+        })
+    }
+}
+
+/// The reason why a search for this goal cannot start at the current moment.
+#[must_use]
+pub fn obstacle(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
+    missing_feature(timeline).or_else(|| {
+        let Goal::Violation(wanted) = goal else { return None };
+        let impossible = impossible_start(&timeline.branch().script().settings);
+        let mut violated = timeline.world().broken().iter().map(|(_, it)| it.property);
+        let counts = |it: &Property| wanted.map_or(!it.is_of_time(), |wanted| wanted == *it);
+        (wanted.filter(|it| !Monitor::PROPERTIES.contains(it)).map(Obstacle::Property))
+            .or(impossible.map(|_| Obstacle::ImpossibleStart))
+            .or(violated.find(counts).map(Obstacle::Violated))
+    })
+}
+
+fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
+    let (world, logs) = (timeline.world(), Question::of(timeline).err());
+    let Settings { raft, clients, .. } = world.settings();
+    let features = [
+        (logs == Some(Unsupported::Program), Obstacle::Program),
+        (logs == Some(Unsupported::Paxos), Obstacle::Paxos),
+        (logs == Some(Unsupported::Membership), Obstacle::Membership),
+        (logs == Some(Unsupported::Snapshot) || 0 < raft.snapshot_every, Obstacle::Snapshots),
+        (world.servers().iter().any(|it| it.node().snapshot().is_some()), Obstacle::Snapshots),
+        (raft.lease_reads, Obstacle::Leases),
+        (0 < clients.sessions, Obstacle::Sessions),
+        (world.servers().iter().any(|it| it.disk().corrupt().is_some()), Obstacle::CorruptDisk),
+        (MOST_SERVERS < world.servers().len(), Obstacle::Servers),
+    ];
+    let feature = features.into_iter().find_map(|(is_used, it)| is_used.then_some(it));
+    feature.or_else(|| raft.off.iter().find(|rule| !is_modelled(*rule)).map(Obstacle::Rule))
+}

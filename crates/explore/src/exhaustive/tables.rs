@@ -1,0 +1,239 @@
+//! Numbered server states, messages and check histories, with the result of each step between them.
+//!
+//! Millions of cluster states share some thousands of server states, so most steps are a lookup.
+
+use super::pool::{Map, Pool, hash};
+use super::replica::{Context, Event, Replica, hash_log};
+use alloc::vec::Vec;
+use core::hash::{BuildHasher, Hash, Hasher};
+use foldhash::fast::FixedState;
+use raft::internal::forget_unread;
+use raft::{Body, Index, LocalTime, Log, Message, Role, Term, Words};
+use sim::internal::Monitor;
+use sim::{Property, Settings};
+
+/// A set of properties, one bit each.
+pub(super) type Properties = u16;
+
+pub(super) const fn bit(property: Property) -> Properties {
+    1 << property as u16
+}
+
+/// The facts about a server state that every step needs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Brief {
+    pub(super) term: Term,
+    pub(super) is_leader: bool,
+    pub(super) is_candidate: bool,
+    pub(super) is_stalled: bool,
+    pub(super) has_election_timer: bool,
+    pub(super) has_heartbeat_timer: bool,
+    /// The number of its [`Holding`].
+    pub(super) holding: u32,
+}
+
+/// The part of a server state that names no server. It is all of a retired server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Holding {
+    log: Log,
+    commit: Index,
+    term: Term,
+    can_time_out: bool,
+    is_wiped: bool,
+}
+
+/// The facts about a message that every step needs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Label {
+    /// The receiver, counted from 0.
+    pub(super) to: usize,
+    pub(super) term: Term,
+    /// For the reply to a vote request: true if it grants the vote.
+    pub(super) vote: Option<bool>,
+}
+
+/// The result of an event at one server.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Outcome {
+    pub(super) to: u32,
+    /// The range of its messages in [`Tables::sent`].
+    pub(super) sent: (u32, u32),
+    /// True if the checks have something to remember or to report.
+    pub(super) is_checked: bool,
+    /// True if the log has changed, in memory or on disk.
+    pub(super) writes: bool,
+}
+
+/// A change of the check history other than a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Aging {
+    ForgetBefore(Term),
+    ForgetWrites,
+    /// Remember the log of this holding.
+    Know(u32),
+}
+
+/// The numbered values and the known steps.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tables {
+    pub(super) settings: Settings,
+    pub(super) clocks: Vec<LocalTime>,
+    /// True if unread fields are cleared.
+    pub(super) forgets: bool,
+    pub(super) replicas: Pool<Replica>,
+    pub(super) briefs: Vec<Brief>,
+    pub(super) messages: Pool<Message>,
+    pub(super) labels: Vec<Label>,
+    pub(super) monitors: Pool<Monitor>,
+    pub(super) sent: Vec<u32>,
+    holdings: Pool<Holding>,
+    outcomes: Map<(u32, Event), Outcome>,
+    verdicts: Map<(u32, u32, Event), (u32, Properties)>,
+    retired: Map<(u32, Term), u32>,
+    aged: Map<(u32, Aging), u32>,
+}
+
+/// The heap memory of a server state and of a check history, on average. Logs grow in chunks of 64 entries.
+const REPLICA_BYTES: usize = 600;
+const MONITOR_BYTES: usize = 3_000;
+
+impl Tables {
+    pub(super) fn new(settings: Settings, clocks: Vec<LocalTime>, forgets: bool) -> Self {
+        Self { settings, clocks, forgets, ..Self::default() }
+    }
+
+    /// An estimate of the memory in bytes.
+    pub(super) fn bytes(&self) -> usize {
+        let pools = self.replicas.bytes(REPLICA_BYTES + size_of::<Brief>())
+            + self.monitors.bytes(MONITOR_BYTES)
+            + self.messages.bytes(size_of::<Label>())
+            + self.holdings.bytes(REPLICA_BYTES);
+        let maps = self.outcomes.allocation_size() + self.verdicts.allocation_size();
+        pools + maps + self.retired.allocation_size() + self.aged.allocation_size()
+    }
+
+    pub(super) fn add_replica(&mut self, mut replica: Replica) -> u32 {
+        if self.forgets {
+            forget_unread(&mut replica.node);
+        }
+        let (number, is_new) = self.replicas.add(hash(&replica), replica);
+        if is_new {
+            let it = &self.replicas[number];
+            let (term, commit) = (it.node.current_term(), it.node.commit_index());
+            let mut state = FixedState::default().build_hasher();
+            (term, commit).hash(&mut state);
+            hash_log(it.node.log(), &mut state);
+            let (can_time_out, is_wiped) = (it.has_election_timer, it.disk().replaced);
+            let holding =
+                Holding { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
+            self.briefs.push(Brief {
+                term,
+                is_leader: matches!(it.node.role(), Role::Leader(_)),
+                is_candidate: matches!(it.node.role(), Role::Candidate(_)),
+                is_stalled: it.is_stalled,
+                has_election_timer: it.has_election_timer,
+                has_heartbeat_timer: it.has_heartbeat_timer,
+                holding: self.holdings.add(state.finish(), holding).0,
+            });
+        }
+        number
+    }
+
+    pub(super) fn add_message(&mut self, message: Message) -> u32 {
+        let mut state = FixedState::default().build_hasher();
+        message.words(&mut |word| state.write_u64(word));
+        let vote = if let Body::RequestVoteResponse { granted } = message.body {
+            Some(granted)
+        } else {
+            None
+        };
+        let label = Label { to: usize::from(message.to.number()) - 1, term: message.term, vote };
+        let (number, is_new) = self.messages.add(state.finish(), message);
+        self.labels.extend(is_new.then_some(label));
+        number
+    }
+
+    pub(super) fn add_monitor(&mut self, monitor: Monitor) -> u32 {
+        self.monitors.add(hash(&monitor), monitor).0
+    }
+
+    /// Runs the core, and returns the new state, the messages and the violated properties.
+    fn run(
+        &self,
+        from: u32,
+        event: Event,
+        monitor: &mut Monitor,
+    ) -> (Replica, Vec<Message>, Properties) {
+        let old = &self.replicas[from];
+        let now = self.clocks[usize::from(old.node.id().number()) - 1];
+        let (sent, broken) = (Vec::new(), Vec::new());
+        let mut context = Context { settings: &self.settings, now, monitor, sent, broken };
+        let message = if let Event::Receive(it) = event { Some(&self.messages[it]) } else { None };
+        let new = old.after(event, message, &mut context);
+        (new, context.sent, context.broken.iter().fold(0, |all, it| all | bit(it.property)))
+    }
+
+    #[inline]
+    pub(super) fn outcome(&mut self, from: u32, event: Event) -> Outcome {
+        let known = self.outcomes.get(&(from, event)).copied();
+        known.unwrap_or_else(|| self.new_outcome(from, event))
+    }
+
+    #[cold]
+    fn new_outcome(&mut self, from: u32, event: Event) -> Outcome {
+        // A step that leaves an empty history empty changes no other history either.
+        let mut monitor = Monitor::default();
+        let (new, messages, broken) = self.run(from, event, &mut monitor);
+        let old = &self.replicas[from];
+        let writes = old.node.log() != new.node.log() || old.disk().log != new.disk().log;
+        let first = self.sent.len() as u32;
+        for message in messages {
+            let number = self.add_message(message);
+            self.sent.push(number);
+        }
+        let outcome = Outcome {
+            to: self.add_replica(new),
+            sent: (first, self.sent.len() as u32),
+            is_checked: broken != 0 || monitor != Monitor::default(),
+            writes,
+        };
+        self.outcomes.insert((from, event), outcome);
+        outcome
+    }
+
+    /// The check history after an event, and the properties that the event violates.
+    pub(super) fn verdict(&mut self, monitor: u32, from: u32, event: Event) -> (u32, Properties) {
+        if let Some(known) = self.verdicts.get(&(monitor, from, event)) {
+            return *known;
+        }
+        let mut new = self.monitors[monitor].clone();
+        let (.., broken) = self.run(from, event, &mut new);
+        let verdict = (self.add_monitor(new), broken);
+        self.verdicts.insert((monitor, from, event), verdict);
+        verdict
+    }
+
+    pub(super) fn retired(&mut self, replica: u32, phase: Term) -> u32 {
+        if let Some(known) = self.retired.get(&(replica, phase)) {
+            return *known;
+        }
+        let number = self.add_replica(self.replicas[replica].retired(phase, &self.settings));
+        self.retired.insert((replica, phase), number);
+        number
+    }
+
+    pub(super) fn aged(&mut self, monitor: u32, aging: Aging) -> u32 {
+        if let Some(known) = self.aged.get(&(monitor, aging)) {
+            return *known;
+        }
+        let mut new = self.monitors[monitor].clone();
+        match aging {
+            Aging::ForgetBefore(term) => new.forget_before(term),
+            Aging::ForgetWrites => new.forget_writes(),
+            Aging::Know(holding) => new.know(&self.holdings[holding].log),
+        }
+        let number = self.add_monitor(new);
+        self.aged.insert((monitor, aging), number);
+        number
+    }
+}

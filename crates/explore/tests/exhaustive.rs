@@ -1,0 +1,337 @@
+//! The exhaustive search: what it finds, what it rules out, and what its reductions keep.
+
+#![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
+
+use explore::internal::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms};
+use explore::internal::{
+    Answer, Bound, Bounds, Example, Exhaustive, Goal, Halt, Model, Obstacle, Pass, Plan,
+    Reductions, Report, Start, Status, small_cluster,
+};
+use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
+use sim::internal::Driver;
+use sim::{
+    Act, ClientAct, DiskAct, DiskState, MessageAct, Property, Run, Script, ServerAct, Settings,
+    Target, Time, Timeline,
+};
+use std::collections::BTreeSet;
+
+const ANY: Goal = Goal::Violation(None);
+
+fn id(number: u8) -> NodeId {
+    NodeId::new(number).unwrap()
+}
+
+fn bounds(all: &[(Bound, u8)]) -> Bounds {
+    all.iter().fold(Bounds::default(), |bounds, (bound, count)| bounds.with(*bound, *count))
+}
+
+fn without(rule: &str) -> Settings {
+    small_cluster(Rule::from_id(rule).into_iter().collect())
+}
+
+fn new(settings: Settings) -> Timeline {
+    Timeline::new(Script { settings, ..Script::default() })
+}
+
+fn with_logs(logs: &[&[u8]], mut settings: Settings) -> Timeline {
+    settings.servers = logs.len() as u8;
+    (1..).zip(logs).for_each(|(number, log)| assert!(settings.start.set_log(id(number), log)));
+    new(settings)
+}
+
+/// A run of three servers in automatic mode, with a command, a crash and messages in flight.
+fn moment(seed: u64, at: u64) -> Timeline {
+    let settings = Settings { servers: 3, ..Settings::default() };
+    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+    timeline.seek(Time::ms(at));
+    _ = timeline.act(ClientAct::Put("y".into(), "1".into(), Target::Leader));
+    _ = timeline.act(ServerAct::Crash(id(1 + (seed % 3) as u8)));
+    timeline.seek(Time::ms(at + seed % 12));
+    timeline
+}
+
+fn search(timeline: &Timeline, goal: Goal, plan: Plan) -> Report {
+    let mut search = Exhaustive::new(timeline, goal, plan, 1 << 28).unwrap();
+    while !search.advance(10_000).is_final() {}
+    search.report().clone()
+}
+
+fn found(report: Report) -> Example {
+    let Answer::Found(example) = report.answer else { panic!("{report:?}") };
+    example
+}
+
+#[test]
+fn each_modelled_rule_has_a_short_counterexample_that_is_harmless_with_the_rule() {
+    for (rule, steps) in [
+        ("keeps-vote", 5),
+        ("commits", 7),
+        ("entries-on-disk", 6),
+        ("counts-itself", 6),
+        ("pre-vote-is-no-vote", 10),
+        ("vote-on-disk", 7),
+        ("has-entries", 9),
+        ("refusal-matches-nothing", 10),
+        ("acknowledges", 12),
+        ("learns-commit", 13),
+        ("up-to-date-log", 12),
+        ("current-term-only", 18),
+    ] {
+        let Example { witness, violation } = found(search(&new(without(rule)), ANY, Plan::Rising));
+        let mut script = witness.script;
+        assert_eq!(script.acts.len(), steps, "{rule}");
+        let first_violation = |script: &Script| {
+            let mut run = Run::new(script);
+            while run.step(script, Time::ms(100)).is_some() {}
+            run.world().broken().first().map(|it| it.1)
+        };
+        assert!(violation.is_some() && first_violation(&script) == violation, "{rule}");
+        script.settings.raft.off = RuleSet::NONE;
+        assert_eq!(first_violation(&script), None, "{rule}");
+    }
+}
+
+#[test]
+fn nothing_is_violated_with_all_rules_on() {
+    let standard = without("");
+    let mut single = standard;
+    single.raft.batch = 1;
+    let mut pre_vote = standard;
+    (pre_vote.raft.pre_vote, pre_vote.raft.check_quorum) = (true, true);
+    for (settings, within) in [
+        (single, bounds(&[(Terms, 4)])),
+        (standard, bounds(&[(Terms, 2), (Commands, 1), (Crashes, 1)])),
+        (standard, bounds(&[(Terms, 1), (Heartbeats, 1), (Duplicates, 1)])),
+        (standard, bounds(&[(Terms, 1), (Stalls, 1), (Crashes, 1)])),
+        (pre_vote, bounds(&[(Terms, 1)])),
+        (Settings { servers: 5, ..standard }, bounds(&[(Terms, 1)])),
+    ] {
+        let report = search(&new(settings), ANY, Plan::Within(within));
+        assert!(matches!(report.answer, Answer::NoneWithin(_, 100..)), "{report:?}");
+        assert_eq!(report.halt, Some(Halt::Complete));
+    }
+}
+
+/// The logs and commit indexes of a cluster, in any order of its servers.
+type Picture = Vec<(Vec<u64>, u64)>;
+
+fn picture<'a>(nodes: impl Iterator<Item = &'a Node>) -> Picture {
+    let terms = |it: &Node| it.log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect();
+    let mut all: Picture = nodes.map(|it| (terms(it), it.commit_index().0)).collect();
+    all.sort();
+    all
+}
+
+fn pictures(
+    timeline: &Timeline,
+    within: Bounds,
+    reductions: Reductions,
+) -> (BTreeSet<Picture>, usize) {
+    // No step violates this property, so the search does not end early.
+    let goal = Goal::Violation(Some(Property::TermNeverFalls));
+    let mut pass = Pass::new(Model::new(&Start::of(timeline).unwrap(), goal, within, reductions));
+    assert_eq!(pass.advance(3_000_000), Status::Exhausted, "{within:?} {reductions:?}");
+    let mut all = BTreeSet::new();
+    pass.visit(&mut |model, state| _ = all.insert(picture(model.nodes(state))));
+    (all, pass.states())
+}
+
+/// No reduction, and then one more at a time.
+fn cumulative(sound: Reductions) -> [Reductions; 6] {
+    core::array::from_fn(|count| Reductions {
+        forgets: sound.forgets && 0 < count,
+        covers: sound.covers && 1 < count,
+        prunes: sound.prunes && 2 < count,
+        orders: sound.orders && 3 < count,
+        is_symmetric: sound.is_symmetric && 4 < count,
+    })
+}
+
+#[test]
+fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() {
+    let two = Settings { servers: 2, ..without("") };
+    for (timeline, within, first) in [
+        (new(without("")), bounds(&[(Terms, 1), (Commands, 1)]), 0),
+        (new(without("")), bounds(&[(Terms, 1), (Crashes, 1)]), 0),
+        (new(two), bounds(&[(Terms, 3)]), 0),
+        (new(two), bounds(&[(Terms, 2), (Commands, 1), (Crashes, 1)]), 0),
+        (with_logs(&[&[1, 1], &[1, 2], &[1]], without("")), bounds(&[(Terms, 1)]), 0),
+        (new(without("has-entries")), bounds(&[(Terms, 1), (Commands, 1)]), 0),
+        // These start from pruning, which the cases above compare: stale requests are lost by assumption.
+        (new(without("")), bounds(&[(Terms, 3)]), 3),
+        (new(without("up-to-date-log")), bounds(&[(Terms, 2), (Crashes, 1)]), 3),
+        (new(Settings { servers: 4, ..two }), bounds(&[(Terms, 1)]), 3),
+        (moment(4, 400), bounds(&[(Terms, 2)]), 3),
+        (moment(5, 160), bounds(&[(Terms, 1), (Crashes, 1)]), 3),
+    ] {
+        let all = cumulative(Reductions::sound(timeline.world().settings(), within));
+        let (expected, most) = pictures(&timeline, within, all[first]);
+        let mut fewest = most;
+        for reductions in &all[first + 1..] {
+            let (reached, states) = pictures(&timeline, within, *reductions);
+            assert_eq!(
+                reached.symmetric_difference(&expected).next(),
+                None,
+                "{within:?} {reductions:?}"
+            );
+            fewest = states;
+        }
+        println!("{within:?}: {} pictures, {most} to {fewest} states", expected.len());
+        assert!(3 < expected.len() && fewest < most);
+    }
+}
+
+#[test]
+fn a_reduction_is_off_where_it_would_hide_a_counterexample() {
+    for (rule, within) in [
+        ("pre-vote-is-no-vote", bounds(&[(Terms, 1), (Bound::Timeouts, 2)])),
+        ("vote-on-disk", bounds(&[(Terms, 1), (Stalls, 1), (Crashes, 1)])),
+    ] {
+        let settings = without(rule);
+        let finds = |reductions| {
+            let model = Model::new(&Start::of(&new(settings)).unwrap(), ANY, within, reductions);
+            matches!(Pass::new(model).advance(usize::MAX), Status::Reached(_))
+        };
+        let sound = Reductions::sound(&settings, within);
+        assert!(finds(sound), "{rule}");
+        assert!(!finds(Reductions::sound(&without(""), Bounds::default())), "{rule}");
+    }
+    for rule in ["commits", "keeps-vote"] {
+        assert!(!Reductions::sound(&without(rule), Bounds::default()).is_symmetric);
+    }
+}
+
+/// One of the actions that the model has; none if it is beyond the bounds.
+fn random_step(driver: &Driver, dice: u64, left: &mut Bounds, last_term: u64) -> Option<Vec<Act>> {
+    let world = &driver.world;
+    let server = id(1 + (dice >> 8) as u8 % world.servers().len() as u8);
+    let message = || world.messages().nth((dice >> 16) as usize % world.messages().count().max(1));
+    let (bound, acts): (_, Vec<Act>) = match dice % 24 {
+        0 | 1 if world.server(server)?.node().current_term().0 < last_term => {
+            (None, vec![ServerAct::ElectionTimeout(server).into()])
+        }
+        2 => (Some(Heartbeats), vec![ServerAct::HeartbeatTimeout(server).into()]),
+        3 => (
+            Some(Crashes),
+            vec![ServerAct::Crash(server).into(), ServerAct::Restart(server).into()],
+        ),
+        4 => (
+            Some(Commands),
+            vec![ClientAct::Put("x".into(), "1".into(), Target::Server(world.leader()?)).into()],
+        ),
+        5 => (Some(Duplicates), vec![MessageAct::Duplicate(message()?.id).into()]),
+        6 => (Some(Stalls), vec![DiskAct::Becomes(server, DiskState::Stalled).into()]),
+        7 => (None, vec![DiskAct::Becomes(server, DiskState::Fine).into()]),
+        _ => (None, vec![MessageAct::Deliver(message()?.id).into()]),
+    };
+    world.allows(&acts[0]).ok()?;
+    if let Some(bound) = bound {
+        left[bound] = left[bound].checked_sub(1)?;
+    }
+    Some(acts)
+}
+
+#[test]
+fn random_walks_in_the_simulator_reach_nothing_that_the_search_misses() {
+    let mut dice = 1_u64;
+    for (timeline, within) in [
+        (new(without("")), bounds(&[(Terms, 3)])),
+        (new(without("")), bounds(&[(Terms, 2), (Commands, 1), (Crashes, 1)])),
+        (new(without("")), bounds(&[(Terms, 1), (Heartbeats, 1), (Duplicates, 1)])),
+        (new(without("")), bounds(&[(Terms, 1), (Stalls, 1), (Crashes, 1)])),
+        (moment(1, 400), bounds(&[(Terms, 1), (Crashes, 1)])),
+        (moment(8, 170), bounds(&[(Terms, 1), (Crashes, 1)])),
+    ] {
+        let (all, _) =
+            pictures(&timeline, within, Reductions::sound(timeline.world().settings(), within));
+        let mut start = Driver::at(&timeline).unwrap();
+        start.recover();
+        let terms = start.world.servers().iter().map(|it| it.node().current_term().0);
+        let (last_term, mut seen) =
+            (terms.max().unwrap() + u64::from(within[Terms]), BTreeSet::new());
+        for _ in 0..300 {
+            let (mut driver, mut left) = (start.clone(), within);
+            for _ in 0..60 {
+                dice = dice
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
+                let acts = random_step(&driver, dice >> 24, &mut left, last_term);
+                acts.into_iter().flatten().for_each(|act| driver.step(act).unwrap());
+                seen.insert(picture(driver.world.servers().iter().map(sim::Server::node)));
+            }
+        }
+        println!("{within:?}: walks reach {} of {}", seen.len(), all.len());
+        assert_eq!(seen.difference(&all).next(), None, "{within:?}");
+        assert!(all.len() < seen.len() * 5, "{} of {}", seen.len(), all.len());
+    }
+}
+
+#[test]
+fn an_entry_is_lost_and_a_server_elected_exactly_as_the_logs_allow() {
+    let timeline = with_logs(&[&[1, 2], &[1, 2], &[1, 3]], without(""));
+    let within = Plan::Within(bounds(&[(Terms, 1)]));
+    let entry = |index, term| Goal::Loss(LogPosition { index: Index(index), term: Term(term) });
+    assert!(!found(search(&timeline, entry(2, 2), within)).witness.script.acts.is_empty());
+    assert!(matches!(search(&timeline, entry(1, 1), within).answer, Answer::NoneWithin(..)));
+    for (rule, is_elected) in [("", false), ("up-to-date-log", true)] {
+        let timeline = with_logs(&[&[1, 3], &[1, 3], &[1, 2]], without(rule));
+        let answer = search(&timeline, Goal::Election(id(3)), within).answer;
+        assert_eq!(matches!(answer, Answer::Found(_)), is_elected, "{answer:?}");
+    }
+}
+
+#[test]
+fn every_path_from_a_moment_of_a_run_replays() {
+    let mut count = 0;
+    for seed in 0..24 {
+        let timeline = moment(seed, 150 + seed * 17);
+        for server in 1..=3 {
+            let within = Plan::Within(bounds(&[(Terms, 1), (Crashes, 1)]));
+            let report = search(&timeline, Goal::Election(id(server)), within);
+            assert_ne!(report.halt, Some(Halt::Replay), "seed {seed}");
+            count += usize::from(matches!(report.answer, Answer::Found(_)));
+        }
+    }
+    assert!(48 < count, "{count}");
+}
+
+#[test]
+fn a_search_that_runs_out_of_memory_keeps_only_what_it_has_finished() {
+    let report = |plan| {
+        let mut search = Exhaustive::new(&new(without("")), ANY, plan, 1 << 20).unwrap();
+        while !search.advance(100).is_final() {}
+        search.report().clone()
+    };
+    let large = report(Plan::Within(bounds(&[(Terms, 9)])));
+    assert_eq!((large.answer, large.halt), (Answer::NotFinished, Some(Halt::Memory)));
+    let Report { answer: Answer::NoneWithin(finished, _), bounds, .. } = report(Plan::Rising)
+    else {
+        panic!()
+    };
+    assert!(bounds.includes(finished) && bounds != finished);
+}
+
+#[test]
+fn unsupported_features_are_named() {
+    let with = |change: fn(&mut Settings)| {
+        let mut settings = without("");
+        change(&mut settings);
+        new(settings)
+    };
+    let rule = Rule::from_id("both-majorities").unwrap();
+    for (timeline, goal, expected) in [
+        (with(|it| it.raft.paxos = true), ANY, Obstacle::Paxos),
+        (with(|it| it.raft.snapshot_every = 5), ANY, Obstacle::Snapshots),
+        (with(|it| it.raft.lease_reads = true), ANY, Obstacle::Leases),
+        (with(|it| it.servers = 10), ANY, Obstacle::Servers),
+        (new(without(rule.id())), ANY, Obstacle::Rule(rule)),
+        (
+            with(|_| {}),
+            Goal::Violation(Some(Property::LeaderInTime)),
+            Obstacle::Property(Property::LeaderInTime),
+        ),
+        (with_logs(&[&[2, 1], &[], &[]], without("")), ANY, Obstacle::ImpossibleStart),
+    ] {
+        assert_eq!(Exhaustive::new(&timeline, goal, Plan::Rising, 1 << 20).err(), Some(expected));
+    }
+}

@@ -1,0 +1,44 @@
+//! Items for the other crates of this workspace. They may change in any release.
+//!
+//! These let an exhaustive search treat states as equal that no later step can tell apart.
+
+use crate::node::Node;
+use crate::role::Role;
+use crate::servers::NodeSet;
+use crate::storage::Persistent;
+use crate::types::{Index, LocalTime, Term};
+
+/// The persistent state as the server has it in memory.
+#[must_use]
+pub const fn persistent(node: &Node) -> &Persistent {
+    &node.persistent
+}
+
+/// Clears the fields that only explanations read, or mechanisms that are switched off. The clock must stand still.
+pub fn forget_unread(node: &mut Node) {
+    let config = node.config;
+    node.now = LocalTime(0);
+    node.last_contact = node.last_contact.filter(|_| config.pre_vote || config.stickiness);
+    node.durable.forget_cut();
+    match &mut node.role {
+        Role::Follower(_) => {}
+        Role::PreCandidate(it) => it.tally.denied = NodeSet::EMPTY,
+        Role::Candidate(it) => it.tally.denied = NodeSet::EMPTY,
+        Role::Leader(it) => {
+            if !config.check_quorum {
+                it.answered = NodeSet::EMPTY;
+            }
+            if !config.eager_commit {
+                it.peers.iter_mut().for_each(|peer| peer.told_commit = Index::ZERO);
+            }
+        }
+    }
+}
+
+/// A follower in `term` with only what this server carries into a later term: its log and its commit index.
+#[must_use]
+pub fn retired(node: &Node, term: Term) -> Node {
+    let disk = Persistent { current_term: term, voted_for: None, ..node.persistent.clone() };
+    let Node { commit_index, last_applied, .. } = *node;
+    Node { commit_index, last_applied, ..Node::new(node.id, node.config, disk) }
+}

@@ -1,0 +1,118 @@
+//! The simulator's safety checks, for a search that keeps servers outside a `World`.
+
+use super::{Checks, Committed, Property, SentVote, Violation, second_vote, vote_in};
+use crate::check::durability::is_majority;
+use crate::server::state::Summary;
+use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
+use raft::{Chunked, Configuration, Effect, Index, Log, Node, NodeId, Term, Write};
+
+/// The history that the checks remember, as a value that can be compared. Votes are kept with their servers.
+#[derive(Clone, Debug, Default)]
+pub struct Monitor(Checks);
+
+impl PartialEq for Monitor {
+    fn eq(&self, Self(other): &Self) -> bool {
+        let Checks { leaders, committed, written, .. } = &self.0;
+        (leaders, committed, written) == (&other.leaders, &other.committed, &other.written)
+    }
+}
+
+impl Eq for Monitor {}
+
+impl Hash for Monitor {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Checks { leaders, committed, written, .. } = &self.0;
+        (leaders, committed.len()).hash(state);
+        let recent = committed.iter_from(committed.len().saturating_sub(8));
+        recent.for_each(|it| (it.term, it.learned_in).hash(state));
+        written.iter().for_each(|it| (it.term, it.first, it.payloads.len()).hash(state));
+    }
+}
+
+impl Checks {
+    /// The history so far.
+    pub(crate) fn monitor(&self) -> Monitor {
+        let Self { leaders, committed, written, .. } = self.clone();
+        Monitor(Self { leaders, written, committed, ..Self::default() })
+    }
+
+    /// The last vote that a server sent.
+    pub(crate) fn last_vote(&self, server: NodeId) -> Option<SentVote> {
+        self.votes.get(&server).copied()
+    }
+}
+
+impl Monitor {
+    /// The properties that are checked: all that concern neither clients nor time.
+    pub const PROPERTIES: &'static [Property] =
+        Property::ALL.split_at(Property::CommittedIsKept as usize + 1).0;
+
+    /// Checks one step of a server. After a new commit, the caller must also ask [`Self::is_complete`] for each
+    /// leader and [`Self::is_kept`].
+    pub fn observe(
+        &mut self,
+        (before, node): (&Summary, &Node),
+        effects: &[Effect],
+        last_vote: &mut Option<SentVote>,
+        broken: &mut Vec<Violation>,
+    ) {
+        for effect in effects {
+            if let Effect::Persist(_, Write::Entries { previous, entries }) = effect {
+                self.0.on_write(before, node, *previous, entries, broken);
+            } else if let Effect::Send(message) = effect
+                && let Some(vote) = vote_in(message)
+            {
+                broken.extend(second_vote(node.id(), last_vote.replace(vote), vote));
+            }
+        }
+        self.0.on_change((before, &Summary::of(node)), node, &[], broken);
+    }
+
+    /// The last index that is known to be committed.
+    #[must_use]
+    pub fn committed_through(&self) -> Index {
+        self.0.committed_through()
+    }
+
+    /// True if this leader has the entries that were committed in earlier terms.
+    #[must_use]
+    pub fn is_complete(&self, leader: &Node) -> bool {
+        self.0.missing(leader.current_term(), leader.log()).is_none()
+    }
+
+    /// True if a majority of these disks has the last committed entry.
+    pub fn is_kept<'a>(
+        &self,
+        configuration: &Configuration,
+        disks: impl Iterator<Item = (NodeId, &'a Log)>,
+    ) -> bool {
+        let last = self.committed_through();
+        self.0.committed_term(last).is_none_or(|term| {
+            let holders = disks.filter(|(_, log)| self.0.holds(log, last, term));
+            is_majority(configuration, holders.map(|(id, _)| id).collect())
+        })
+    }
+
+    /// Forgets what cannot matter once no server takes a step in an earlier term.
+    pub fn forget_before(&mut self, term: Term) {
+        self.0.leaders.retain(|(led, _)| term <= *led);
+        let mut committed = Chunked::default();
+        for it in self.0.committed.iter_from(0) {
+            let by = NodeId::new(1).filter(|_| it.learned_in < term);
+            let old = by.map(|by| Committed { learned_in: Term(0), by, ..it.clone() });
+            committed.push(old.unwrap_or_else(|| it.clone()));
+        }
+        self.0.committed = committed;
+    }
+
+    /// Forgets which entries were written. [`Self::know`] adds those that still exist.
+    pub fn forget_writes(&mut self) {
+        self.0.written.clear();
+    }
+
+    /// Remembers the entries of a log.
+    pub fn know(&mut self, log: &Log) {
+        self.0.know(log);
+    }
+}

@@ -1,0 +1,142 @@
+//! The answer of an exhaustive search, as the What if panel shows it.
+
+use crate::inquiry::sentences;
+use crate::inquiry::story::Story;
+use crate::state::store::Store;
+use explore::internal::{Answer, Bounds, Goal, obstacle};
+use scenario::{Language, say};
+
+/// The most groups of steps that are listed.
+const MOST_STEPS: usize = 5;
+
+/// A question for the exhaustive search, with its answer so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InquiryView {
+    /// The subject.
+    pub goal: Goal,
+    /// The question.
+    pub question: String,
+    /// `Yes`, `No` or `Not finished`, and the words after it.
+    pub verdict: Option<(&'static str, String)>,
+    /// The steps that matter.
+    pub steps: Vec<String>,
+    /// The sentences below: the result, the bounds, hints, or the reason why there is no search.
+    pub sentences: Vec<String>,
+    /// The bounds that have no answer yet.
+    pub rest: Option<String>,
+    /// True if the answer rests on the search's assumptions.
+    pub assumes: bool,
+    /// The button.
+    pub offer: Option<Offer>,
+}
+
+/// The next thing that the reader can do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offer {
+    /// Start the search.
+    Start,
+    /// Stop it.
+    Stop,
+    /// Continue it.
+    Further,
+    /// Play the run that was found.
+    Play,
+    /// Open the random search.
+    Random,
+}
+
+/// The title of a found run, its first note and its last.
+pub(crate) fn texts(goal: Goal, story: &Story, language: Language) -> [String; 3] {
+    let first = say!(language, "search-first-note", count = story.steps);
+    match goal {
+        Goal::Violation(_) => {
+            let violation = story.violation.map(|(_, it)| it);
+            let last = violation.map(|it| scenario::explain_violation(&it, language));
+            [
+                crate::found::failure(violation.map(|it| it.property), language),
+                first,
+                last.unwrap_or_default(),
+            ]
+        }
+        Goal::Loss(it) => [
+            say!(language, "witness-loss", index = it.index),
+            first,
+            say!(language, "witness-loss-end", index = it.index, term = it.term),
+        ],
+        Goal::Election(id) => {
+            [say!(language, "witness-election", server = id), first, String::new()]
+        }
+    }
+}
+
+/// The description of Figure 8 (c), or of (e) if true.
+#[must_use]
+pub fn figure_8_title(is_later: bool, language: Language) -> &'static str {
+    if is_later {
+        say!(language, "search-figure-8-later")
+    } else {
+        say!(language, "search-figure-8")
+    }
+}
+
+fn question(goal: Goal, language: Language) -> String {
+    match goal {
+        Goal::Violation(_) => say!(language, "search-violation").to_owned(),
+        Goal::Loss(it) => say!(language, "search-loss", index = it.index, term = it.term),
+        Goal::Election(id) => say!(language, "search-election", server = id),
+    }
+}
+
+impl InquiryView {
+    pub(crate) fn of(store: &Store, goal: Goal) -> Self {
+        let (language, is_running) = (store.language, store.inquiries.runs(goal));
+        let mut view = Self {
+            goal,
+            question: question(goal, language),
+            verdict: None,
+            steps: Vec::new(),
+            sentences: Vec::new(),
+            rest: None,
+            assumes: false,
+            offer: Some(Offer::Start),
+        };
+        let Some(report) = store.inquiries.of(goal).map(|it| &it.report) else {
+            if let Some(it) = obstacle(store.timeline(), goal) {
+                let (sentence, has_random) = sentences::obstacle(it, language);
+                view.sentences.push(sentence);
+                view.offer = (has_random && store.code().is_none()).then_some(Offer::Random);
+            }
+            return view;
+        };
+        view.offer = if is_running {
+            Some(Offer::Stop)
+        } else {
+            report.halt.is_none().then_some(Offer::Further)
+        };
+        view.rest = sentences::rest(report, is_running, language)
+            .filter(|_| report.bounds != Bounds::default());
+        let scope = sentences::scope(report, language);
+        match &report.answer {
+            Answer::Found(story) => {
+                let [.., last] = texts(goal, story, language);
+                view.verdict = Some((
+                    say!(language, "table-yes"),
+                    say!(language, "search-steps", count = story.steps),
+                ));
+                (view.steps, view.offer) = (story.summary(MOST_STEPS, language), Some(Offer::Play));
+                view.sentences.extend(Some(last).filter(|it| !it.is_empty()));
+                view.rest = scope;
+            }
+            Answer::NoneWithin(..) => {
+                view.verdict = Some((say!(language, "table-no"), scope.unwrap_or_default()));
+                view.sentences = sentences::hints(store.timeline().world().settings(), language);
+                view.assumes = true;
+            }
+            Answer::NotFinished if is_running => {}
+            Answer::NotFinished => {
+                view.verdict = Some((say!(language, "search-not-finished"), String::new()))
+            }
+        }
+        view
+    }
+}

@@ -1,0 +1,100 @@
+//! A run that a search has found, with the few steps that matter.
+
+use raft::{Fired, NodeId, Rule};
+use scenario::{Claim, Expect, Language, Moment, Scenario, SourceLine, Text};
+use sim::internal::switches_manual;
+use sim::{Act, Action, Record, Run, Script, Time, Violation};
+
+/// A run that continues a moment.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Story {
+    script: Script,
+    begins: Time,
+    /// The number of its new steps.
+    pub(crate) steps: usize,
+    /// The steps that matter, in order.
+    turns: Vec<(Time, Turn)>,
+    /// The first violation in the new steps.
+    pub(crate) violation: Option<(Time, Violation)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Turn {
+    /// A fault or a repair.
+    Act(Box<Record>),
+    Rule(NodeId, Fired),
+}
+
+impl Turn {
+    fn of(record: &Record) -> Option<Self> {
+        const RULES: [Rule; 5] = [
+            Rule::Disregards,
+            Rule::DeletesConflict,
+            Rule::Commits,
+            Rule::WinsElection,
+            Rule::GrantsVote,
+        ];
+        let fired = |rule: &Rule| record.followed.rules.iter().find(|it| it.rule() == *rule);
+        // A vote matters only as the cause of a violation.
+        let rules = &RULES[..RULES.len() - usize::from(record.followed.violations.is_empty())];
+        if let Some((server, fired)) = record.followed.server.zip(rules.iter().find_map(fired)) {
+            return Some(Self::Rule(server, *fired));
+        }
+        let Action::Act(act) = &record.action else { return None };
+        let is_fault =
+            matches!(act, Act::Disk(_) | Act::Link(_) | Act::Server(sim::ServerAct::Crash(_)));
+        is_fault.then(|| Self::Act(Box::new(record.clone())))
+    }
+
+    fn say(&self, language: Language) -> String {
+        match self {
+            Self::Act(record) => scenario::headline(record, language),
+            Self::Rule(server, fired) => scenario::did(*server, fired, language),
+        }
+    }
+}
+
+impl Story {
+    /// The story of a script after its first `known` actions and after this record.
+    pub(crate) fn of(script: Script, known: usize, (begins, record): (Time, u64)) -> Self {
+        let (mut run, end) = (Run::new(&script), script.acts.last().map_or(begins, |it| it.at));
+        let (mut turns, mut violation) = (Vec::new(), None);
+        while let Some(it) = run.step(&script, end) {
+            if record < it.number {
+                turns.extend(Turn::of(it).map(|turn| (it.time, turn)));
+                violation =
+                    violation.or(it.followed.violations.first().map(|first| (it.time, *first)));
+            }
+        }
+        let steps = script.acts.iter().skip(known).filter(|it| switches_manual(&it.act).is_none());
+        Self { steps: steps.count(), script, begins, turns, violation }
+    }
+
+    /// The steps that matter, joined into at most this many groups.
+    pub(crate) fn summary(&self, most: usize, language: Language) -> Vec<String> {
+        let size = self.turns.len().div_ceil(most).max(1);
+        let say = |group: &[(Time, Turn)]| {
+            group.iter().map(|(_, it)| it.say(language)).collect::<Vec<_>>().join(" ")
+        };
+        self.turns.chunks(size).map(say).collect()
+    }
+
+    /// The run with a note for each step that matters, between a first and a last one.
+    pub(crate) fn scenario(&self, [title, first, last]: [&str; 3], language: Language) -> Scenario {
+        let title = Text::default().with(language, title);
+        let mut scenario = Scenario { title, script: self.script.clone(), ..Scenario::default() };
+        scenario.say(Moment::new(self.begins), language, first);
+        for (at, turn) in &self.turns {
+            scenario.say(Moment::new(*at), language, &turn.say(language));
+        }
+        let end = self.script.acts.last().map_or(self.begins, |it| it.at);
+        scenario.say(Moment::new(end), language, last);
+        let expect = |(at, it): (Time, Violation)| Expect {
+            line: SourceLine(0),
+            claim: Claim::Breaks(at, it.property),
+        };
+        scenario.expects.extend(self.violation.map(expect));
+        scenario.end = scenario.usual_end();
+        scenario
+    }
+}

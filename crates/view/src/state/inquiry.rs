@@ -1,0 +1,70 @@
+//! The exhaustive searches about the moment that is shown.
+
+use crate::inquiry::story::Story;
+use crate::inquiry::worker::InquiryNews;
+use explore::internal::{Bounds, Goal, Report};
+
+/// A message about the What if panel.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Inquire {
+    /// Opens the panel.
+    Open,
+    /// Starts a search, or continues it with more time.
+    Start(Goal),
+    /// Stops the search, also if its thread has died.
+    Stop,
+    /// The thread has made progress, so many milliseconds after its start.
+    Hear(Box<InquiryNews>, f64),
+    /// Opens the run that was found.
+    Play(Goal),
+    /// Asks about the rules that are chosen in the find tool.
+    FromFind,
+    /// Asks about Figure 8 (c), or about (e) if true.
+    Figure8(bool),
+}
+
+/// One search.
+#[derive(Clone, Debug)]
+pub(crate) struct Inquiry {
+    pub(crate) goal: Goal,
+    pub(crate) report: Report<Story>,
+    /// The bounds at which it continues an earlier search.
+    pub(crate) from: Option<Bounds>,
+}
+
+/// The searches, of which at most one runs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Inquiries {
+    /// True if the panel is open, even without a selected entry.
+    pub(crate) is_open: bool,
+    /// One for each goal, the latest last.
+    pub(crate) all: Vec<Inquiry>,
+    /// The number of the latest search, while it runs.
+    pub(crate) running: Option<u32>,
+    /// The number of the search that the browser runs.
+    pub(crate) sent: Option<u32>,
+    /// The number of searches so far.
+    pub(crate) count: u32,
+}
+
+impl Inquiries {
+    /// Forgets the answers, which hold for one moment.
+    pub(crate) fn clear(&mut self) {
+        self.all.clear();
+        self.running = None;
+    }
+
+    /// The state for another run.
+    pub(crate) fn for_another_run(self) -> Self {
+        Self { sent: self.sent, count: self.count, ..Self::default() }
+    }
+
+    pub(crate) fn of(&self, goal: Goal) -> Option<&Inquiry> {
+        self.all.iter().find(|it| it.goal == goal)
+    }
+
+    /// True if the search for this goal runs.
+    pub(crate) fn runs(&self, goal: Goal) -> bool {
+        self.running.is_some() && self.all.last().is_some_and(|it| it.goal == goal)
+    }
+}

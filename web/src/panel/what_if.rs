@@ -1,0 +1,105 @@
+//! The What if panel: the answers about a moment, a server and an entry.
+
+use super::button::{button, sign_button, tells};
+use crate::dispatch::Dispatch;
+use crate::markup::html;
+use scenario::say;
+use view::choice::Tool;
+use view::intent::Intent;
+use view::internal::{Answers, Claim, Edit, Inquire, InquiryView, Offer, figure_8_title};
+use view::msg::{Ask, Msg};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The answers, each with the button that plays it.
+pub(super) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch) -> Html {
+    let answer = |answer: &Option<(String, bool)>, claim: Claim| {
+        html! {
+            if let Some((text, has_run)) = answer {
+                <p key={text.clone()}>
+                    { text }{ " " }
+                    if *has_run { { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) } }
+                </p>
+            }
+        }
+    };
+    let vote = |(is_granted, servers, reason): &(bool, String, &'static str)| {
+        html! {
+            <li key={format!("{servers}{reason}")} class={is_granted.then_some("is-granted")}>
+                <b translate="no">{ if *is_granted { "✓ " } else { "✕ " } }{ servers }</b>{ " " }<span class="hint">{ *reason }</span>
+            </li>
+        }
+    };
+    html! {
+        <div class="answers-of-logs" tabindex="0" role="group" aria-label={say!(language, "table-what-if")} aria-live="polite">
+            { answer(&answers.fate, Claim::Lost) }
+            { answer(&answers.election, Claim::Elected) }
+            <ul>{ for answers.votes.iter().map(vote) }</ul>
+            if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
+            { for answers.inquiries.iter().map(|it| inquiry(it, language, dispatch)) }
+        </div>
+    }
+}
+
+/// The panel with the answers about a moment of a run.
+#[inline(never)]
+pub(crate) fn what_if(all: &Answers, language: Language, dispatch: &Dispatch) -> Html {
+    html! {
+        <section class="panel what-if" aria-label={say!(language, "table-what-if")}>
+            <div class="panel-head">
+                <h2>{ say!(language, "table-what-if") }</h2>
+                { sign_button("plain icon small", say!(language, "close"), "×", Intent::Edit(Edit::Close), dispatch) }
+            </div>
+            { answers(all, language, dispatch) }
+        </section>
+    }
+}
+
+/// A question for the exhaustive search, with its answer so far.
+fn inquiry(view: &InquiryView, language: Language, dispatch: &Dispatch) -> Html {
+    let offer = |offer: Offer| {
+        let ask = Intent::Inquire;
+        let (class, name, intent) = match offer {
+            Offer::Start => {
+                ("small", say!(language, "search-start"), ask(Inquire::Start(view.goal)))
+            }
+            Offer::Further => {
+                ("small", say!(language, "search-further"), ask(Inquire::Start(view.goal)))
+            }
+            Offer::Stop => ("small", say!(language, "find-stop"), ask(Inquire::Stop)),
+            Offer::Play => {
+                ("small primary", say!(language, "table-play"), ask(Inquire::Play(view.goal)))
+            }
+            Offer::Random => (
+                "small",
+                say!(language, "search-random"),
+                Msg::Drawer(Ask::Open(Tool::Find)).into(),
+            ),
+        };
+        button(class, name, intent, dispatch)
+    };
+    html! {
+        <div key={view.question.clone()} class={classes!("inquiry", (view.offer == Some(Offer::Play)).then_some("is-found"))}>
+            <div class="inquiry-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
+            if let Some((word, rest)) = &view.verdict {
+                <p key={format!("{word}{rest}")} class="verdict"><b>{ *word }</b>{ " " }{ rest }</p>
+            }
+            <ol>{ for view.steps.iter().enumerate().map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> }) }</ol>
+            <div>{ for view.sentences.iter().map(|it| html! { <p key={it.clone()}>{ it }</p> }) }</div>
+            if let Some(rest) = &view.rest { <p key={rest.clone()} class="hint" aria-live="off">{ rest }</p> }
+            if view.assumes {
+                <details><summary>{ say!(language, "search-assumptions") }</summary><p class="hint">{ say!(language, "search-assumes") }</p></details>
+            }
+        </div>
+    }
+}
+
+/// The buttons with which the lesson on Figure 8 ends.
+#[inline(never)]
+pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
+    let ask = |(is_later, part): (bool, &str)| {
+        let onclick = tells(dispatch, Intent::Inquire(Inquire::Figure8(is_later)));
+        html! { <button class="small" title={figure_8_title(is_later, language)} {onclick}>{ say!(language, "search-ask-figure", part = part) }</button> }
+    };
+    html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }
+}
