@@ -43,9 +43,9 @@ test('a question is answered by a server, by a button and by a key, and the run 
 
 test('a task is done by acting on the cluster, and can be begun again', async (t) => {
   const { page, button, place, clean } = await open(t, '#lesson/majorities;lab');
-  for (let note = 2; note <= 5; note += 1) {
+  for (let note = 2; note <= 6; note += 1) {
     await button('Next').click();
-    await becomes(place, (text) => text === `${note} of 5`);
+    await becomes(place, (text) => text === `${note} of 6`);
   }
   for (const server of ['3', '4']) {
     await page.keyboard.press(server);

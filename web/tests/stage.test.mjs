@@ -48,7 +48,7 @@ test('a server answers by keyboard, and the lab has the same step, also after a 
 
 test('on a phone a goal is reached by three taps, with goal and success in sight', async (t) => {
   const { watched, page, button } = await open(t, '#lesson/majorities', { width: 390, height: 844, hasTouch: true, colorScheme: 'dark' });
-  await skip(page, 4);
+  await skip(page, 5);
   assert.deepEqual([await hidden(page), await faults(page)], [[], []]);
   for (const name of [/^S4,/, /^S5,/]) await page.getByRole('button', { name }).tap();
   await button('Send x = 2').tap();

@@ -64,9 +64,9 @@ const RULES: [(&str, Rungs, Option<Requirement>); 12] = [
     ("has-entries", &[Commands], None),
     ("up-to-date-log", &[Commands, Terms, Terms], None),
     ("current-term-only", &[Terms, Terms, Terms], Some(Requirement::SingleEntries)),
-    ("refusal-matches-nothing", &[Commands, Heartbeats, Terms], None),
-    ("acknowledges", &[Commands, Heartbeats, Terms], None),
-    ("learns-commit", &[Commands, Heartbeats, Terms], None),
+    ("refusal-matches-nothing", &[Terms, Commands, Heartbeats], None),
+    ("acknowledges", &[Terms, Commands, Heartbeats], None),
+    ("learns-commit", &[Terms, Commands, Heartbeats], None),
 ];
 
 /// The rungs after the first term, if all rules are on.

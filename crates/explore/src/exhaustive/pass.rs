@@ -24,7 +24,7 @@ pub struct Pass {
     store: Store,
     /// The first states of new terms, without the servers' names.
     anonymous: Map<(Head, Bounds), ()>,
-    /// The number of states that are expanded.
+    /// The position of the first state that is not expanded.
     done: usize,
 }
 
@@ -32,8 +32,7 @@ impl Pass {
     /// A search that has seen only the first state.
     #[must_use]
     pub fn new(model: Model) -> Self {
-        let mut store = Store::new(model.size, model.reductions.covers);
-        store.add(model.first(), None);
+        let store = Store::new(model.first(), model.size, model.reductions.covers);
         Self { model, store, anonymous: Map::default(), done: 0 }
     }
 
@@ -51,9 +50,9 @@ impl Pass {
 
     /// Calls `visit` with each state so far.
     pub fn visit(&self, visit: &mut dyn FnMut(&Model, &State)) {
-        let mut state = State::default();
-        for row in 0..self.store.len() {
-            self.store.read(row, &mut state);
+        let (mut state, mut at) = (State::default(), 0);
+        while at < self.store.end() {
+            at = self.store.read(at, &mut state);
             visit(&self.model, &state);
         }
     }
@@ -62,10 +61,10 @@ impl Pass {
     pub fn advance(&mut self, most: usize) -> Status {
         let (mut old, mut new, mut steps) = (State::default(), State::default(), Vec::new());
         for _ in 0..most {
-            if self.done == self.store.len() {
+            if self.done == self.store.end() {
                 return Status::Exhausted;
             }
-            self.store.read(self.done, &mut old);
+            let next = self.store.read(self.done, &mut old);
             self.model.steps(&old, &mut steps);
             for step in &steps {
                 let Some(is_goal) = self.model.next(&old, *step, &mut new) else { continue };
@@ -74,10 +73,10 @@ impl Pass {
                 }
                 let key = self.model.anonymous(&old, &new);
                 if key.is_none_or(|key| self.anonymous.insert(key, ()).is_none()) {
-                    self.store.add(&new, Some(self.done));
+                    self.store.add(&new, self.done);
                 }
             }
-            self.done += 1;
+            self.done = next;
         }
         Status::Open
     }

@@ -95,7 +95,7 @@ fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open(
 
 #[test]
 fn a_goal_is_reached_with_three_presses_in_the_picture() {
-    let mut store = after("majorities", 4);
+    let mut store = after("majorities", 5);
     press(&mut store, 1);
     press(&mut store, 2);
     play(&mut store);
