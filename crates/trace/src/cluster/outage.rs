@@ -48,6 +48,19 @@ pub struct Outage {
     followed: Option<Time>,
     /// The last time at which a line showed that the previous leader may still lead, or lead again.
     named: Option<Time>,
+    /// The last time at which a server campaigned, stopped or started.
+    disturbed: Time,
+}
+
+impl Outage {
+    /// True if no leader is known to have failed, and the servers have been followers for longer than any timeout.
+    fn has_settled(&self, now: Time) -> bool {
+        self.end.is_none()
+            && matches!(self.opening, Opening::TimedOut | Opening::Election)
+            && self
+                .followed
+                .is_some_and(|it| self.disturbed <= it && it.0 + LONGEST_TIMEOUT < now.0)
+    }
 }
 
 /// The event with which a leaderless period starts.
@@ -262,7 +275,8 @@ impl Outages {
             let returns = open.server == reporter
                 && matches!(open.opening, Opening::TimedOut | Opening::Election);
             if !is_same || returns && new.term.is_none_or(|term| self.top <= term) {
-                open.end = Some((quote, new.place));
+                (open.end, open.is_partial) =
+                    (Some((quote, new.place)), open.is_partial || is_same);
                 let lasts = |it: &&Finding| it.symptom == Symptom::Unreachable && !it.is_over;
                 self.recent = open.findings.iter().filter(lasts).cloned().collect();
             } else if new.term.is_none() && open.start.time.0 + OUTLIVES <= quote.time.0 {
@@ -288,6 +302,12 @@ impl Outages {
         let is_quiet =
             now.state.standing == Standing::Follower && report.symptom != Some(Symptom::Stop);
         let quiet = core::mem::replace(&mut self.quiet, is_quiet.then_some(now.time));
+        // A follower that times out long after the last election has had a leader meanwhile.
+        let is_timeout =
+            matches!(opening, Some(Opening::TimedOut | Opening::Election)) && !now.starts;
+        if let Some(old) = all.pop_if(|it| is_timeout && it.has_settled(now.time)) {
+            self.recent = old.findings;
+        }
         if let Some(open) = open(all) {
             open.has_gap |=
                 !now.starts && quiet.is_some_and(|it| it.0 + LONGEST_TIMEOUT < now.time.0);
@@ -317,12 +337,18 @@ impl Outages {
                 let misses =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
                 open.is_partial |= misses || open.start.time.0 + OUTLIVES <= now.time.0;
-            } else if let Some(leader) =
-                self.leader.filter(|it| it.term.is_none() && is_unconfirmed)
+            } else if let Some(leader) = self
+                .leader
+                .filter(|it| (it.term.is_none() || open.named.is_some()) && is_unconfirmed)
             {
-                // Without terms, a candidate that becomes a follower again has probably found its leader.
-                let gives_up =
-                    now.server == open.server && report.standing == Some(Standing::Follower);
+                // A candidate that becomes a follower again has probably found its leader, if others still had it
+                // or if there are no terms to tell.
+                let is_later =
+                    leader.term.zip(report.own_term()).is_some_and(|(led, own)| led < own);
+                let gives_up = now.server == open.server
+                    && report.standing == Some(Standing::Follower)
+                    && !is_later;
+                open.is_partial |= gives_up && open.named.is_some();
                 open.end = gives_up.then_some((quote, leader.place));
             }
         } else if let Some(opening) = opening {
@@ -331,6 +357,12 @@ impl Outages {
         let is_election = self.is_election(report, (old, now));
         if let Some(open) = open(all) {
             open.elections += u32::from(is_election);
+            if is_campaigning(now.state.standing)
+                || now.starts
+                || report.symptom == Some(Symptom::Stop)
+            {
+                open.disturbed = now.time;
+            }
             let is_new_term = Term(0) < old.term && old.term < now.state.term;
             if now.state.standing == Standing::Follower
                 && (is_new_term || is_campaigning(old.standing))
@@ -362,6 +394,7 @@ impl Outages {
             findings,
             followed: None,
             named: None,
+            disturbed: now.time,
         }
     }
 

@@ -623,3 +623,42 @@ fn a_consul_leader_that_restarts_has_not_stepped_down() {
         assert_eq!(merged(&[&log]).outages().last().expect("an outage").opening, Opening::Stopped);
     }
 }
+
+#[test]
+fn a_failed_pre_vote_is_not_the_start_of_a_later_outage() {
+    let line = |time: &str, text: &str| format!("2026-01-05T10:{time}Z [INFO]  raft: {text}\n");
+    let node = |number: u8, role: &str| {
+        let field = role.to_lowercase();
+        format!("entering {field} state: {field}=\"Node at 10.0.0.{number}:8300 [{role}]\"")
+    };
+    let campaign = |time| {
+        line(time, "heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:8300")
+            + &line(
+                time,
+                "entering candidate state: node=\"Node at 10.0.0.3:8300 [Candidate]\" term=6",
+            )
+    };
+    let follower = line("00:00.000", &node(3, "Follower"))
+        + &campaign("01:00.100")
+        + &line("01:00.900", &node(3, "Follower"))
+        + &campaign("08:00.000");
+    let leader = line("00:05.000", "election won: term=5 tally=2")
+        + &line("00:05.000", &node(1, "Leader"))
+        + &line(
+            "01:00.105",
+            "rejecting pre-vote request since we have a leader: from=10.0.0.3:8300",
+        );
+    for files in [&[follower.as_str()][..], &[&follower, &leader]] {
+        let trace = merged(files);
+        let (last, earlier) = trace.outages().split_last().expect("an outage");
+        assert_eq!(last.start.time.0 / 1_000_000, 480);
+        assert!(earlier.iter().all(|it| it.is_partial));
+    }
+}
+
+#[test]
+fn a_leader_that_stays_in_office_was_missed_by_one_server_only() {
+    let follower = "12:01:00 b2 became pre-candidate at term 3\n12:01:01 raft.node: b2 elected leader a1 at term 3\n";
+    let trace = merged(&["12:00:00 a1 became leader at term 3\n", follower]);
+    assert!(trace.outages().last().is_some_and(|it| it.is_partial && it.end.is_some()));
+}
