@@ -140,8 +140,13 @@ impl Store {
         let is_counted = |it: &Bound| *it != Bound::Terms && 0 < first.left[*it];
         let counted = Bound::ALL.into_iter().filter(is_counted).collect();
         let layout = Layout { servers, covers, first: first.left, counted };
-        let mut store =
-            Self { layout, bytes: Vec::new(), len: 0, newest: HashTable::new(), scratch: Vec::new() };
+        let mut store = Self {
+            layout,
+            bytes: Vec::new(),
+            len: 0,
+            newest: HashTable::new(),
+            scratch: Vec::new(),
+        };
         store.add(first, 0);
         store
     }
@@ -163,7 +168,8 @@ impl Store {
 
     /// The positions from the first state to this one.
     pub(super) fn path(&self, at: usize) -> Vec<usize> {
-        let parent = |at: &usize| (0 < *at).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
+        let parent =
+            |at: &usize| (0 < *at).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
         let mut all: Vec<usize> = core::iter::successors(Some(at), parent).collect();
         all.reverse();
         all
@@ -190,8 +196,12 @@ impl Store {
         let length = layout.encode(state, scratch);
         let (key, at) = (&scratch[..length], bytes.len() as u32);
         let (hashed, header) = (hash(key), layout.header());
-        let previous = match newest.find_mut(hashed, |it| bytes[*it as usize + header..].starts_with(key)) {
-            Some(known) if !layout.covers || layout.is_covered(bytes, (*known, length), state) => return,
+        let previous = match newest
+            .find_mut(hashed, |it| bytes[*it as usize + header..].starts_with(key))
+        {
+            Some(known) if !layout.covers || layout.is_covered(bytes, (*known, length), state) => {
+                return;
+            }
             Some(known) => core::mem::replace(known, at),
             None => {
                 newest.insert_unique(hashed, at, |it| hash(layout.key(bytes, *it)));

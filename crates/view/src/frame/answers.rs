@@ -183,6 +183,7 @@ fn no_table(error: &NoTable, language: Language) -> String {
         NoTable::Empty => say!(language, "table-paste-empty").to_owned(),
         NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
         NoTable::Start(line) => say!(language, "table-paste-start", line = line),
+        NoTable::Row(line) => say!(language, "table-paste-row", line = line),
         NoTable::TooLarge => say!(
             language,
             "table-paste-large",

@@ -23,7 +23,7 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
             "Tab" => return None,
             _ if 1 < key.len() && key.starts_with('F') => return None,
             "Escape" if editor.text.is_some() => Edit::Type(None),
-            "Escape" if editor.undo.is_empty() => Edit::Close,
+            "Escape" if editor.is_copy && editor.undo.is_empty() => Edit::Close,
             _ => Edit::Key(key.to_owned()),
         }));
     }

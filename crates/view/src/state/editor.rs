@@ -69,6 +69,8 @@ pub(crate) struct Editor {
     /// True if the next digit continues the number at the cursor.
     is_typing: bool,
     pub(crate) undo: Vec<(InitialLogs, u8)>,
+    /// True if the table came from the run, so that closing it unchanged loses nothing.
+    pub(crate) is_copy: bool,
     /// The text in the field for pasting.
     pub(crate) text: Option<String>,
     /// The readings of an ambiguous text, or the reason why it has none.
@@ -87,6 +89,7 @@ impl Editor {
             cursor: (NodeId::new(1)?, 1),
             is_typing: false,
             undo: Vec::new(),
+            is_copy: false,
             text: None,
             pasted: None,
         })

@@ -2,6 +2,7 @@
 
 pub mod choice;
 pub(crate) mod choosing;
+mod columns;
 pub mod console;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;

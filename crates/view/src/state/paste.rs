@@ -1,5 +1,6 @@
 //! Tables of logs as people write them.
 
+use super::columns::{is_variable, rewritten};
 use sim::InitialLogs;
 
 /// The log and the stated `currentTerm` of each server, from S1 on.
@@ -13,6 +14,8 @@ pub(crate) enum NoTable {
     Word(usize, String),
     /// An index header, on this line, that does not start at 0 or 1.
     Start(usize),
+    /// A line that is not about one server: a header with unknown columns, or a variable.
+    Row(usize),
     TooLarge,
 }
 
@@ -22,6 +25,8 @@ struct Line<'a> {
     number: usize,
     label: Option<&'a str>,
     words: Vec<&'a str>,
+    /// True if it has several cells with words, and no term.
+    is_heading: bool,
 }
 
 fn is_number(word: &str) -> bool {
@@ -43,10 +48,11 @@ impl<'a> Line<'a> {
             cell.contains(|it: char| it.is_ascii_alphabetic() || !it.is_ascii() || it == '#')
                 && words(cell).filter(|it| is_number(it)).count() < 2
         });
-        let (label, mut rest): (_, Vec<&str>) = match text.split_once([':', '=']).or(first_cell) {
-            Some((label, rest)) => (Some(label), words(rest).collect()),
-            None => (None, words(text).collect()),
-        };
+        let (label, mut rest): (_, Vec<&str>) =
+            match text.split_once(':').or(text.split_once('=')).or(first_cell) {
+                Some((label, rest)) => (Some(label), words(rest).collect()),
+                None => (None, words(text).collect()),
+            };
         let mut label = label;
         if label.is_none() {
             let names = rest.iter().take_while(|it| !is_number(it) && !is_blank(it)).count();
@@ -68,7 +74,18 @@ impl<'a> Line<'a> {
             .split_inclusive([')', ']'])
             .filter(|it| it.contains(',') && it.contains(['(', '[']));
         rest.extend(pairs.nth(1).map(|it| it.trim_matches([' ', ','])).or(has_gap.then_some("")));
-        Some(Self { number, label, words: rest })
+        // In `S1 | 2 | 2 2`, one of the cells is not the log.
+        let numbers = || {
+            text.split([',', '\t', '|', ';'])
+                .map(|it| (it, words(it).filter(|it| is_number(it)).count()))
+        };
+        let lists = || numbers().skip(usize::from(label.is_some())).filter(|it| 0 < it.1);
+        rest.extend(
+            lists().find(|it| 1 < it.1).filter(|_| 1 < lists().count()).map(|it| it.0.trim()),
+        );
+        let names = numbers().filter(|it| it.0.contains(|it: char| it.is_ascii_alphabetic()));
+        let is_heading = 1 < names.count() && !words(text).any(is_number);
+        Some(Self { number, label, words: rest, is_heading })
     }
 
     /// The number in a label such as `S3` or `Server 3`, and the term in one such as `S3 (term 5)`.
@@ -76,7 +93,16 @@ impl<'a> Line<'a> {
         let label = self.label.unwrap_or_default().to_ascii_lowercase();
         let first =
             |text: &str| text.split(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse().ok());
-        let (name, term) = label.split_once("term").unwrap_or((&label, ""));
+        // `T5` and `t=5` are short for `term 5`.
+        let is_short = |at: &usize| {
+            label[..*at].ends_with([' ', '(', '['])
+                && label[at + 1..]
+                    .trim_start_matches('=')
+                    .starts_with(|it: char| it.is_ascii_digit())
+        };
+        let short =
+            label.match_indices('t').map(|it| it.0).find(is_short).map(|at| label.split_at(at));
+        let (name, term) = label.split_once("term").or(short).unwrap_or((&label, ""));
         (first(name), first(term))
     }
 
@@ -98,7 +124,7 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
     let text = &if text.trim_start().starts_with("[[") {
         text.replace("],", "]\n")
     } else {
-        text.to_owned()
+        rewritten(text).unwrap_or_else(|| text.to_owned())
     };
     let mut lines: Vec<Line<'_>> = text
         .split(['\n', '\r'])
@@ -107,6 +133,10 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
         .filter_map(|(text, number)| Line::of(number, text))
         .collect();
     let (first, others) = lines.split_first().ok_or(NoTable::Empty)?;
+    let is_stray = |it: &&Line<'_>| it.label.is_some_and(is_variable);
+    if let Some(line) = Some(first).filter(|it| it.is_heading).or(lines.iter().find(is_stray)) {
+        return Err(NoTable::Row(line.number));
+    }
     let label = first.label.unwrap_or_default().to_ascii_lowercase();
     let is_named = ["ind", "idx", "#", "slot", "pos", "인덱스"].iter().any(|it| label.contains(it));
     let is_titled = ["server", "node", "log", ""].contains(&label.trim_matches([' ', '*']));
@@ -262,6 +292,40 @@ mod tests {
             assert_eq!(readings(text), Ok(vec![table(&[&[1, 1, 4], &[1, 1], &[]])]), "{text}");
         }
         assert_eq!(readings("a 1114\nb 11"), Ok(vec![table(&[&[1, 1, 1, 4], &[1, 1]])]));
+    }
+
+    #[test]
+    fn named_columns_and_short_labels_keep_the_term_apart_from_the_log() {
+        for text in [
+            "| Server | currentTerm | 1 | 2 |\n|-|-|-|-|\n| **S1** (leader) | 4 | 1 | 2 |\n| S2 | 3 | 1 | - |",
+            "| Node | Term | Log |\n|---|---|---|\n| A | T4 | 1, 2 |\n| B | T3 | 1 |",
+            "id\tterm\tvotedFor\tcommitIndex\tlog\n1\t4\t1\t0\t1 2\n2\t3\t1\t0\t1",
+            "server,1,2,currentTerm\r\nS1,1,2,4\r\nS2,1,,3\r\n",
+            "node,log,current_term\nn1,\"1,2\",4\nn2,1,3",
+            "server,role,term,log\n1,leader,4,1,2\n2,follower,3,1",
+            "S1 T4 | 1 2\nS2 (T3): 1",
+            "S1 (currentTerm=4): 1 2\nS2 t=3: 1",
+        ] {
+            assert_eq!(
+                readings(text),
+                Ok(vec![vec![(vec![1, 2], Some(4)), (vec![1], Some(3))]]),
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_line_that_is_about_no_server_is_not_taken_for_one() {
+        for (text, line) in [
+            ("S1: 1 1\nS2: 1\ncurrentTerm: 2 3", 3),
+            ("S1: 1 1\ncommitIndex: 2", 2),
+            ("index,S1,S2\n1,1,1\n2,1,", 1),
+            ("| S1 | S2 |\n|---|---|\n| 1 | 1 |", 1),
+            ("server,colour,log\nS1,red,1 1", 1),
+        ] {
+            assert_eq!(readings(text), Err(NoTable::Row(line)), "{text}");
+        }
+        assert_eq!(readings("S1 | 2 | 2 2\nS2 | 2 | 2"), Err(NoTable::Word(1, "2 2".into())));
     }
 
     #[test]

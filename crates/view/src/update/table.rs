@@ -84,6 +84,7 @@ impl Store {
             self.notices.show(Notice::NotCopied);
         }
         self.editor = Editor::new(start, servers).map(Box::new);
+        self.editor.iter_mut().for_each(|it| it.is_copy = true);
         self.player.pause();
         self.dialogs.close();
         self.selected.clear();

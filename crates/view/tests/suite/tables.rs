@@ -119,3 +119,13 @@ fn initial_logs_beyond_the_limits_are_errors_with_their_place() {
         assert!(error.starts_with(&format!("line 3, {place}: expected")), "{error}");
     }
 }
+
+#[test]
+fn escape_keeps_a_table_that_a_reload_has_restored() {
+    let mut store = open("servers=3;edit");
+    edit(&mut store, Edit::Key("2".to_owned()));
+    let mut reloaded = open("servers=3");
+    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    reloaded.dispatch(manual_key("Escape", &reloaded).expect("the editor takes keys"));
+    assert_eq!(logs(&mut reloaded)[0], [2]);
+}
