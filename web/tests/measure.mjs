@@ -8,6 +8,7 @@ import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
+import { searching } from './support/searching.mjs';
 import { wrong } from './support/wrong.mjs';
 import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
 
@@ -223,6 +224,7 @@ try {
   for (const { rule, ms } of await finding(browser, dist.lab)) {
     console.log(`first run that breaks without ${rule}: ${ms} ms`);
   }
+  await searching(browser, dist.url);
   const { opened, step, longest } = await million(browser, dist.lab);
   console.log(`a log of a million lines: ${opened} ms until it is shown; a step in it ${step} ms, at most ${longest} ms`);
   console.log('ms behind a log that grows by 1,000 lines a second:', await following(browser, dist.lab));

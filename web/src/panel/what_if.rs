@@ -30,13 +30,23 @@ pub(super) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             </li>
         }
     };
+    let inquiries = |of_entry: bool| {
+        let those = answers.inquiries.iter().filter(|it| it.is_about_entry() == of_entry);
+        html! { <div>{ for those.map(|it| inquiry(it, language, dispatch)) }</div> }
+    };
     html! {
         <div class="answers-of-logs" tabindex="0" role="group" aria-label={say!(language, "table-what-if")} aria-live="polite">
+            if let Some((question, word)) = &answers.heading {
+                <div key={question.clone()} class={classes!("inquiry", answers.fate.as_ref().filter(|it| it.1).map(|_| "is-found"))}>
+                    <div class="inquiry-head"><h3>{ question }</h3><span class="verdict"><b>{ *word }</b></span></div>
+                </div>
+            }
             { answer(&answers.fate, Claim::Lost) }
+            { inquiries(true) }
             { answer(&answers.election, Claim::Elected) }
             <ul>{ for answers.votes.iter().map(vote) }</ul>
             if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
-            { for answers.inquiries.iter().map(|it| inquiry(it, language, dispatch)) }
+            { inquiries(false) }
         </div>
     }
 }
@@ -79,7 +89,7 @@ fn inquiry(view: &InquiryView, language: Language, dispatch: &Dispatch) -> Html 
         button(class, name, intent, dispatch)
     };
     html! {
-        <div key={view.question.clone()} class={classes!("inquiry", (view.offer == Some(Offer::Play)).then_some("is-found"))}>
+        <div key={view.question.clone()} class={classes!("inquiry", (view.offer == Some(Offer::Play)).then_some("is-found"), view.verdict.as_ref().filter(|_| view.offer != Some(Offer::Stop)).map(|_| "is-over"))}>
             <div class="inquiry-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ *word }</b>{ " " }{ rest }</p>

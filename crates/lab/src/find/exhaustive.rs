@@ -45,6 +45,10 @@ pub(super) fn find(
     if is_own {
         return Err(refusal(Obstacle::Program));
     }
+    let repeats = |it: &Bound| 1 < asked.bounds.iter().filter(|(named, _)| named == it).count();
+    if let Some(bound) = Bound::ALL.into_iter().find(repeats) {
+        return Err(format!("--bounds: expected {} once; remove one of them", bound.id()));
+    }
     let timeline = start(asked, wanted.settings, script)?;
     let bounds =
         asked.bounds.iter().fold(Bounds::default(), |all, (it, count)| all.with(*it, *count));
@@ -124,7 +128,7 @@ fn tally(result: &Report, settings: &Settings) -> String {
     match result.answer {
         Answer::Found(_) => lines.push(scope),
         Answer::NoneWithin(..) => {
-            lines.push(format!("No violation with {} servers {scope}", settings.servers));
+            lines.push(format!("No violation in a cluster of {} {scope}", settings.servers));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
             lines.extend(inquiry::hints(settings, ENGLISH));
         }

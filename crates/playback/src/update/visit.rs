@@ -60,10 +60,10 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub entry: Option<(u8, usize)>,
-    /// True if the What if panel has searched for a violation.
+    /// The latest exhaustive search, by its word in an address.
     #[doc(hidden)]
     #[serde(default)]
-    pub searches: bool,
+    pub search: Option<String>,
 }
 
 /// A branch, as a link to its end.
@@ -116,7 +116,7 @@ impl Playback {
             note: None,
             table: None,
             entry: None,
-            searches: false,
+            search: None,
         }
     }
 

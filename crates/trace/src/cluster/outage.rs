@@ -354,6 +354,16 @@ impl Outages {
         } else if let Some(opening) = opening {
             all.push(self.begin(opening, now, quote));
         }
+        self.note_elections(all, report, (old, now));
+    }
+
+    /// Notes when servers start elections and stop doing so.
+    fn note_elections(
+        &mut self,
+        all: &mut [Outage],
+        report: &Report,
+        (old, now): (&State, &Moment),
+    ) {
         let is_election = self.is_election(report, (old, now));
         if let Some(open) = open(all) {
             open.elections += u32::from(is_election);

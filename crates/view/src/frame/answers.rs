@@ -1,13 +1,13 @@
 //! The log editor, and the answers about a server and an entry.
 
-use super::inquiry::InquiryView;
+use super::inquiry::{self, InquiryView};
 use crate::state::editor::Editor;
 use crate::state::paste::{NoTable, Rows};
 use crate::state::store::Store;
 use explore::internal::{Goal, obstacle};
 use playback::internal::table;
 use raft::{Index, LogPosition, NodeId, NodeSet, Term};
-use scenario::{Language, say};
+use scenario::{Language, key, say};
 use sim::internal::{Fate, Occurrence, Question};
 use sim::{InitialLogs, Timeline};
 
@@ -16,6 +16,8 @@ use sim::{InitialLogs, Timeline};
 pub struct Answers {
     /// The answer to whether the entry can be lost, and true if a run shows it.
     pub fate: Option<(String, bool)>,
+    /// In a run: that question, and `Yes` or `No` if the logs decide it.
+    pub heading: Option<(String, &'static str)>,
     /// The answer to whether the server can be elected, and true if a run shows it.
     pub election: Option<(String, bool)>,
     /// The other servers' votes, by reason: true if granted, the servers, and the reason.
@@ -79,10 +81,16 @@ impl Answers {
             (Some((id, index)), Ok(question)) => {
                 let is_known;
                 (answers, is_known) = Self::about(&question, (id, index), store.language);
-                let term = question.logs.of(id).get(index.wrapping_sub(1)).filter(|_| !is_known);
-                let entry =
-                    term.map(|it| LogPosition { index: Index(index as u64), term: Term(*it) });
-                goals.extend(entry.map(Goal::Loss));
+                let term = question.logs.of(id).get(index.wrapping_sub(1));
+                let loss = term.map(|it| {
+                    Goal::Loss(LogPosition { index: Index(index as u64), term: Term(*it) })
+                });
+                let is_lost = answers.fate.as_ref().is_some_and(|it| it.1);
+                let word = if is_lost { key!("table-yes") } else { key!("table-no") };
+                let heading =
+                    |goal| (inquiry::question(goal, store.language), store.language.say(word));
+                answers.heading = loss.filter(|_| is_known).map(heading);
+                goals.extend(loss.filter(|_| !is_known));
                 goals.extend((!question.knows_votes()).then_some(Goal::Election(id)));
                 goals.retain(|it| obstacle(store.timeline(), *it).is_none());
                 // The search's answer replaces "not known".

@@ -79,7 +79,7 @@ pub fn figure_8_title(is_later: bool, language: Language) -> &'static str {
     }
 }
 
-fn question(goal: Goal, language: Language) -> String {
+pub(super) fn question(goal: Goal, language: Language) -> String {
     match goal {
         Goal::Violation(_) => say!(language, "search-violation").to_owned(),
         Goal::Loss(it) => say!(language, "search-loss", index = it.index, term = it.term),
@@ -88,6 +88,12 @@ fn question(goal: Goal, language: Language) -> String {
 }
 
 impl InquiryView {
+    /// True if it asks whether an entry can be lost.
+    #[must_use]
+    pub const fn is_about_entry(&self) -> bool {
+        matches!(self.goal, Goal::Loss(_))
+    }
+
     pub(crate) fn of(store: &Store, goal: Goal) -> Self {
         let (language, is_running) = (store.language, store.inquiries.runs(goal));
         let mut view = Self {

@@ -19,6 +19,15 @@ use sim::{Act, Amount, Script, Time};
 /// The time after which a first search stops, and a continued one, in milliseconds.
 const LONGEST_MS: [f64; 2] = [5_000.0, 60_000.0];
 
+/// The word of an address that starts the search for a goal.
+const fn word(goal: Goal) -> &'static str {
+    match goal {
+        Goal::Violation(_) => "search",
+        Goal::Loss(_) => "search.loss",
+        Goal::Election(_) => "search.election",
+    }
+}
+
 /// The lesson on Figure 8.
 pub(crate) const FIGURE_8: &str = "old-entry";
 /// Its moment (c), and the moment at which it would reach (e) without the crash that follows.
@@ -81,6 +90,24 @@ impl Store {
         self.inquiries.running = Some(self.inquiries.count);
     }
 
+    /// The word of the latest search that the panel shows.
+    pub(crate) fn search_word(&self) -> Option<String> {
+        let latest = self.inquiries.all.last().filter(|_| self.asks_what_if())?;
+        self.goals().contains(&latest.goal).then(|| word(latest.goal).to_owned())
+    }
+
+    /// Starts the search that a word names. True if the panel offers that search.
+    #[inline(never)]
+    pub(crate) fn start_named(&mut self, name: &str) -> bool {
+        let goal = self.goals().into_iter().find(|it| word(*it) == name);
+        goal.inspect(|it| self.start_inquiry(*it)).is_some()
+    }
+
+    #[inline(never)]
+    fn goals(&self) -> Vec<Goal> {
+        Answers::of(self).inquiries.iter().map(|it| it.goal).collect()
+    }
+
     fn hear_inquiry(&mut self, news: &InquiryNews, ms: f64) {
         let timeline = self.play.timeline();
         let is_current = self.inquiries.running == Some(news.inquiry);
@@ -135,7 +162,7 @@ impl Store {
         self.enter(Screen::Lab);
         self.seek(end);
         NodeId::new(1).into_iter().for_each(|id| self.edit(Edit::Select(id, 2)));
-        // At (e) the leader does not know yet that the entry is safe, so that question is the first open one.
-        Answers::of(self).inquiries.first().into_iter().for_each(|it| self.start_inquiry(it.goal));
+        // The logs decide at (c). At (e) the leader does not know yet that the entry is safe.
+        self.start_named("search.loss");
     }
 }

@@ -8,7 +8,6 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
 use crate::update::tools::BEFORE_IT_BREAKS;
-use explore::internal::Goal;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
@@ -162,7 +161,7 @@ impl Store {
         visit.note.clone_from(&self.note);
         visit.table = self.editor.as_ref().and_then(|_| self.link().ok());
         visit.entry = self.entry.map(|(id, index)| (id.number(), index));
-        visit.searches = self.inquiries.of(Goal::Violation(None)).is_some();
+        visit.search = self.search_word();
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
     }
@@ -183,8 +182,8 @@ impl Store {
         self.show_notes();
         self.note.clone_from(&visit.note);
         self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
-        if visit.searches {
-            self.start_inquiry(Goal::Violation(None));
+        if let Some(word) = &visit.search {
+            self.start_named(word);
         }
         let table = visit.table.as_ref().and_then(|it| scenario::link::decode(it).ok());
         self.editor = table

@@ -7,7 +7,6 @@ use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
-use explore::internal::Goal;
 use raft::NodeId;
 use scenario::Pin;
 use scenario::link::LinkError;
@@ -21,7 +20,7 @@ const PIN: &str = "pin.";
 /// The words that open the log editor, and the answer about an entry.
 const EDIT: &str = "edit";
 const ENTRY: &str = "entry";
-/// The word that starts the exhaustive search for a violation.
+/// The start of a word that starts an exhaustive search.
 const SEARCH: &str = "search";
 
 fn with_words(mut link: String, words: &[String]) -> String {
@@ -99,8 +98,7 @@ impl Store {
             words.push(LAB.to_owned());
         }
         words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
-        let searches = self.asks_what_if() && self.inquiries.of(Goal::Violation(None)).is_some();
-        words.extend(searches.then(|| SEARCH.to_owned()));
+        words.extend(self.search_word());
         words.extend(self.pin_words());
         words
     }
@@ -155,7 +153,7 @@ impl Store {
             _ if self.embedded.is_some() => return [EDIT, ENTRY, SEARCH].contains(&name),
             (EDIT, None | Some(Some(_))) => self.open_editor(),
             (ENTRY, Some(Some(_))) => {}
-            (SEARCH, None) => self.start_inquiry(Goal::Violation(None)),
+            (SEARCH, _) => return self.start_named(word),
             _ => return false,
         }
         cell.flatten().into_iter().for_each(|(id, index)| self.edit(Edit::Select(id, index)));

@@ -72,7 +72,7 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     search(&mut store, Inquire::Start(ANY), 1_000.0);
     assert_ne!(safety(&mut store).verdict, first.verdict);
     store.dispatch(Intent::Inquire(Inquire::Start(ANY)));
-    assert_eq!(task(store.dispatch(Msg::Seek(Time::ms(5)))), Some(None));
+    assert_eq!(task(store.dispatch(Msg::Seek(Time::ms(500)))), Some(None));
     assert_eq!(safety(&mut store).verdict, None);
 }
 
@@ -118,6 +118,14 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let loss = views(&mut store).remove(0);
     assert!(matches!(loss.goal, Goal::Loss(_)));
     assert_eq!(loss.verdict.map(|it| it.0), Some("No"));
+    let link = store.shared_link().expect("a link");
+    let mut reloaded = lesson();
+    for effects in [
+        open(&link).dispatch(Msg::Columns(9)),
+        reloaded.dispatch(Msg::Reload(Box::new(store.visit()))),
+    ] {
+        assert!(task(effects).flatten().is_some() && link.ends_with(";search.loss"), "{link}");
+    }
 }
 
 #[test]

@@ -129,3 +129,12 @@ fn escape_keeps_a_table_that_a_reload_has_restored() {
     reloaded.dispatch(manual_key("Escape", &reloaded).expect("the editor takes keys"));
     assert_eq!(logs(&mut reloaded)[0], [2]);
 }
+
+#[test]
+fn figure_7_is_shown_from_its_first_entry_if_exactly_its_entries_fit() {
+    let mut store = open("lesson/figure-7");
+    store.dispatch(Intent::LogWidth(330));
+    let page = Page::of(&mut store, false);
+    assert_eq!((page.frame.logs.first.0, page.frame.logs.columns), (1, 12));
+    assert!(page.table.hidden.iter().all(|it| *it == [0, 0]));
+}
