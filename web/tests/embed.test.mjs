@@ -678,3 +678,41 @@ test('the role of the lowest server is whole at every width', async (t) => {
     assert.ok(label <= panel + 1, `${label} of ${panel} at ${width}`);
   }
 });
+
+/** Opens an embed of a manual run whose second step has these pins. */
+async function pinning(t, query, width) {
+  const text = 'raft-scenario 1\nservers 3\nmanual on\nstep timeout S1\nstep deliver S1->S2\nnote S2 voted.\npin votedFor, currentTerm\nstep deliver S2->S1\n';
+  const address = `${here.dist.url}?embed${query}#scenario/${encodeURIComponent(text)}`;
+  const watched = await openPage(here.browser, address, { ready: '.scrub', width });
+  t.after(() => watched.close());
+  return watched;
+}
+
+test('the scrubber follows the mouse, across the step at which pins appear', async (t) => {
+  const watched = await pinning(t, '', 800);
+  const { page } = watched;
+  for (const step of [2, 0, 2, 1, 0]) {
+    const rail = await page.locator('.scrub .length').boundingBox();
+    const most = Number(await page.getByRole('slider').getAttribute('aria-valuemax'));
+    await page.mouse.move(rail.x + rail.width / 2, rail.y);
+    await page.mouse.down();
+    await page.mouse.move(rail.x + (rail.width * (step + 0.2)) / most, rail.y);
+    await page.mouse.up();
+    await becomes(() => page.locator('.scrub .clock').textContent(), (text) => text === `Step ${step}`);
+    await becomes(() => page.locator('.pinned').count(), (count) => count === Number(step === 2));
+  }
+  await watched.assertClean();
+});
+
+test('a narrow embed shows every pin', async (t) => {
+  const { page } = await pinning(t, '&panels=cluster,logs&at=2ms', 390);
+  for (const name of ['votedFor', 'currentTerm']) await page.getByRole('columnheader', { name }).waitFor();
+});
+
+test('an embed shows initial logs unless it names its panels', async (t) => {
+  for (const [query, count] of [['', 1], ['&panels=cluster', 0]]) {
+    const watched = await openPage(here.browser, `${here.dist.url}?embed${query}#lesson/figure-7`, { ready: '.scrub' });
+    t.after(() => watched.close());
+    assert.equal(await watched.page.locator('.panel.logs').count(), count);
+  }
+});

@@ -51,6 +51,7 @@ impl App {
         let stage = self.page.telling.as_ref();
         let first = first.filter(|_| stage.is_none());
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
+        // The number of children stays the same: Yew 0.23 panics if a component shifts in a list without keys.
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">
@@ -59,9 +60,9 @@ impl App {
                     { self.way_out(embed) }
                 </header>
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
-                { for stage.map(|telling| self.embedded_stage(telling)) }
-                { for first.map(|panel| self.panel(panel)) }
-                { for self.page.pinned.as_ref().filter(|_| !has_logs).map(|it| pinned(it, language)) }
+                if let Some(telling) = stage { { self.embedded_stage(telling) } }
+                if let Some(panel) = first { { self.panel(panel) } }
+                if let Some(it) = self.page.pinned.as_ref().filter(|_| !has_logs) { { pinned(it, language) } }
                 { self.menu() }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }
@@ -69,7 +70,7 @@ impl App {
                     { why_line(frame, language) }
                 }
                 if embed.has_controls { { drawn("scrubber", scrubber) } }
-                { for others.map(|panel| self.panel(*panel)) }
+                <>{ for others.map(|panel| self.panel(*panel)) }</>
                 { self.dialog() }
                 <footer class="embed-foot">{ self.way_out(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">

@@ -61,7 +61,7 @@ impl App {
                     { self.other_panels() }
                     <div class="column talk">
                         { self.panel(Panel::Tab(Tab::Lesson)) }
-                        { for self.page.asked.as_ref().map(|answers| what_if(answers, language, &self.dispatch)) }
+                        if let Some(answers) = &self.page.asked { { what_if(answers, language, &self.dispatch) } }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }
@@ -70,7 +70,7 @@ impl App {
                 </main>
                 { self.panel(Panel::Timeline) }
                 { notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }
-                { for self.page.note.as_ref().map(|text| note_form(text, language, &self.dispatch)) }
+                if let Some(text) = &self.page.note { { note_form(text, language, &self.dispatch) } }
                 { self.dialog() }
                 <p key={key(5)} class="unseen" role="status" aria-live="polite">
                     <span key={frame.announcement.clone()}>{ &frame.announcement }</span>

@@ -63,9 +63,9 @@ impl Drawing for Scrubber {
         let seek = |is_held: bool| {
             let dispatch = dispatch.clone();
             Callback::from(move |event: PointerEvent| {
-                let surface: Option<Element> =
-                    event.current_target().map(wasm_bindgen::JsCast::unchecked_into);
-                let Some(surface) = surface else { return };
+                // Yew listens at the root, so that is the event's current target.
+                let surface = event.target_unchecked_into::<Element>().closest("svg");
+                let Ok(Some(surface)) = surface else { return };
                 if is_held {
                     // A pointer that is gone cannot be captured, and need not be.
                     drop(surface.set_pointer_capture(event.pointer_id()));

@@ -101,6 +101,18 @@ test('in Node a cluster is made, run, acted on and asked, and its link opens in 
   await dist.close();
 });
 
+test('a scenario with initial logs starts with them', async () => {
+  const scenario = JSON.stringify('raft-scenario 1\nservers 3\nlog S1 1 1 4\nlog S2 1 1 4\nterm S3 6\n');
+  const folder = await project('with-logs', {
+    'main.mjs': `import { load } from '@raft-playground/engine';
+const { Playground } = await load();
+const playground = new Playground({ scenario: ${scenario} });
+const again = new Playground({ link: playground.link() });
+console.log(JSON.stringify([again.state().servers.map((server) => server.term), again.scenario().includes('log S2 1 1 4')]));`,
+  });
+  assert.deepEqual(JSON.parse((await run('node', ['main.mjs'], { cwd: folder })).stdout), [[4, 4, 6], true]);
+});
+
 test('a plain module in a page comes to the same run', async () => {
   const folder = await project('in-page', {
     'index.html': page(`import { load } from './node_modules/@raft-playground/engine/index.js';${PROGRAM}${SHOW}`),

@@ -91,7 +91,13 @@ impl Answers {
                     |goal| (inquiry::question(goal, store.language), store.language.say(word));
                 answers.heading = loss.filter(|_| is_known).map(heading);
                 goals.extend(loss.filter(|_| !is_known));
-                goals.extend((!question.knows_votes()).then_some(Goal::Election(id)));
+                // Votes in flight and changing logs can elect a server that the present logs would not.
+                let may_change = !question.is_at_rest() && !question.logs.electable().contains(id);
+                let leads = store.timeline().world().leader() == Some(id);
+                goals.extend(
+                    (!leads && (!question.knows_votes() || may_change))
+                        .then_some(Goal::Election(id)),
+                );
                 goals.retain(|it| obstacle(store.timeline(), *it).is_none());
                 // The search's answer replaces "not known".
                 let is_searched =

@@ -1,7 +1,7 @@
 //! The controls around the panels of an embedded playground.
 
 use super::timeline::{MarkerView, markers};
-use crate::state::choice::Panel;
+use crate::state::choice::{Panel, Tab};
 use crate::state::store::Store;
 use sim::Time;
 
@@ -28,8 +28,11 @@ impl EmbedView {
     pub(super) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
         let reach = store.reach()?;
+        let mut panels = embedded.embed.panels.clone();
+        let has_table = !store.timeline().world().settings().start.is_empty();
+        panels.extend((has_table && !embedded.embed.names_panels).then_some(Panel::Tab(Tab::Logs)));
         Some(Self {
-            panels: embedded.embed.panels.clone(),
+            panels,
             has_controls: embedded.embed.has_controls,
             is_readonly: embedded.embed.is_readonly,
             from: reach.from,

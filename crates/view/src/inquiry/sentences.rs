@@ -57,14 +57,17 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
     Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
 }
 
-/// The settings that hide the effect of a disabled rule.
+/// The behaviour of servers without each disabled rule, and the setting that hides its effect.
 #[must_use]
 pub fn hints(settings: &Settings, language: Language) -> Vec<String> {
     let hint = |rule: raft::Rule| {
-        let unmet = requirement(rule).filter(|it| !it.is_met(settings))?;
-        Some(say!(language, "search-hint", rule = rule.id(), line = unmet.line()))
+        let instead = language.part("off", rule.id(), 0);
+        let unmet = requirement(rule).filter(|it| !it.is_met(settings));
+        let unmet =
+            unmet.map(|it| say!(language, "search-hint", rule = rule.id(), line = it.line()));
+        [say!(language, "found-rule", rule = rule.id(), instead = instead)].into_iter().chain(unmet)
     };
-    settings.raft.off.iter().filter_map(hint).collect()
+    settings.raft.off.iter().flat_map(hint).collect()
 }
 
 /// The reason why there is no search, and true if the random search can help.

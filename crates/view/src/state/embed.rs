@@ -15,6 +15,8 @@ use std::fmt;
 pub struct Embed {
     /// The panels, in this order.
     pub(crate) panels: Vec<Panel>,
+    /// True if an option has chosen the panels.
+    pub(crate) names_panels: bool,
     /// True if the stage is shown in the place of the cluster, which it falls back to.
     pub(crate) has_stage: bool,
     /// True if there are playback controls and a time line.
@@ -72,6 +74,7 @@ impl Default for Embed {
     fn default() -> Self {
         Self {
             panels: vec![Panel::Cluster],
+            names_panels: false,
             has_stage: false,
             has_controls: true,
             is_readonly: false,
@@ -153,7 +156,7 @@ impl Embed {
     pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         match name {
             "panels" => {
-                self.panels = panels(value)?;
+                (self.panels, self.names_panels) = (panels(value)?, true);
                 self.has_stage = value.split([',', ' ']).any(|name| name == STAGE);
             }
             "controls" => self.has_controls = switch(value)?,
@@ -289,6 +292,7 @@ mod tests {
         let expected = Embed {
             has_stage: false,
             panels,
+            names_panels: true,
             has_controls: false,
             is_readonly: true,
             autoplay: true,

@@ -3,6 +3,7 @@
 use crate::inquiry::story::Story;
 use crate::inquiry::worker::InquiryNews;
 use explore::internal::{Bounds, Goal, Report};
+use sim::BranchId;
 
 /// A message about the What if panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,11 +33,16 @@ pub(crate) struct Inquiry {
     pub(crate) from: Option<Bounds>,
 }
 
+/// The number of changes of the run so far, its branch and its record.
+pub(crate) type Moment = (u64, BranchId, u64);
+
 /// The searches, of which at most one runs.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inquiries {
     /// True if the panel is open, even without a selected entry.
     pub(crate) is_open: bool,
+    /// The moment that they are about.
+    moment: Option<Moment>,
     /// One for each goal, the latest last.
     pub(crate) all: Vec<Inquiry>,
     /// The number of the latest search, while it runs.
@@ -48,10 +54,12 @@ pub(crate) struct Inquiries {
 }
 
 impl Inquiries {
-    /// Forgets the answers, which hold for one moment.
-    pub(crate) fn clear(&mut self) {
-        self.all.clear();
-        self.running = None;
+    /// Forgets the answers unless they are about this moment.
+    pub(crate) fn follow(&mut self, moment: Moment) {
+        if self.moment.replace(moment) != Some(moment) {
+            self.all.clear();
+            self.running = None;
+        }
     }
 
     /// The state for another run.

@@ -157,6 +157,11 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
     if lines.iter().all(|it| it.numbers().0.is_some()) {
         sim::ascend(&mut lines, |it| it.numbers().0);
     }
+    valid(&ways(lines, may_be_header))
+}
+
+/// The ways to read these lines: as they are, without a header, with numbered rows, or with a digit per entry.
+fn ways(lines: Vec<Line<'_>>, may_be_header: bool) -> Vec<Vec<Line<'_>>> {
     let mut ways = vec![lines.clone()];
     ways.extend(may_be_header.then(|| lines[1..].to_vec()));
     for lines in ways.clone() {
@@ -190,7 +195,7 @@ pub(crate) fn readings(text: &str) -> Result<Vec<Rows>, NoTable> {
                 .collect(),
         );
     }
-    valid(&ways)
+    ways
 }
 
 /// The readings that are tables, or else the first one's error.

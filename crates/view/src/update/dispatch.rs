@@ -58,7 +58,7 @@ impl Store {
         let (kind, mut requests) = (intent.kind(), Vec::new());
         let (deeds, stood) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let (edits, asked) = (intent.edits(), (self.entry, self.inquiries.count));
+        let (edits, asked) = (intent.edits(), self.entry);
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let is_stopped = intent.interrupts() && self.play.stop();
@@ -80,12 +80,11 @@ impl Store {
         }
         let stands = self.standing_place();
         // An answer holds for one moment.
-        if (self.entry, self.inquiries.count) == asked
+        if self.entry == asked
             && kind != Kind::Address
             && stands.map(|it| (it.0, it.2)) != stood.map(|it| (it.0, it.2))
         {
             self.entry = None;
-            self.inquiries.clear();
         }
         let is_elsewhere = stands.is_some() && stands != stood;
         if self.past.deeds != deeds || is_elsewhere {

@@ -68,6 +68,7 @@ impl Store {
 
     pub(crate) fn start_inquiry(&mut self, goal: Goal) {
         self.open_what_if();
+        self.follow_inquiries();
         if obstacle(self.timeline(), goal).is_some() {
             return;
         }
@@ -88,6 +89,11 @@ impl Store {
         });
         self.inquiries.count += 1;
         self.inquiries.running = Some(self.inquiries.count);
+    }
+
+    fn follow_inquiries(&mut self) {
+        let timeline = self.timeline();
+        self.inquiries.follow((self.past.deeds, timeline.current(), timeline.record()));
     }
 
     /// The word of the latest search that the panel shows.
@@ -122,8 +128,9 @@ impl Store {
         self.inquiries.running = self.inquiries.running.filter(|_| !is_over);
     }
 
-    /// The effect that makes the browser run the current search, if it does not yet.
+    /// Forgets outdated answers. Returns the effect that makes the browser run the current search, if it does not.
     pub(crate) fn inquiry_effect(&mut self) -> Option<Effect> {
+        self.follow_inquiries();
         let running = self.inquiries.running;
         (core::mem::replace(&mut self.inquiries.sent, running) != running)
             .then(|| self.inquiry_task())

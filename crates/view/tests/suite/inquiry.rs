@@ -135,3 +135,48 @@ fn find_hands_its_rule_to_the_exhaustive_search() {
     search(&mut store, Inquire::FromFind, 1.0);
     assert_eq!(safety(&mut store).verdict, Some(("Yes", "in 7 steps.".to_owned())));
 }
+
+#[test]
+fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
+    let steps = "step timeout S1\nstep deliver S1->S2\nstep timeout S3\nstep timeout S3\n\
+        step deliver S3->S2 #2\nstep deliver S2->S3\nstep deliver S3->S2 #3\n";
+    let mut store = open(&format!(
+        "raft-scenario 1\nservers 3\nmanual on\nlog S1 1\nlog S2 1\nlog S3 1\n{steps}"
+    ));
+    store.dispatch(Msg::Seek(Time::ms(7)));
+    store.dispatch(Intent::Edit(Edit::Select(server(1), 1)));
+    let answers = Page::of(&mut store, false).asked.expect("the panel");
+    assert!(
+        answers
+            .election
+            .as_ref()
+            .is_some_and(|it| it.0.contains("cannot be elected in a new term"))
+    );
+    let goal = Goal::Election(server(1));
+    assert!(answers.inquiries.iter().any(|it| it.goal == goal));
+    search(&mut store, Inquire::Start(goal), 1.0);
+    assert_eq!(
+        views(&mut store).into_iter().find(|it| it.goal == goal).and_then(|it| it.offer),
+        Some(Offer::Play)
+    );
+}
+
+#[test]
+fn an_answer_does_not_outlive_a_change_of_the_run() {
+    let mut store = open("raft-scenario 1\nservers 3\nmanual on\n");
+    search(&mut store, Inquire::Start(ANY), 1_500.0);
+    let quest = view::finder::Quest { is_from_now: true, ..Default::default() };
+    store.dispatch(Msg::Drawer(Ask::Quest(quest)));
+    store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
+    store.dispatch(Intent::Inquire(Inquire::FromFind));
+    assert_eq!(safety(&mut store).verdict, None);
+
+    // Both runs are at their first record.
+    let mut store = open("raft-scenario 1\nservers 3\nmanual on\nlog S1 1\n");
+    store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
+    search(&mut store, Inquire::FromFind, 1.0);
+    store.dispatch(Msg::Undo);
+    store.dispatch(Intent::Inquire(Inquire::Open));
+    assert!(store.timeline().world().settings().raft.off.is_empty());
+    assert_eq!(safety(&mut store).verdict, None);
+}
