@@ -691,10 +691,10 @@ async function pinning(t, query, width) {
 test('the scrubber follows the mouse, across the step at which pins appear', async (t) => {
   const watched = await pinning(t, '', 800);
   const { page } = watched;
-  for (const step of [2, 0, 2, 1, 0]) {
+  for (const step of [2, 0, 1, 2, 0]) {
     const rail = await page.locator('.scrub .length').boundingBox();
     const most = Number(await page.getByRole('slider').getAttribute('aria-valuemax'));
-    await page.mouse.move(rail.x + rail.width / 2, rail.y);
+    await page.mouse.move(rail.x + (rail.width * (step + 0.8)) / most, rail.y);
     await page.mouse.down();
     await page.mouse.move(rail.x + (rail.width * (step + 0.2)) / most, rail.y);
     await page.mouse.up();

@@ -42,7 +42,7 @@ test('the page takes clicks during a search, and Stop keeps the largest finished
 });
 
 test('the lesson on Figure 8 ends with questions at (c) and (e), and Back returns to it', async (t) => {
-  const page = await open(t, 'lesson/old-entry', { reducedMotion: 'reduce', pace: 8 });
+  const page = await open(t, 'lesson/old-entry', { ready: '.telling', reducedMotion: 'reduce', pace: 8 });
   const ask = page.getByRole('button', { name: 'Ask at Figure 8 (c)' });
   while (!(await ask.isVisible())) {
     await page.keyboard.press('PageDown');

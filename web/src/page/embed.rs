@@ -51,7 +51,8 @@ impl App {
         let stage = self.page.telling.as_ref();
         let first = first.filter(|_| stage.is_none());
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
-        // The number of children stays the same: Yew 0.23 panics if a component shifts in a list without keys.
+        // Pins follow the menu. Yew 0.23 panics if a node is inserted before a component that draws nothing, while
+        // the node after that component is replaced.
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">
@@ -62,8 +63,8 @@ impl App {
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
                 if let Some(telling) = stage { { self.embedded_stage(telling) } }
                 if let Some(panel) = first { { self.panel(panel) } }
-                if let Some(it) = self.page.pinned.as_ref().filter(|_| !has_logs) { { pinned(it, language) } }
                 { self.menu() }
+                if let Some(it) = self.page.pinned.as_ref().filter(|_| !has_logs) { { pinned(it, language) } }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
