@@ -157,7 +157,7 @@ fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() 
         (new(two), bounds(&[(Terms, 2), (Commands, 1), (Crashes, 1)]), 0),
         (with_logs(&[&[1, 1], &[1, 2], &[1]], without("")), bounds(&[(Terms, 1)]), 0),
         (new(without("has-entries")), bounds(&[(Terms, 1), (Commands, 1)]), 0),
-        // These start from pruning, which the cases above compare: stale requests are lost by assumption.
+        // The next cases start from pruning, which those above compare: stale requests are lost by assumption.
         (new(without("")), bounds(&[(Terms, 3)]), 3),
         (new(without("up-to-date-log")), bounds(&[(Terms, 2), (Crashes, 1)]), 3),
         (new(Settings { servers: 4, ..two }), bounds(&[(Terms, 1)]), 3),

@@ -46,7 +46,7 @@ impl Bound {
 pub struct Bounds(pub [u8; Bound::ALL.len()]);
 
 impl Bounds {
-    /// These bounds with one of them changed.
+    /// Changes one bound.
     #[must_use]
     pub const fn with(mut self, bound: Bound, count: u8) -> Self {
         self.0[bound as usize] = count;

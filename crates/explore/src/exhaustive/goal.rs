@@ -6,10 +6,10 @@ use sim::Property;
 /// The event that a search looks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// This safety property is violated, or any.
+    /// A violation of this safety property, or of any.
     Violation(Option<Property>),
-    /// This entry is in no log and on no disk.
+    /// The removal of this entry from every log and disk.
     Loss(LogPosition),
-    /// This server wins an election with its present log.
+    /// An election that this server wins with its present log.
     Election(NodeId),
 }

@@ -13,7 +13,7 @@ pub enum Status {
     Open,
     /// No state reaches the goal.
     Exhausted,
-    /// These steps reach the goal, and no fewer do.
+    /// A shortest path to the goal.
     Reached(Vec<Step>),
 }
 

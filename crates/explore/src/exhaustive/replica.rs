@@ -78,7 +78,7 @@ impl Replica {
         self.disk.as_ref().unwrap_or_else(|| persistent(&self.node))
     }
 
-    /// This server once `phase` has begun without it. It can start that term only from the one before.
+    /// The server once `phase` has begun without it. It can start that term only from the one before.
     pub(super) fn retired(&self, phase: Term, settings: &Settings) -> Self {
         let is_leader = matches!(self.node.role(), Role::Leader(_));
         let can_stand =
@@ -96,7 +96,7 @@ impl Replica {
         }
     }
 
-    /// This server after an event. `message` is the one that it receives.
+    /// The server after an event. `message` is the one that it receives.
     pub(super) fn after(
         &self,
         event: Event,

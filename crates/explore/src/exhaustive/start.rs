@@ -28,7 +28,7 @@ pub enum Obstacle {
     Sessions,
     /// A disk has a corrupt entry.
     CorruptDisk,
-    /// There are more than nine servers.
+    /// The cluster has more than nine servers.
     Servers,
     /// A rule is off that decides events which the model does not have.
     Rule(Rule),

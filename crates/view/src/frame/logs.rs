@@ -118,7 +118,7 @@ impl Logs {
         let columns = layout.columns.max(2) as u64;
         // The last column is the next index: there is where something will happen.
         let end = Index(last.0.saturating_sub(columns - 2)).max(Index(1));
-        // Where cells shrink to make all entries fit, the next index gives way to the first.
+        // The next index gives way to the first entry if shrunken cells then fit.
         let shows_all = layout.shrinks_logs && layout.log_width.is_some() && last.0 <= columns;
         let end = if shows_all { Index(1) } else { end };
         // The entry that a broken property is about is in sight.

@@ -30,7 +30,7 @@ const fn word(goal: Goal) -> &'static str {
 
 /// The lesson on Figure 8.
 pub(crate) const FIGURE_8: &str = "old-entry";
-/// Its moment (c), and the moment at which it would reach (e) without the crash that follows.
+/// The lesson's moment (c), and the moment at which it would reach (e) without the crash that follows.
 const MOMENTS: [Time; 2] = [Time::ms(701), Time::ms(720)];
 
 impl Store {
