@@ -19,6 +19,7 @@ pub mod geometry;
 mod host;
 mod inquiry;
 mod page;
+mod paste;
 pub mod portable;
 mod route;
 mod saved;

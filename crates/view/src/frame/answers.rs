@@ -1,8 +1,8 @@
 //! The log editor, and the answers about a server and an entry.
 
 use super::inquiry::{self, InquiryView};
+use crate::paste::{NoTable, Pasted, Rows};
 use crate::state::editor::Editor;
-use crate::state::paste::{NoTable, Rows};
 use crate::state::store::Store;
 use explore::internal::{Goal, obstacle};
 use playback::internal::table;
@@ -49,7 +49,7 @@ pub struct EditorView {
     pub can_undo: bool,
     /// The text in the field for pasting, while that is open.
     pub text: Option<String>,
-    /// The readings of an ambiguous text.
+    /// The readings of a text that needs a confirmation.
     pub readings: Vec<String>,
     /// The reason why the text is no table.
     pub error: Option<String>,
@@ -174,20 +174,20 @@ impl EditorView {
             },
             can_undo: !editor.undo.is_empty(),
             text: editor.text.clone(),
-            readings: editor.pasted.iter().flatten().flatten().map(reading).collect(),
-            error: editor
-                .pasted
-                .as_ref()
-                .and_then(|it| it.as_ref().err())
-                .map(|it| no_table(it, language)),
+            readings: editor.readings().iter().map(reading).collect(),
+            error: match &editor.pasted {
+                Some(Pasted::Refused(why)) => Some(no_table(why, language)),
+                Some(Pasted::Certain(_) | Pasted::Uncertain(_)) | None => None,
+            },
         })
     }
 }
 
 /// A table with one line for each server.
 fn reading(rows: &Rows) -> String {
-    let line = |(number, (log, _)): (u8, &(Vec<u8>, _))| {
-        log.iter().fold(format!("S{number}:"), |line, term| format!("{line} {term}"))
+    let line = |(number, (log, term)): (u8, &(Vec<u8>, Option<u8>))| {
+        let term = term.map(|it| format!(" (currentTerm {it})")).unwrap_or_default();
+        log.iter().fold(format!("S{number}{term}:"), |line, term| format!("{line} {term}"))
     };
     (1..).zip(rows).map(line).collect::<Vec<_>>().join("\n")
 }
@@ -198,6 +198,7 @@ fn no_table(error: &NoTable, language: Language) -> String {
         NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
         NoTable::Start(line) => say!(language, "table-paste-start", line = line),
         NoTable::Row(line) => say!(language, "table-paste-row", line = line),
+        NoTable::Cells(line) => say!(language, "table-paste-cells", line = line),
         NoTable::TooLarge => say!(
             language,
             "table-paste-large",

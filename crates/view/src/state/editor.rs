@@ -1,6 +1,6 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
-use crate::state::paste::{NoTable, Rows};
+use crate::paste::{Pasted, Rows};
 use raft::{NodeId, NodeSet};
 use sim::InitialLogs;
 
@@ -73,8 +73,8 @@ pub(crate) struct Editor {
     pub(crate) is_copy: bool,
     /// The text in the field for pasting.
     pub(crate) text: Option<String>,
-    /// The readings of an ambiguous text, or the reason why it has none.
-    pub(crate) pasted: Option<Result<Vec<Rows>, NoTable>>,
+    /// The readings of a text that needs a confirmation, or the reason why it has none.
+    pub(crate) pasted: Option<Pasted>,
 }
 
 /// The most changes that can be undone.
@@ -93,6 +93,11 @@ impl Editor {
             text: None,
             pasted: None,
         })
+    }
+
+    /// The readings from which the user chooses.
+    pub(crate) fn readings(&self) -> &[Rows] {
+        if let Some(Pasted::Uncertain(all)) = &self.pasted { all } else { &[] }
     }
 
     /// Makes a change that can be undone.

@@ -2,7 +2,6 @@
 
 pub mod choice;
 pub(crate) mod choosing;
-mod columns;
 pub mod console;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;
@@ -21,7 +20,6 @@ pub(crate) mod load;
 pub mod msg;
 pub(crate) mod notice;
 pub(crate) mod past;
-pub(crate) mod paste;
 pub(crate) mod plan;
 pub(crate) mod player;
 pub(crate) mod request;

@@ -1,9 +1,9 @@
 //! Editing the logs, and playing the runs that show an answer.
 
+use crate::paste::{self, Pasted};
 use crate::state::choice::Tab;
 use crate::state::editor::{Claim, Edit, Editor, PRESETS};
 use crate::state::notice::Notice;
-use crate::state::paste::readings;
 use crate::state::store::Store;
 use playback::Opening;
 use playback::internal::table;
@@ -49,13 +49,14 @@ impl Store {
             }
             (Edit::Undo, Some(editor)) => editor.undo(),
             (Edit::Type(text), Some(editor)) => (editor.text, editor.pasted) = (text, None),
-            (Edit::Paste(text), Some(editor)) => match readings(&text) {
-                Ok(all) if all.len() == 1 => editor.load(&all[0]),
-                other => (editor.text, editor.pasted) = (Some(text), Some(other)),
+            (Edit::Paste(text), Some(editor)) => match paste::read(&text) {
+                Pasted::Certain(rows) => editor.load(&rows),
+                other @ (Pasted::Uncertain(_) | Pasted::Refused(_)) => {
+                    (editor.text, editor.pasted) = (Some(text), Some(other))
+                }
             },
             (Edit::Choose(place), Some(editor)) => {
-                let chosen =
-                    editor.pasted.as_ref().and_then(|it| it.as_ref().ok()?.get(place).cloned());
+                let chosen = editor.readings().get(place).cloned();
                 chosen.iter().for_each(|rows| editor.load(rows));
             }
         }

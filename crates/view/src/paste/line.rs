@@ -1,0 +1,144 @@
+//! One line of a pasted table, split into its label and its terms.
+
+use super::label::{Label, Name, is_among, is_number};
+
+/// A line with contents.
+#[derive(Clone, Debug)]
+pub(super) struct Line<'a> {
+    /// The number of the line, from 1.
+    pub(super) number: usize,
+    /// The text before the terms.
+    pub(super) title: &'a str,
+    pub(super) label: Label<'a>,
+    pub(super) words: Vec<&'a str>,
+    /// True if its punctuation sets no number apart from the others.
+    pub(super) is_regular: bool,
+    /// True if it has several cells with words, and no term.
+    pub(super) is_heading: bool,
+}
+
+const CELL_ENDS: [char; 4] = [',', '\t', '|', ';'];
+
+fn is_gap(it: char) -> bool {
+    it.is_whitespace() || ",;|[]()*`\"".contains(it)
+}
+
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(is_gap).filter(|it| !it.is_empty())
+}
+
+/// True if a word stands for no entry.
+pub(super) fn is_blank(word: &str) -> bool {
+    is_among(word, "- – — . _ ∅ empty")
+}
+
+fn count_numbers(text: &str) -> usize {
+    words(text).filter(|it| is_number(it)).count()
+}
+
+/// True unless a line is a Markdown rule, a code fence or a comment.
+pub(super) fn has_contents(text: &str) -> bool {
+    let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
+    let is_rule = text.chars().all(|it| "-=:|+ \t`".contains(it)) && text.trim() != "-";
+    !(is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|'))
+}
+
+/// The label, and the text after it.
+fn split(text: &str) -> (&str, &str) {
+    let first_cell = text.split_once(['|', '\t']).filter(|(cell, _)| {
+        cell.contains(|it: char| it.is_ascii_alphabetic() || !it.is_ascii() || it == '#')
+            && count_numbers(cell) < 2
+    });
+    text.split_once(':').or(text.split_once('=')).or(first_cell).unwrap_or_else(|| {
+        let (mut end, mut last) = (0, "");
+        for word in words(text) {
+            // `Server 1 1 1 2` has a number in its label.
+            if (is_number(word) || is_blank(word)) && !is_among(last, "server node 서버 노드") {
+                break;
+            }
+            (end, last) = (end + text[end..].find(word).unwrap_or(0) + word.len(), word);
+        }
+        let (label, rest) = text.split_at(end);
+        (label, rest.strip_prefix(')').unwrap_or(rest))
+    })
+}
+
+/// The part of a list that would shift its entries: a pair such as `(1,1)`, an empty cell between two terms, or
+/// the cell `2 2` in `2 | 2 2`.
+fn misplaced(list: &str) -> Option<&str> {
+    let mut pairs =
+        list.split_inclusive([')', ']']).filter(|it| it.contains(',') && it.contains(['(', '[']));
+    let cells = || list.split(CELL_ENDS).map(str::trim);
+    let has_gap =
+        cells().skip_while(|it| !is_number(it)).skip_while(|it| !it.is_empty()).any(is_number);
+    let filled = || cells().filter(|it| 0 < count_numbers(it));
+    (pairs.nth(1).map(|it| it.trim_matches([' ', ','])))
+        .or(has_gap.then_some(""))
+        .or(filled().find(|it| 1 < count_numbers(it)).filter(|_| 1 < filled().count()))
+}
+
+/// True if the same punctuation is between all numbers of a list, and no empty cell is before them.
+fn is_regular(list: &str) -> bool {
+    let marks = |gap: &str| gap.replace([' ', '*', '`', '"', '\u{a0}'], "");
+    let (before, rest) = list.split_at(list.find(|it: char| it.is_ascii_digit()).unwrap_or(0));
+    let inner = rest.trim_end_matches(|it: char| !it.is_ascii_digit());
+    let mut gaps =
+        inner.split(|it: char| it.is_ascii_digit()).filter(|it| !it.is_empty()).map(marks);
+    let first = gaps.next().unwrap_or_default();
+    let has_empty_cell = before.contains(CELL_ENDS) && !first.is_empty() && before.contains(&first);
+    first.contains(['(', '[']) == first.contains([')', ']'])
+        && !has_empty_cell
+        && gaps.all(|it| it == first)
+}
+
+impl<'a> Line<'a> {
+    /// A line whose label and lists of terms are known.
+    pub(super) fn new(number: usize, title: &'a str, lists: &[&'a str]) -> Self {
+        let mut all = Vec::new();
+        for list in lists {
+            let count = all.len();
+            all.extend(words(list).chain(misplaced(list)));
+            all.extend((all.len() == count).then_some(""));
+        }
+        while all.last().is_some_and(|it| is_blank(it) || it.is_empty() && 1 < lists.len()) {
+            all.pop();
+        }
+        all.retain(|_| lists.iter().any(|it| words(it).next().is_some()));
+        Self {
+            number,
+            title,
+            label: if title.is_empty() { Label::default() } else { Label::of(title) },
+            words: all,
+            is_regular: lists.iter().all(|it| is_regular(it)),
+            is_heading: false,
+        }
+    }
+
+    pub(super) fn of(number: usize, text: &'a str) -> Self {
+        let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
+        let (title, rest) = split(text);
+        let rest = rest.trim_start_matches(' ');
+        let is_delimited = text[title.len()..].starts_with(['|', '\t']);
+        let list = rest.strip_prefix(CELL_ENDS).filter(|_| !is_delimited).unwrap_or(rest);
+        let names =
+            text.split(CELL_ENDS).filter(|it| it.contains(|it: char| it.is_ascii_alphabetic()));
+        let is_heading = 1 < names.count() && count_numbers(text) == 0;
+        Self { is_heading, ..Self::new(number, title.trim(), &[list]) }
+    }
+
+    /// True if the words count from 0 or 1.
+    pub(super) fn counts(&self) -> bool {
+        2 <= self.words.len() && counts(self.words.iter().copied())
+    }
+
+    /// True if the first number may be part of the label, as in `Follower 2 1 1`.
+    pub(super) fn lacks_number(&self) -> bool {
+        self.label.name == Name::Missing || is_among(self.title, "follower peer replica 팔로워")
+    }
+}
+
+/// True if words count from 0 or 1.
+pub(super) fn counts<'a>(words: impl Iterator<Item = &'a str> + Clone) -> bool {
+    let from = |first: u32| words.clone().zip(first..).all(|(word, it)| word.parse() == Ok(it));
+    from(0) || from(1)
+}

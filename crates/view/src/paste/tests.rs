@@ -1,0 +1,195 @@
+//! Pasted tables that are read, confirmed or refused.
+
+use super::*;
+
+fn table(logs: &[&[u8]]) -> Rows {
+    logs.iter().map(|it| (it.to_vec(), None)).collect()
+}
+
+#[test]
+fn a_stated_term_is_kept() {
+    for text in ["log S1 1 2\nlog S2 1\nterm S2 5", "S1: 1 2\nS2 (term 5): 1"] {
+        assert_eq!(
+            read(text),
+            Pasted::Certain(vec![(vec![1, 2], None), (vec![1], Some(5))]),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn usual_spellings_give_the_same_table() {
+    for text in [
+        "1 1 4\n1 1\n-",
+        "\u{feff}1,1,4\r\n1,1\r\n[]\r\n",
+        "S1: 1 1 4\nS2: [1, 1]\nS3:",
+        "Server 1 1 1 4\nServer 2 1 1 -\nServer 3",
+        "leader\t1\t1\t4\n(a)\t1\t1\t\n(b)\t\t\t",
+        "| | 1 | 2 | 3 |\n|---|:-:|---|---|\n| **S1** | 1 | 1 | 4 |\n| Server 2 | 1 | 1 | |\n| S3 | | | |",
+        "```text\nlog index 1 2 3\n\n(a) 1 1 4\n(b) 1 1\n(c)\n```",
+        "Server | 1 | 2 | 3\nA | 1 | 1 | 4\nB | 1 | 1\nC |",
+        "1: 1 1 4\n2: 1 1\n3: empty",
+        "log S1 1 1 4\nlog S2 1 1\nlog S3",
+        "raft-scenario 1\nservers 3\nlog S2 1 1\nlog S1 1 1 4",
+        "S3:\nS1: 1 1 4\nS2: 1 1",
+        "[[1, 1, 4], [1, 1], []]",
+        "0 1 2\n1 1 4\n1 1\n-",
+    ] {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1, 4], &[1, 1], &[]])), "{text}");
+    }
+    assert_eq!(read("a 1114\nb 11"), Pasted::Certain(table(&[&[1, 1, 1, 4], &[1, 1]])));
+}
+
+#[test]
+fn named_columns_and_short_labels_keep_the_term_apart_from_the_log() {
+    for text in [
+        "| Server | currentTerm | 1 | 2 |\n|-|-|-|-|\n| **S1** (leader) | 4 | 1 | 2 |\n| S2 | 3 | 1 | - |",
+        "| Node | Term | Log |\n|---|---|---|\n| A | T4 | 1, 2 |\n| B | T3 | 1 |",
+        "id\tterm\tvotedFor\tcommitIndex\tlog\n1\t4\t1\t0\t1 2\n2\t3\t1\t0\t1",
+        "server,1,2,currentTerm\r\nS1,1,2,4\r\nS2,1,,3\r\n",
+        "node,log,current_term\nn1,\"1,2\",4\nn2,1,3",
+        "server,role,term,log\n1,leader,4,1,2\n2,follower,3,1",
+        "S1 T4 | 1 2\nS2 (T3): 1",
+        "S1 (currentTerm=4): 1 2\nS2 t=3: 1",
+    ] {
+        assert_eq!(
+            read(text),
+            Pasted::Certain(vec![(vec![1, 2], Some(4)), (vec![1], Some(3))]),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_line_that_is_about_no_server_is_not_taken_for_one() {
+    for (text, line) in [
+        ("S1: 1 1\nS2: 1\ncurrentTerm: 2 3", 3),
+        ("S1: 1 1\ncommitIndex: 2", 2),
+        ("index,S1,S2\n1,1,1\n2,1,", 1),
+        ("| S1 | S2 |\n|---|---|\n| 1 | 1 |", 1),
+        ("server,colour,log\nS1,red,1 1", 1),
+    ] {
+        assert_eq!(read(text), Pasted::Refused(NoTable::Row(line)), "{text}");
+    }
+    assert_eq!(read("S1 | 2 | 2 2\nS2 | 2 | 2"), Pasted::Refused(NoTable::Word(1, "2 2".into())));
+}
+
+#[test]
+fn an_ambiguous_table_has_several_read() {
+    for text in ["1 2 3\n1 1\n1", "1 1 1\n2 2\n3 3", "11\n12\n1"] {
+        assert_eq!(uncertain(text).len(), 2, "{text}");
+    }
+}
+
+#[test]
+fn other_texts_are_errors_with_their_line() {
+    assert_eq!(read(" \n"), Pasted::Refused(NoTable::Empty));
+    assert_eq!(read("hello world"), Pasted::Refused(NoTable::Empty));
+    assert_eq!(read("1 1\n\n1 x 2"), Pasted::Refused(NoTable::Word(3, "x".into())));
+    assert_eq!(read("1 1\n1 - 2"), Pasted::Refused(NoTable::Word(2, "-".into())));
+    assert_eq!(read("S1,1,,2\nS2,1"), Pasted::Refused(NoTable::Word(1, String::new())));
+    assert_eq!(read("S1: (1,1) (2,1)"), Pasted::Refused(NoTable::Word(1, "(2,1)".into())));
+    assert_eq!(read("index 10 11\nS1 1 1"), Pasted::Refused(NoTable::Start(1)));
+    assert_eq!(read("1 300"), Pasted::Refused(NoTable::Word(1, "300".into())));
+    assert_eq!(read(&"1 1\n".repeat(10)), Pasted::Refused(NoTable::TooLarge));
+    assert_eq!(read(&"1 ".repeat(33)), Pasted::Refused(NoTable::TooLarge));
+}
+
+fn uncertain(text: &str) -> Vec<Rows> {
+    let Pasted::Uncertain(all) = read(text) else { panic!("{text}: {:?}", read(text)) };
+    all
+}
+
+#[test]
+fn only_a_whole_heading_names_the_log() {
+    for text in [
+        "server,log length,log\nS1,3,1 1 2\nS2,1,1",
+        "Server | Log size | 1 | 2 | 3\nS1 | 3 | 1 | 1 | 2\nS2 | 1 | 1 | |",
+        "Server,Index 1,Index 2,Index 3\nS1,1,1,2\nS2,1,,",
+        "server,log,commit\nS1,[1,1,2],2\nS2,[1],1",
+        "node   commit  log\nn1     2       1 1 2\nn2     1       1",
+    ] {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1, 2], &[1]])), "{text}");
+    }
+    for text in
+        ["entry,term\n1,1\n2,1\n3,2", "server,log bytes,log\nS1,30,1 1", "server,log,log\nS1,1,1"]
+    {
+        assert_eq!(read(text), Pasted::Refused(NoTable::Row(1)), "{text}");
+    }
+}
+
+#[test]
+fn a_row_must_match_its_header() {
+    for text in [
+        "server,log,commit\nS1,1,1,2,2",
+        "server,log,term\nS1,1 1 2",
+        "server,term,1,2\nS1,3,1,1,2",
+        "server,term,1,2\nS1,3,1 1,2",
+    ] {
+        assert_eq!(read(text), Pasted::Refused(NoTable::Cells(2)), "{text}");
+    }
+    for (text, word) in [
+        ("server,term,log\nS1,1 1 2", "1 1 2"),
+        ("server,term,1,2\nS1,3,,2", ""),
+        ("S2: 1\nS1 (term 300): 1 1", "300"),
+    ] {
+        assert_eq!(read(text), Pasted::Refused(NoTable::Word(2, word.into())), "{text}");
+    }
+    assert_eq!(read("index 1 2 5\nS1 1 1 2"), Pasted::Refused(NoTable::Start(1)));
+}
+
+#[test]
+fn a_missing_server_may_have_an_empty_log() {
+    assert_eq!(
+        uncertain("S1: 1 1\nS3: 1"),
+        [table(&[&[1, 1], &[1]]), table(&[&[1, 1], &[], &[1]])]
+    );
+}
+
+#[test]
+fn a_title_is_offered_as_no_server() {
+    for title in ["Figure 7", "Logs:", "Question 3 of the exam", "Logs after the crash"] {
+        let all = uncertain(&format!("{title}\nindex 1 2\nS1: 1 1\nS2: 1"));
+        assert_eq!(all[0], table(&[&[1, 1], &[1]]), "{title}");
+    }
+}
+
+#[test]
+fn a_number_or_word_without_a_known_meaning_needs_a_confirmation() {
+    for text in [
+        "S1: 1 1 2 (3)\nS2: 1 (3)",
+        "S1 (3) 1\nS2 (3) 1",
+        "S1: [1 1] 3\nS2: [1 1] 3",
+        "S1 (epoch 3): 1 1\nS2: 1",
+        "S1 (term 3, term 4): 1 1\nS2: 1",
+        "| S1 | | 1 | 2 |\n| S2 | 1 | 1 | 2 |",
+        "S1,,1,2\nS2,1,1,2",
+        "S2: 1\nLeader: 1 1\nS3: 1",
+        "S1: 1\nS2: 1\nS1: 1 2\nS2: 1",
+        "B: 1\nA: 1 1",
+        "10 11 12\nS1 1 1 2\nS2 1 1",
+        "S1: 1 1 1\n2 2\nS2: 1",
+        "Server | 1 | 2\nS1 | 3 | 1 | 1\nS2 | 3 | 1",
+        "Leader 1 1 2\nFollower 1 1 1\nFollower 2 1",
+        "T1: 1\nT2: 1 1",
+    ] {
+        uncertain(text);
+    }
+}
+
+#[test]
+fn no_text_panics() {
+    let parts = [
+        "S1", "server", "term", "log", "1", "2", "é", "임기", " ", ",", "|", ":", "\n", "(", "]",
+        "-",
+    ];
+    for mut dice in 0..30_000_usize {
+        let mut part = |_| {
+            dice = dice.wrapping_mul(1_103_515_245).wrapping_add(12_345);
+            parts[(dice >> 16) % parts.len()]
+        };
+        if let Pasted::Certain(rows) = read(&(0..14).map(&mut part).collect::<String>()) {
+            assert_eq!(fitting(rows.clone()), Ok(rows));
+        }
+    }
+}
