@@ -3,7 +3,7 @@
 use crate::workers::{self, Pool};
 use std::rc::Rc;
 use view::finder::{Finder, News, Task};
-use view::internal::{Inquire, InquiryTask};
+use view::internal::{SearchMsg, SearchTask};
 use wasm_bindgen::JsValue;
 
 /// The most workers of one search, including those that replace one that died.
@@ -52,7 +52,7 @@ impl Threads {
 }
 
 /// Starts an exhaustive search, which ends when the pool is dropped.
-pub(crate) fn inquire(task: &InquiryTask, tell: impl Fn(Inquire) + 'static) -> Pool {
+pub(crate) fn search_exhaustively(task: &SearchTask, tell: impl Fn(SearchMsg) + 'static) -> Pool {
     let (mut pool, began) = (Pool::new(), js_sys::Date::now());
     let hear = move |news| {
         let news = if let workers::News::Message(it) = news {
@@ -60,7 +60,7 @@ pub(crate) fn inquire(task: &InquiryTask, tell: impl Fn(Inquire) + 'static) -> P
         } else {
             None
         };
-        tell(news.map_or(Inquire::Stop, |it| Inquire::Hear(it, js_sys::Date::now() - began)));
+        tell(news.map_or(SearchMsg::Stop, |it| SearchMsg::Hear(it, js_sys::Date::now() - began)));
     };
     pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(hear));
     pool
@@ -68,7 +68,7 @@ pub(crate) fn inquire(task: &InquiryTask, tell: impl Fn(Inquire) + 'static) -> P
 
 /// Searches until the page ends this worker.
 pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
-    if let Ok(task) = serde_wasm_bindgen::from_value::<InquiryTask>(task.clone()) {
+    if let Ok(task) = serde_wasm_bindgen::from_value::<SearchTask>(task.clone()) {
         task.run(&mut |news| send(serde_wasm_bindgen::to_value(&news).unwrap_or_default()));
         // Without an answer, the page would wait for ever.
         send(JsValue::NULL);

@@ -35,9 +35,9 @@ test('the page takes clicks during a search, and Stop keeps the largest finished
   await shows(page, /within these bounds: \d more terms/);
   await click(page, /^(Stop|Search further)$/);
   await click(page, /^(Stop|Search further)$/);
-  assert.match(await page.locator('.inquiry .verdict').textContent(), /^No within these bounds/);
+  assert.match(await page.locator('.search .verdict').textContent(), /^No within these bounds/);
   await click(page, 'Close');
-  await page.waitForFunction(() => !document.querySelector('.inquiry'));
+  await page.waitForFunction(() => !document.querySelector('.search'));
   while (page.workers().length > 0) await drawn(page);
 });
 

@@ -37,7 +37,7 @@ pub fn forget_unread(node: &mut Node) {
 
 /// A follower in `term` with only what this server carries into a later term: its log and its commit index.
 #[must_use]
-pub fn retired(node: &Node, term: Term) -> Node {
+pub fn dormant(node: &Node, term: Term) -> Node {
     let disk = Persistent { current_term: term, voted_for: None, ..node.persistent.clone() };
     let Node { commit_index, last_applied, .. } = *node;
     Node { commit_index, last_applied, ..Node::new(node.id, node.config, disk) }

@@ -22,7 +22,7 @@ impl Store {
     pub fn intend(&mut self, intent: Intent) -> Vec<Request> {
         let request = |effect| match effect {
             Effect::Request(request) => Some(request),
-            Effect::FollowLog(_) | Effect::Screen(_) | Effect::Inquire(_) => None,
+            Effect::FollowLog(_) | Effect::Screen(_) | Effect::Exhaustive(_) => None,
         };
         self.dispatch(intent).into_iter().filter_map(request).collect()
     }

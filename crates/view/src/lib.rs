@@ -12,12 +12,12 @@
 )]
 
 mod compat;
+mod exhaustive;
 pub mod finder;
 pub mod found;
 pub mod frame;
 pub mod geometry;
 mod host;
-mod inquiry;
 mod page;
 mod paste;
 pub mod portable;
@@ -51,13 +51,13 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::exhaustive::worker::{SearchProgress, SearchTask};
     pub use crate::frame::answers::{Answers, EditorRow, EditorView};
-    pub use crate::frame::inquiry::{InquiryView, Offer, figure_8_title};
-    pub use crate::inquiry::worker::{InquiryNews, InquiryTask};
-    pub use crate::state::inquiry::Inquire;
+    pub use crate::frame::exhaustive::{Offer, SearchView, figure_8_title};
+    pub use crate::state::exhaustive::SearchMsg;
     /// The answers of an exhaustive search, in words.
-    pub mod inquiry {
-        pub use crate::inquiry::sentences::{bounds, grouped, hints, obstacle, rest, scope};
+    pub mod exhaustive {
+        pub use crate::exhaustive::sentences::{bounds, grouped, hints, obstacle, rest, scope};
     }
     pub use crate::frame::manual_keys::manual_key;
     pub use crate::frame::pending::{Pending, PendingMessage};

@@ -9,7 +9,7 @@ use crate::stage::Telling;
 use crate::state::choice::Tool;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
-use crate::update::inquiry::FIGURE_8;
+use crate::update::exhaustive::FIGURE_8;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
 use raft::NodeId;
 use sim::Note;

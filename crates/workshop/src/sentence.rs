@@ -8,7 +8,7 @@ use core::fmt::Display;
 use raft::Rule;
 use scenario::{Language, Line, fill, key, say};
 use sim::Property;
-use view::internal::inquiry::grouped;
+use view::internal::exhaustive::grouped;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {

@@ -79,7 +79,7 @@ pub(crate) struct App {
     /// The threads of a search.
     pub(super) threads: Option<Threads>,
     /// The thread of an exhaustive search.
-    pub(super) inquiry: Option<crate::workers::Pool>,
+    pub(super) search: Option<crate::workers::Pool>,
     /// Reads the log again while it grows.
     pub(super) follower: Option<Follower>,
     /// The moving picture that is to be shared.
@@ -118,7 +118,7 @@ impl Component for App {
             watch: None,
             host,
             threads: None,
-            inquiry: None,
+            search: None,
             follower: None,
             film: Drawn::default(),
         }

@@ -11,7 +11,7 @@ use view::choice::Place;
 use view::finder::Task;
 use view::frame::PageFile;
 use view::intent::Intent;
-use view::internal::{Effect, InquiryTask};
+use view::internal::{Effect, SearchTask};
 use view::msg::{Ask, Msg};
 use view::stage::Screen;
 use view::store::Request;
@@ -34,7 +34,7 @@ impl App {
         match effect {
             Effect::Request(request) => self.fulfil(ctx, request, before),
             Effect::FollowLog(does) => self.follower = does.then(|| Follower::new(&self.dispatch)),
-            Effect::Inquire(task) => self.inquire(ctx, task.as_deref()),
+            Effect::Exhaustive(task) => self.search_exhaustively(ctx, task.as_deref()),
             Effect::Screen(screen) => {
                 self.watch = None;
                 ports::fill_screen(screen == Screen::Present);
@@ -91,10 +91,10 @@ impl App {
     }
 
     #[inline(never)]
-    fn inquire(&mut self, ctx: &Context<Self>, task: Option<&InquiryTask>) {
+    fn search_exhaustively(&mut self, ctx: &Context<Self>, task: Option<&SearchTask>) {
         let link = ctx.link().clone();
-        let tell = move |it| link.send_message(Heard::Told(Intent::Inquire(it)));
-        self.inquiry = task.map(|task| finder::inquire(task, tell));
+        let tell = move |it| link.send_message(Heard::Told(Intent::Exhaustive(it)));
+        self.search = task.map(|task| finder::search_exhaustively(task, tell));
     }
 
     /// Updates the address after this many milliseconds.

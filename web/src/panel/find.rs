@@ -9,7 +9,7 @@ use sim::Property;
 use view::finder::{Fault, Quest, Share};
 use view::frame::{FindView, FoundView, StepsView};
 use view::intent::Intent;
-use view::internal::Inquire;
+use view::internal::SearchMsg;
 use view::msg::{Ask, Copied, Msg};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
@@ -40,7 +40,7 @@ pub(crate) fn find(view: &FindView, language: Language, dispatch: &Dispatch) -> 
                 </select>
                 { for view.off.iter().map(off) }
                 { quest(view, language, dispatch) }
-                <p>{ button("small", say!(language, "search-find"), Intent::Inquire(Inquire::FromFind), dispatch) }</p>
+                <p>{ button("small", say!(language, "search-find"), Intent::Exhaustive(SearchMsg::FromFind), dispatch) }</p>
                 if let Some(run) = &view.found { { found(run, language, dispatch) } } else {
                     <p class="hint">{ say!(language, "find-hint") }</p>
                     <p key={view.reached.clone()} class="hint">{ &view.reached }</p>

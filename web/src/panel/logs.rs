@@ -17,7 +17,7 @@ use sim::Standing;
 use std::rc::Rc;
 use view::frame::{self, Cell, Concern, LogRow};
 use view::intent::Intent;
-use view::internal::{Edit, Inquire, Pinned, PinnedVariable, Table};
+use view::internal::{Edit, Pinned, PinnedVariable, SearchMsg, Table};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -88,7 +88,7 @@ impl Drawing for Logs {
                         { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
                     }
                     if *can_ask {
-                        { button("small edit", say!(language, "table-what-if"), Intent::Inquire(Inquire::Open), dispatch) }
+                        { button("small edit", say!(language, "table-what-if"), Intent::Exhaustive(SearchMsg::Open), dispatch) }
                         { button("small edit", say!(language, "table-edit"), Intent::Edit(Edit::Open), dispatch) }
                     }
                     if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }

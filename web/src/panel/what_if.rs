@@ -6,7 +6,7 @@ use crate::markup::html;
 use scenario::say;
 use view::choice::Tool;
 use view::intent::Intent;
-use view::internal::{Answers, Claim, Edit, Inquire, InquiryView, Offer, figure_8_title};
+use view::internal::{Answers, Claim, Edit, Offer, SearchMsg, SearchView, figure_8_title};
 use view::msg::{Ask, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -30,23 +30,23 @@ pub(super) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             </li>
         }
     };
-    let inquiries = |of_entry: bool| {
-        let those = answers.inquiries.iter().filter(|it| it.is_about_entry() == of_entry);
-        html! { <div>{ for those.map(|it| inquiry(it, language, dispatch)) }</div> }
+    let searches = |of_entry: bool| {
+        let those = answers.searches.iter().filter(|it| it.is_about_entry() == of_entry);
+        html! { <div>{ for those.map(|it| search(it, language, dispatch)) }</div> }
     };
     html! {
         <div class="answers-of-logs" tabindex="0" role="group" aria-label={say!(language, "table-what-if")} aria-live="polite">
             if let Some((question, word)) = &answers.heading {
-                <div key={question.clone()} class={classes!("inquiry", answers.fate.as_ref().filter(|it| it.1).map(|_| "is-found"))}>
-                    <div class="inquiry-head"><h3>{ question }</h3><span class="verdict"><b>{ *word }</b></span></div>
+                <div key={question.clone()} class={classes!("search", answers.fate.as_ref().filter(|it| it.1).map(|_| "is-found"))}>
+                    <div class="search-head"><h3>{ question }</h3><span class="verdict"><b>{ *word }</b></span></div>
                 </div>
             }
             { answer(&answers.fate, Claim::Lost) }
-            { inquiries(true) }
+            { searches(true) }
             { answer(&answers.election, Claim::Elected) }
             <ul>{ for answers.votes.iter().map(vote) }</ul>
             if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
-            { inquiries(false) }
+            { searches(false) }
         </div>
     }
 }
@@ -66,19 +66,19 @@ pub(crate) fn what_if(all: &Answers, language: Language, dispatch: &Dispatch) ->
 }
 
 /// A question for the exhaustive search, with its answer so far.
-fn inquiry(view: &InquiryView, language: Language, dispatch: &Dispatch) -> Html {
+fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
     let offer = |offer: Offer| {
-        let ask = Intent::Inquire;
+        let ask = Intent::Exhaustive;
         let (class, name, intent) = match offer {
             Offer::Start => {
-                ("small", say!(language, "search-start"), ask(Inquire::Start(view.goal)))
+                ("small", say!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
             }
             Offer::Further => {
-                ("small", say!(language, "search-further"), ask(Inquire::Start(view.goal)))
+                ("small", say!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
             }
-            Offer::Stop => ("small", say!(language, "find-stop"), ask(Inquire::Stop)),
+            Offer::Stop => ("small", say!(language, "find-stop"), ask(SearchMsg::Stop)),
             Offer::Play => {
-                ("small primary", say!(language, "table-play"), ask(Inquire::Play(view.goal)))
+                ("small primary", say!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
             }
             Offer::Random => (
                 "small",
@@ -89,8 +89,8 @@ fn inquiry(view: &InquiryView, language: Language, dispatch: &Dispatch) -> Html 
         button(class, name, intent, dispatch)
     };
     html! {
-        <div key={view.question.clone()} class={classes!("inquiry", (view.offer == Some(Offer::Play)).then_some("is-found"), view.verdict.as_ref().filter(|_| view.offer != Some(Offer::Stop)).map(|_| "is-over"))}>
-            <div class="inquiry-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
+        <div key={view.question.clone()} class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), view.verdict.as_ref().filter(|_| view.offer != Some(Offer::Stop)).map(|_| "is-over"))}>
+            <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ *word }</b>{ " " }{ rest }</p>
             }
@@ -108,7 +108,7 @@ fn inquiry(view: &InquiryView, language: Language, dispatch: &Dispatch) -> Html 
 #[inline(never)]
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
     let ask = |(is_later, part): (bool, &str)| {
-        let onclick = tells(dispatch, Intent::Inquire(Inquire::Figure8(is_later)));
+        let onclick = tells(dispatch, Intent::Exhaustive(SearchMsg::Figure8(is_later)));
         html! { <button class="small" title={figure_8_title(is_later, language)} {onclick}>{ say!(language, "search-ask-figure", part = part) }</button> }
     };
     html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }

@@ -24,7 +24,7 @@ function search(selector) {
       if (document.querySelector(selector)) resolve({ ms: Math.round(now - began), pause: Math.round(pause) });
       else requestAnimationFrame(look);
     };
-    document.querySelector('.inquiry button')?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    document.querySelector('.search button')?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     look();
   });
 }
@@ -40,7 +40,7 @@ export async function searching(browser, url) {
     const address = `${url}#servers=${rule === 'commits' ? 5 : 3}&manual=on&rules.off=${rule}${settings}`;
     const watched = await openPage(browser, address, { ready: '.bar' });
     await watched.page.getByRole('button', { name: 'What if' }).click();
-    const { ms, pause } = await watched.page.evaluate(search, '.inquiry.is-over');
+    const { ms, pause } = await watched.page.evaluate(search, '.search.is-over');
     console.log(`| ${rule} | ${ms} ms | ${pause} ms |`);
     await watched.close();
   }

@@ -5,7 +5,7 @@ use super::goal::Goal;
 use super::reductions::Reductions;
 use super::replica::Event;
 use super::start::{MOST_SERVERS, Start};
-use super::tables::{Aging, Brief, Outcome, Properties, Tables, bit};
+use super::tables::{Aging, Outcome, Properties, ServerInfo, Tables, bit};
 use alloc::vec::Vec;
 use raft::{Log, LogPosition, Node, Term};
 use sim::Property;
@@ -85,8 +85,8 @@ impl Model {
         state.head.servers[..self.size].iter().map(|it| &self.tables.replicas[*it].node)
     }
 
-    fn brief(&self, head: &Head, server: usize) -> &Brief {
-        &self.tables.briefs[head.servers[server] as usize]
+    fn info(&self, head: &Head, server: usize) -> &ServerInfo {
+        &self.tables.server_info[head.servers[server] as usize]
     }
 
     /// Lists the steps that may be possible in a state.
@@ -99,7 +99,7 @@ impl Model {
             }
         };
         for copies in messages.chunk_by(|one, other| one == other) {
-            let server = self.tables.labels[copies[0] as usize].to;
+            let server = self.tables.message_info[copies[0] as usize].to;
             add(server, Event::Receive(copies[0]), false);
             if 0 < left[Bound::Duplicates] {
                 add(server, Event::Receive(copies[0]), true);
@@ -107,7 +107,7 @@ impl Model {
         }
         let command = self.bounds[Bound::Commands] - left[Bound::Commands];
         for server in 0..self.size {
-            let it = self.brief(head, server);
+            let it = self.info(head, server);
             let may = |bound| 0 < left[bound] && u64::from(head.phase) <= it.term.0;
             let events = [
                 (it.has_election_timer, Event::ElectionTimeout),
@@ -121,16 +121,16 @@ impl Model {
         }
     }
 
-    /// The retired servers that equal a lower one, one bit each. Neither has sent anything in this term, so the
+    /// The dormant servers that equal a lower one, one bit each. Neither has sent anything in this term, so the
     /// others treat both alike; in a term that began before the start, they may not.
     fn twins(&self, head: &Head) -> u16 {
         if !self.reductions.is_symmetric || u64::from(head.phase) <= self.known_term.0 {
             return 0;
         }
         let is_twin = |server: &usize| {
-            let it = self.brief(head, *server);
+            let it = self.info(head, *server);
             it.term.0 < head.phase.into()
-                && (0..*server).any(|lower| self.brief(head, lower).holding == it.holding)
+                && (0..*server).any(|lower| self.info(head, lower).symmetry_key == it.symmetry_key)
         };
         (1..self.size).filter(is_twin).fold(0, |all, server| all | 1 << server)
     }
@@ -140,14 +140,14 @@ impl Model {
         let is_new_term =
             old.head.phase < new.head.phase && self.known_term.0 < new.head.phase.into();
         let mut head = Some(new.head).filter(|_| self.reductions.is_symmetric && is_new_term)?;
-        head.servers = self.holdings(&head);
+        head.servers = self.symmetry_keys(&head);
         Some((head, new.left))
     }
 
-    /// The servers' holdings, ascending.
-    fn holdings(&self, head: &Head) -> [u32; MOST_SERVERS] {
+    /// The servers' symmetry keys, ascending.
+    fn symmetry_keys(&self, head: &Head) -> [u32; MOST_SERVERS] {
         let mut all = [0; MOST_SERVERS];
-        (0..self.size).for_each(|server| all[server] = self.brief(head, server).holding);
+        (0..self.size).for_each(|server| all[server] = self.info(head, server).symmetry_key);
         sim::ascend(&mut all[..self.size], |it| *it);
         all
     }
@@ -155,9 +155,9 @@ impl Model {
     /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
     /// the bounds or a reduction leaves it out.
     pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
-        let (from, before) = (old.head.servers[step.server], *self.brief(&old.head, step.server));
+        let (from, before) = (old.head.servers[step.server], *self.info(&old.head, step.server));
         let outcome = self.tables.outcome(from, step.event);
-        let term = self.tables.briefs[outcome.to as usize].term;
+        let term = self.tables.server_info[outcome.to as usize].term;
         let last_term = self.known_term.0 + u64::from(self.bounds[Bound::Terms]);
         let is_idle = outcome.to == from && outcome.sent.0 == outcome.sent.1;
         if last_term < term.0 || term.0 < old.head.phase.into() || is_idle && self.reductions.covers
@@ -191,8 +191,8 @@ impl Model {
     /// True if a message can no longer change anything.
     #[inline]
     fn is_dead(&self, head: &Head, message: u32) -> bool {
-        let label = &self.tables.labels[message as usize];
-        let receiver = self.brief(head, label.to);
+        let label = &self.tables.message_info[message as usize];
+        let receiver = self.info(head, label.to);
         let is_late =
             |is_granted| label.term == receiver.term && !(is_granted && receiver.is_candidate);
         self.reductions.prunes
@@ -200,12 +200,12 @@ impl Model {
                 || label.vote.is_some_and(is_late))
     }
 
-    /// Retires the servers of earlier terms, and forgets the history that only they could contradict.
+    /// Makes the servers of earlier terms dormant, and forgets the history that only they could contradict.
     fn begin_phase(&mut self, head: &mut Head, term: Term) {
         head.phase = term.0 as u32;
         for server in 0..self.size {
-            if self.brief(head, server).term < term {
-                head.servers[server] = self.tables.retired(head.servers[server], term);
+            if self.info(head, server).term < term {
+                head.servers[server] = self.tables.dormant(head.servers[server], term);
             }
         }
         if !matches!(self.goal, Goal::Violation(_)) {
@@ -215,8 +215,8 @@ impl Model {
         // From now on an old entry can only be copied from a log.
         if self.known_term < term {
             head.monitor = self.tables.aged(head.monitor, Aging::ForgetWrites);
-            for holding in &self.holdings(head)[..self.size] {
-                head.monitor = self.tables.aged(head.monitor, Aging::Know(*holding));
+            for symmetry_key in &self.symmetry_keys(head)[..self.size] {
+                head.monitor = self.tables.aged(head.monitor, Aging::Know(*symmetry_key));
             }
         }
     }
@@ -242,8 +242,8 @@ impl Model {
             Goal::Election(id) => {
                 let (old, first) =
                     (&replicas[from].node, &replicas[self.first.head.servers[step.server]].node);
-                let was_leader = self.tables.briefs[from as usize].is_leader;
-                let wins = !was_leader && self.brief(head, step.server).is_leader;
+                let was_leader = self.tables.server_info[from as usize].is_leader;
+                let wins = !was_leader && self.info(head, step.server).is_leader;
                 wins && old.id() == id && old.log() == first.log()
             }
         }
@@ -259,10 +259,10 @@ impl Model {
         if outcome.is_checked {
             (head.monitor, broken) = self.tables.verdict(head.monitor, from, event);
         }
-        let Tables { replicas, monitors, briefs, .. } = &self.tables;
+        let Tables { replicas, monitors, server_info, .. } = &self.tables;
         let (monitor, servers) = (&monitors[head.monitor], &head.servers[..self.size]);
         let commits = known < monitor.committed_through();
-        let mut leaders = servers.iter().filter(|it| briefs[**it as usize].is_leader);
+        let mut leaders = servers.iter().filter(|it| server_info[**it as usize].is_leader);
         if commits && !leaders.all(|it| monitor.is_complete(&replicas[*it].node)) {
             broken |= bit(Property::LeaderCompleteness);
         }

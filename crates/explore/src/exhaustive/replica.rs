@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
-use raft::internal::{persistent, retired};
+use raft::internal::{dormant, persistent};
 use raft::{
     Effect, Index, Input, LocalTime, Log, Message, Node, Output, Persistent, Request, RequestId,
     Role, Term, Timer, Words, Write, WriteId,
@@ -79,18 +79,18 @@ impl Replica {
     }
 
     /// The server once `phase` has begun without it. It can start that term only from the one before.
-    pub(super) fn retired(&self, phase: Term, settings: &Settings) -> Self {
+    pub(super) fn dormant(&self, phase: Term, settings: &Settings) -> Self {
         let is_leader = matches!(self.node.role(), Role::Leader(_));
-        let can_stand =
+        let can_campaign =
             self.has_election_timer && !is_leader && self.node.current_term().0 + 1 == phase.0;
-        let mut node = retired(&self.node, Term(if can_stand { phase.0 - 1 } else { 0 }));
+        let mut node = dormant(&self.node, Term(if can_campaign { phase.0 - 1 } else { 0 }));
         configure(&mut node, settings);
         Self {
             node,
             disk: None,
             writes: Vec::new(),
             is_stalled: false,
-            has_election_timer: can_stand,
+            has_election_timer: can_campaign,
             has_heartbeat_timer: false,
             vote: None,
         }
@@ -135,7 +135,7 @@ impl Replica {
             disk.write(&write);
             new.step(Input::Persisted(id), context);
         }
-        // A retired server gets its timer back when it learns of the new term.
+        // A dormant server gets its timer back when it learns of the new term.
         let is_follower = matches!(new.node.role(), Role::Follower(_));
         new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
         new.writes.shrink_to_fit();

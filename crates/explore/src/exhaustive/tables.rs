@@ -21,20 +21,20 @@ pub(super) const fn bit(property: Property) -> Properties {
 
 /// The facts about a server state that every step needs.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Brief {
+pub(super) struct ServerInfo {
     pub(super) term: Term,
     pub(super) is_leader: bool,
     pub(super) is_candidate: bool,
     pub(super) is_stalled: bool,
     pub(super) has_election_timer: bool,
     pub(super) has_heartbeat_timer: bool,
-    /// The number of its [`Holding`].
-    pub(super) holding: u32,
+    /// The number of its [`SymmetryKey`].
+    pub(super) symmetry_key: u32,
 }
 
-/// The part of a server state that names no server. It is all of a retired server.
+/// The part of a server state that names no server. It is all of a dormant server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Holding {
+struct SymmetryKey {
     log: Log,
     commit: Index,
     term: Term,
@@ -44,7 +44,7 @@ struct Holding {
 
 /// The facts about a message that every step needs.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Label {
+pub(super) struct MessageInfo {
     /// The receiver, counted from 0.
     pub(super) to: usize,
     pub(super) term: Term,
@@ -69,7 +69,7 @@ pub(super) struct Outcome {
 pub(super) enum Aging {
     ForgetBefore(Term),
     ForgetWrites,
-    /// Remember the log of this holding.
+    /// Remember the log of this symmetry key.
     Know(u32),
 }
 
@@ -81,15 +81,15 @@ pub(super) struct Tables {
     /// True if unread fields are cleared.
     pub(super) forgets: bool,
     pub(super) replicas: Pool<Replica>,
-    pub(super) briefs: Vec<Brief>,
+    pub(super) server_info: Vec<ServerInfo>,
     pub(super) messages: Pool<Message>,
-    pub(super) labels: Vec<Label>,
+    pub(super) message_info: Vec<MessageInfo>,
     pub(super) monitors: Pool<Monitor>,
     pub(super) sent: Vec<u32>,
-    holdings: Pool<Holding>,
+    symmetry_keys: Pool<SymmetryKey>,
     outcomes: Map<(u32, Event), Outcome>,
     verdicts: Map<(u32, u32, Event), (u32, Properties)>,
-    retired: Map<(u32, Term), u32>,
+    dormant: Map<(u32, Term), u32>,
     aged: Map<(u32, Aging), u32>,
 }
 
@@ -104,12 +104,12 @@ impl Tables {
 
     /// An estimate of the memory in bytes.
     pub(super) fn bytes(&self) -> usize {
-        let pools = self.replicas.bytes(REPLICA_BYTES + size_of::<Brief>())
+        let pools = self.replicas.bytes(REPLICA_BYTES + size_of::<ServerInfo>())
             + self.monitors.bytes(MONITOR_BYTES)
-            + self.messages.bytes(size_of::<Label>())
-            + self.holdings.bytes(REPLICA_BYTES);
+            + self.messages.bytes(size_of::<MessageInfo>())
+            + self.symmetry_keys.bytes(REPLICA_BYTES);
         let maps = self.outcomes.allocation_size() + self.verdicts.allocation_size();
-        pools + maps + self.retired.allocation_size() + self.aged.allocation_size()
+        pools + maps + self.dormant.allocation_size() + self.aged.allocation_size()
     }
 
     pub(super) fn add_replica(&mut self, mut replica: Replica) -> u32 {
@@ -124,16 +124,16 @@ impl Tables {
             (term, commit).hash(&mut state);
             hash_log(it.node.log(), &mut state);
             let (can_time_out, is_wiped) = (it.has_election_timer, it.disk().replaced);
-            let holding =
-                Holding { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
-            self.briefs.push(Brief {
+            let symmetry_key =
+                SymmetryKey { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
+            self.server_info.push(ServerInfo {
                 term,
                 is_leader: matches!(it.node.role(), Role::Leader(_)),
                 is_candidate: matches!(it.node.role(), Role::Candidate(_)),
                 is_stalled: it.is_stalled,
                 has_election_timer: it.has_election_timer,
                 has_heartbeat_timer: it.has_heartbeat_timer,
-                holding: self.holdings.add(state.finish(), holding).0,
+                symmetry_key: self.symmetry_keys.add(state.finish(), symmetry_key).0,
             });
         }
         number
@@ -147,9 +147,10 @@ impl Tables {
         } else {
             None
         };
-        let label = Label { to: usize::from(message.to.number()) - 1, term: message.term, vote };
+        let label =
+            MessageInfo { to: usize::from(message.to.number()) - 1, term: message.term, vote };
         let (number, is_new) = self.messages.add(state.finish(), message);
-        self.labels.extend(is_new.then_some(label));
+        self.message_info.extend(is_new.then_some(label));
         number
     }
 
@@ -213,12 +214,12 @@ impl Tables {
         verdict
     }
 
-    pub(super) fn retired(&mut self, replica: u32, phase: Term) -> u32 {
-        if let Some(known) = self.retired.get(&(replica, phase)) {
+    pub(super) fn dormant(&mut self, replica: u32, phase: Term) -> u32 {
+        if let Some(known) = self.dormant.get(&(replica, phase)) {
             return *known;
         }
-        let number = self.add_replica(self.replicas[replica].retired(phase, &self.settings));
-        self.retired.insert((replica, phase), number);
+        let number = self.add_replica(self.replicas[replica].dormant(phase, &self.settings));
+        self.dormant.insert((replica, phase), number);
         number
     }
 
@@ -230,7 +231,7 @@ impl Tables {
         match aging {
             Aging::ForgetBefore(term) => new.forget_before(term),
             Aging::ForgetWrites => new.forget_writes(),
-            Aging::Know(holding) => new.know(&self.holdings[holding].log),
+            Aging::Know(symmetry_key) => new.know(&self.symmetry_keys[symmetry_key].log),
         }
         let number = self.add_monitor(new);
         self.aged.insert((monitor, aging), number);

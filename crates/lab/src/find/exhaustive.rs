@@ -15,7 +15,7 @@ use sim::{Act, Amount, Script, Settings, Timeline};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
-use view::internal::inquiry;
+use view::internal::exhaustive;
 
 const ENGLISH: Language = Language::ENGLISH;
 /// The number of states between two looks at the clock.
@@ -113,7 +113,7 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
 }
 
 fn refusal(obstacle: Obstacle) -> String {
-    let (sentence, has_random) = inquiry::obstacle(obstacle, ENGLISH);
+    let (sentence, has_random) = exhaustive::obstacle(obstacle, ENGLISH);
     if has_random {
         format!("{sentence} Remove --exhaustive to use the random search.")
     } else {
@@ -124,13 +124,13 @@ fn refusal(obstacle: Obstacle) -> String {
 /// The answer with its bounds and assumptions.
 fn tally(result: &Report, settings: &Settings) -> String {
     let mut lines = Vec::new();
-    let scope = inquiry::scope(result, ENGLISH).unwrap_or_default();
+    let scope = exhaustive::scope(result, ENGLISH).unwrap_or_default();
     match result.answer {
         Answer::Found(_) => lines.push(scope),
         Answer::NoneWithin(..) => {
             lines.push(format!("No violation in a cluster of {} {scope}", settings.servers));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
-            lines.extend(inquiry::hints(settings, ENGLISH));
+            lines.extend(exhaustive::hints(settings, ENGLISH));
         }
         Answer::NotFinished => {}
     }
@@ -139,7 +139,7 @@ fn tally(result: &Report, settings: &Settings) -> String {
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };
-    lines.extend(inquiry::rest(result, false, ENGLISH).map(|it| it + fix));
+    lines.extend(exhaustive::rest(result, false, ENGLISH).map(|it| it + fix));
     lines.join("\n")
 }
 

@@ -1,6 +1,6 @@
 //! The log editor, and the answers about a server and an entry.
 
-use super::inquiry::{self, InquiryView};
+use super::exhaustive::{self, SearchView};
 use crate::paste::{NoTable, Pasted, Rows};
 use crate::state::editor::Editor;
 use crate::state::store::Store;
@@ -25,7 +25,7 @@ pub struct Answers {
     /// The reason why an answer is missing, or an assumption that does not hold yet.
     pub unsupported: Option<&'static str>,
     /// The questions for the exhaustive search: those that the logs leave open, and the one about safety.
-    pub inquiries: Vec<InquiryView>,
+    pub searches: Vec<SearchView>,
 }
 
 /// The log editor.
@@ -88,7 +88,7 @@ impl Answers {
                 let is_lost = answers.fate.as_ref().is_some_and(|it| it.1);
                 let word = if is_lost { key!("table-yes") } else { key!("table-no") };
                 let heading =
-                    |goal| (inquiry::question(goal, store.language), store.language.say(word));
+                    |goal| (exhaustive::question(goal, store.language), store.language.say(word));
                 answers.heading = loss.filter(|_| is_known).map(heading);
                 goals.extend(loss.filter(|_| !is_known));
                 // Votes in flight and changing logs can elect a server that the present logs would not.
@@ -101,7 +101,7 @@ impl Answers {
                 goals.retain(|it| obstacle(store.timeline(), *it).is_none());
                 // The search's answer replaces "not known".
                 let is_searched =
-                    |it: &Goal| matches!(it, Goal::Loss(_)) && store.inquiries.of(*it).is_some();
+                    |it: &Goal| matches!(it, Goal::Loss(_)) && store.searches.of(*it).is_some();
                 answers.fate = answers.fate.filter(|_| !goals.iter().any(is_searched));
             }
             (Some(_), Err(why)) => {
@@ -110,7 +110,7 @@ impl Answers {
             (None, _) => {}
         }
         goals.push(Goal::Violation(None));
-        answers.inquiries = goals.into_iter().map(|it| InquiryView::of(store, it)).collect();
+        answers.searches = goals.into_iter().map(|it| SearchView::of(store, it)).collect();
         answers
     }
 

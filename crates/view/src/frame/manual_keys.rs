@@ -2,7 +2,7 @@
 
 use super::pending::{Pending, oldest_first};
 use crate::state::editor::Edit;
-use crate::state::inquiry::Inquire;
+use crate::state::exhaustive::SearchMsg;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -32,7 +32,7 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
         "L" => return Some(Intent::Edit(Edit::Open)),
         "Escape" if store.asks_what_if() => return Some(Intent::Edit(Edit::Close)),
         "q" if store.entry.is_none() && store.selected.server().is_none() => {
-            return Some(Intent::Inquire(Inquire::Open));
+            return Some(Intent::Exhaustive(SearchMsg::Open));
         }
         // The last entry of the selected server, and then each one before it.
         "q" => {

@@ -2,7 +2,7 @@
 //! exhaustive and released.
 
 use crate::state::editor::Edit;
-use crate::state::inquiry::Inquire;
+use crate::state::exhaustive::SearchMsg;
 use crate::state::load::Load;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
@@ -73,7 +73,7 @@ pub enum Intent {
     Edit(Edit),
     /// A message about an exhaustive search.
     #[doc(hidden)]
-    Inquire(Inquire),
+    Exhaustive(SearchMsg),
 }
 
 impl From<Msg> for Intent {

@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::editor::Edit;
-use crate::state::inquiry::Inquire;
+use crate::state::exhaustive::SearchMsg;
 use crate::state::intent::Intent;
 use crate::state::msg::{Ask, LessonAsk, Msg};
 
@@ -39,7 +39,7 @@ impl Intent {
                 | Self::Pin(_)
                 | Self::PinSelected
                 | Self::Edit(_)
-                | Self::Inquire(Inquire::Open | Inquire::Start(_))
+                | Self::Exhaustive(SearchMsg::Open | SearchMsg::Start(_))
         )
     }
 
@@ -53,7 +53,7 @@ impl Intent {
                 | Self::LogWidth(_)
                 | Self::Screen(_)
                 | Self::Load(_)
-                | Self::Inquire(Inquire::Hear(..))
+                | Self::Exhaustive(SearchMsg::Hear(..))
         )
     }
 
@@ -80,10 +80,10 @@ impl Intent {
             | Self::TypeNote(_)
             | Self::ShareInLab(_) => Kind::Run,
             Self::Edit(Edit::Run | Edit::Show(_)) => Kind::Opens,
-            Self::Inquire(Inquire::Play(_) | Inquire::FromFind | Inquire::Figure8(_)) => {
+            Self::Exhaustive(SearchMsg::Play(_) | SearchMsg::FromFind | SearchMsg::Figure8(_)) => {
                 Kind::Opens
             }
-            Self::Edit(_) | Self::Inquire(_) => Kind::Run,
+            Self::Edit(_) | Self::Exhaustive(_) => Kind::Run,
             Self::Press(_) | Self::SaveNote => Kind::Deed,
         }
     }

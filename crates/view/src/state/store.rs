@@ -2,17 +2,17 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
+use crate::exhaustive::worker::SearchTask;
 use crate::finder::Task;
-use crate::inquiry::worker::InquiryTask;
 use crate::state::choice::{Place, Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::editor::Editor;
 use crate::state::embed::Embedded;
+use crate::state::exhaustive::Searches;
 use crate::state::foreign::Foreign;
 use crate::state::groups::Composing;
-use crate::state::inquiry::Inquiries;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
 use crate::state::notice::{Notice, Notices};
@@ -58,7 +58,7 @@ pub struct Store {
     /// The entry that was asked about at this moment, by its server and its index.
     pub(crate) entry: Option<(NodeId, usize)>,
     /// The exhaustive searches about this moment.
-    pub(crate) inquiries: Inquiries,
+    pub(crate) searches: Searches,
     /// True if the run's initial logs cannot occur.
     pub(crate) is_start_impossible: bool,
     pub(crate) dialogs: Dialogs,
@@ -115,7 +115,7 @@ pub enum Effect {
     /// The lesson has moved to this screen.
     Screen(Screen),
     /// Run this exhaustive search in the place of an earlier one, or none.
-    Inquire(Option<Box<InquiryTask>>),
+    Exhaustive(Option<Box<SearchTask>>),
 }
 
 impl Store {
@@ -158,7 +158,7 @@ impl Store {
             is_start_impossible: is_start_impossible(&play),
             editor: None,
             entry: None,
-            inquiries: Inquiries::default(),
+            searches: Searches::default(),
             play,
             player: Player::default(),
             window: Window { from: Time::ZERO, length: Window::USUAL },
@@ -297,7 +297,7 @@ impl Store {
 
     /// True if the What if panel is open.
     pub(crate) const fn asks_what_if(&self) -> bool {
-        self.entry.is_some() || self.inquiries.is_open
+        self.entry.is_some() || self.searches.is_open
     }
 
     /// The timeline shows the part where the moment is.

@@ -25,7 +25,7 @@ impl Store {
         let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
         effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
         effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
-        effects.extend(self.inquiry_effect());
+        effects.extend(self.search_effect());
         effects
     }
 
@@ -153,7 +153,7 @@ impl Store {
             Intent::LogWidth(width) => self.layout.log_width = Some(width),
             Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
             Intent::Edit(edit) => self.edit(edit),
-            Intent::Inquire(inquire) => self.inquire(inquire, requests),
+            Intent::Exhaustive(msg) => self.search_exhaustively(msg, requests),
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }

@@ -96,7 +96,7 @@ impl Store {
         self.layout = old.layout.for_another_run();
         (self.embedded, self.learned, self.foreign) = (old.embedded, old.learned, old.foreign);
         (self.drawer.tool, self.drawer.is_wide) = (old.drawer.tool, old.drawer.is_wide);
-        self.inquiries = old.inquiries.for_another_run();
+        self.searches = old.searches.for_another_run();
         (self.drawer.hunt, self.drawer.quest) = (old.drawer.hunt, old.drawer.quest);
         let timeline = old.play.timeline();
         let is_untouched = timeline.branches().len() == 1

@@ -22,8 +22,8 @@ impl Store {
                 self.open_editor();
             }
             (Edit::Close, _) => {
-                (self.editor, self.entry, self.inquiries.is_open) = (None, None, false);
-                self.inquiries.running = None;
+                (self.editor, self.entry, self.searches.is_open) = (None, None, false);
+                self.searches.running = None;
             }
             (Edit::Select(id, index), None) => self.ask_about(id, index),
             (Edit::Show(claim), _) => self.show_claim(claim),
@@ -90,7 +90,7 @@ impl Store {
         self.dialogs.close();
         self.selected.clear();
         (self.entry, self.composing, self.drawer.tool) = (None, None, None);
-        self.inquiries.running = None;
+        self.searches.running = None;
     }
 
     fn ask_about(&mut self, id: NodeId, index: usize) {

@@ -1,7 +1,7 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
+mod exhaustive;
 mod find;
-mod inquiry;
 mod lessons;
 mod log;
 mod manual;

@@ -1,7 +1,7 @@
 //! The answer of an exhaustive search, as the What if panel shows it.
 
-use crate::inquiry::sentences;
-use crate::inquiry::story::Story;
+use crate::exhaustive::sentences;
+use crate::exhaustive::story::Story;
 use crate::state::store::Store;
 use explore::internal::{Answer, Bounds, Goal, obstacle};
 use scenario::{Language, say};
@@ -11,7 +11,7 @@ const MOST_STEPS: usize = 5;
 
 /// A question for the exhaustive search, with its answer so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InquiryView {
+pub struct SearchView {
     /// The subject.
     pub goal: Goal,
     /// The question.
@@ -87,7 +87,7 @@ pub(super) fn question(goal: Goal, language: Language) -> String {
     }
 }
 
-impl InquiryView {
+impl SearchView {
     /// True if it asks whether an entry can be lost.
     #[must_use]
     pub const fn is_about_entry(&self) -> bool {
@@ -95,7 +95,7 @@ impl InquiryView {
     }
 
     pub(crate) fn of(store: &Store, goal: Goal) -> Self {
-        let (language, is_running) = (store.language, store.inquiries.runs(goal));
+        let (language, is_running) = (store.language, store.searches.runs(goal));
         let mut view = Self {
             goal,
             question: question(goal, language),
@@ -106,7 +106,7 @@ impl InquiryView {
             assumes: false,
             offer: Some(Offer::Start),
         };
-        let Some(report) = store.inquiries.of(goal).map(|it| &it.report) else {
+        let Some(report) = store.searches.of(goal).map(|it| &it.report) else {
             if let Some(it) = obstacle(store.timeline(), goal) {
                 let (sentence, has_random) = sentences::obstacle(it, language);
                 view.sentences.push(sentence);

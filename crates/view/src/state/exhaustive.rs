@@ -1,13 +1,13 @@
 //! The exhaustive searches about the moment that is shown.
 
-use crate::inquiry::story::Story;
-use crate::inquiry::worker::InquiryNews;
+use crate::exhaustive::story::Story;
+use crate::exhaustive::worker::SearchProgress;
 use explore::internal::{Bounds, Goal, Report};
 use sim::BranchId;
 
 /// A message about the What if panel.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Inquire {
+pub enum SearchMsg {
     /// Opens the panel.
     Open,
     /// Starts a search, or continues it with more time.
@@ -15,7 +15,7 @@ pub enum Inquire {
     /// Stops the search, also if its thread has died.
     Stop,
     /// The thread has made progress, so many milliseconds after its start.
-    Hear(Box<InquiryNews>, f64),
+    Hear(Box<SearchProgress>, f64),
     /// Opens the run that was found.
     Play(Goal),
     /// Asks about the rules that are chosen in the find tool.
@@ -26,7 +26,7 @@ pub enum Inquire {
 
 /// One search.
 #[derive(Clone, Debug)]
-pub(crate) struct Inquiry {
+pub(crate) struct Search {
     pub(crate) goal: Goal,
     pub(crate) report: Report<Story>,
     /// The bounds at which it continues an earlier search.
@@ -38,13 +38,13 @@ pub(crate) type Moment = (u64, BranchId, u64);
 
 /// The searches, of which at most one runs.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Inquiries {
+pub(crate) struct Searches {
     /// True if the panel is open, even without a selected entry.
     pub(crate) is_open: bool,
     /// The moment that they are about.
     moment: Option<Moment>,
     /// One for each goal, the latest last.
-    pub(crate) all: Vec<Inquiry>,
+    pub(crate) all: Vec<Search>,
     /// The number of the latest search, while it runs.
     pub(crate) running: Option<u32>,
     /// The number of the search that the browser runs.
@@ -53,7 +53,7 @@ pub(crate) struct Inquiries {
     pub(crate) count: u32,
 }
 
-impl Inquiries {
+impl Searches {
     /// Forgets the answers unless they are about this moment.
     pub(crate) fn follow(&mut self, moment: Moment) {
         if self.moment.replace(moment) != Some(moment) {
@@ -67,7 +67,7 @@ impl Inquiries {
         Self { sent: self.sent, count: self.count, ..Self::default() }
     }
 
-    pub(crate) fn of(&self, goal: Goal) -> Option<&Inquiry> {
+    pub(crate) fn of(&self, goal: Goal) -> Option<&Search> {
         self.all.iter().find(|it| it.goal == goal)
     }
 

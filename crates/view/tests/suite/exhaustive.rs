@@ -8,33 +8,33 @@ use scenario::Language;
 use sim::Time;
 use view::choice::Theme;
 use view::intent::Intent;
-use view::internal::{Edit, Effect, Inquire, InquiryTask, InquiryView, Offer, Page};
+use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
 use view::msg::{Ask, Msg};
 use view::store::Store;
 
 const ANY: Goal = Goal::Violation(None);
 
-fn task(effects: Vec<Effect>) -> Option<Option<Box<InquiryTask>>> {
+fn task(effects: Vec<Effect>) -> Option<Option<Box<SearchTask>>> {
     effects
         .into_iter()
-        .find_map(|it| if let Effect::Inquire(task) = it { Some(task) } else { None })
+        .find_map(|it| if let Effect::Exhaustive(task) = it { Some(task) } else { None })
 }
 
 /// Sends the intent and does the thread's work, in which each message takes `ms` milliseconds.
-fn search(store: &mut Store, inquire: Inquire, ms: f64) {
-    let work = task(store.dispatch(Intent::Inquire(inquire))).flatten().expect("a search");
+fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
+    let work = task(store.dispatch(Intent::Exhaustive(msg))).flatten().expect("a search");
     let mut clock = (1..).map(|count| ms * f64::from(count));
     work.run(&mut |news| {
-        let hear = Inquire::Hear(Box::new(news), clock.next().expect("endless"));
-        task(store.dispatch(Intent::Inquire(hear))).is_none()
+        let hear = SearchMsg::Hear(Box::new(news), clock.next().expect("endless"));
+        task(store.dispatch(Intent::Exhaustive(hear))).is_none()
     });
 }
 
-fn views(store: &mut Store) -> Vec<InquiryView> {
-    Page::of(store, false).asked.expect("the panel").inquiries.clone()
+fn views(store: &mut Store) -> Vec<SearchView> {
+    Page::of(store, false).asked.expect("the panel").searches.clone()
 }
 
-fn safety(store: &mut Store) -> InquiryView {
+fn safety(store: &mut Store) -> SearchView {
     views(store).pop().expect("the question about safety")
 }
 
@@ -42,11 +42,11 @@ fn safety(store: &mut Store) -> InquiryView {
 fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
     let mut store = open("raft-scenario 1\nservers 3\nrules off has-entries\n");
     store.dispatch(Msg::Seek(Time::ms(400)));
-    search(&mut store, Inquire::Start(ANY), 1.0);
+    search(&mut store, SearchMsg::Start(ANY), 1.0);
     let view = safety(&mut store);
     assert_eq!((view.verdict.expect("an answer").0, view.offer), ("Yes", Some(Offer::Play)));
     assert!(view.steps.iter().any(|it| it.contains("has-entries")) && view.steps.len() <= 5);
-    store.dispatch(Intent::Inquire(Inquire::Play(ANY)));
+    store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
     assert_eq!(store.timeline().now(), Time::ms(400));
     assert!(store.timeline().world().broken().is_empty());
     (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
@@ -60,7 +60,7 @@ fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
 #[test]
 fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     let mut store = open("raft-scenario 1\nservers 3\n");
-    search(&mut store, Inquire::Start(ANY), 1_500.0);
+    search(&mut store, SearchMsg::Start(ANY), 1_500.0);
     let first = safety(&mut store);
     let (word, scope) = first.verdict.clone().expect("an answer");
     assert!(
@@ -69,9 +69,9 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     );
     assert!(first.assumes && first.offer == Some(Offer::Further));
     assert!(store.shared_link().expect("a link").ends_with(";search"));
-    search(&mut store, Inquire::Start(ANY), 1_000.0);
+    search(&mut store, SearchMsg::Start(ANY), 1_000.0);
     assert_ne!(safety(&mut store).verdict, first.verdict);
-    store.dispatch(Intent::Inquire(Inquire::Start(ANY)));
+    store.dispatch(Intent::Exhaustive(SearchMsg::Start(ANY)));
     assert_eq!(task(store.dispatch(Msg::Seek(Time::ms(500)))), Some(None));
     assert_eq!(safety(&mut store).verdict, None);
 }
@@ -79,7 +79,7 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
 #[test]
 fn a_search_that_is_stopped_early_says_neither_yes_nor_no() {
     let mut store = open("raft-scenario 1\nservers 9\n");
-    search(&mut store, Inquire::Start(ANY), 5_000.0);
+    search(&mut store, SearchMsg::Start(ANY), 5_000.0);
     let view = safety(&mut store);
     assert_eq!((view.verdict.expect("an answer").0, view.assumes), ("Not finished", false));
 }
@@ -87,7 +87,7 @@ fn a_search_that_is_stopped_early_says_neither_yes_nor_no() {
 #[test]
 fn an_unsupported_feature_is_named_and_starts_no_search() {
     let mut store = open("raft-scenario 1\nservers 3\nraft paxos on\n");
-    assert_eq!(task(store.dispatch(Intent::Inquire(Inquire::Start(ANY)))), None);
+    assert_eq!(task(store.dispatch(Intent::Exhaustive(SearchMsg::Start(ANY)))), None);
     let view = safety(&mut store);
     assert!(view.sentences[0].contains("Paxos") && view.offer == Some(Offer::Random));
 }
@@ -99,8 +99,8 @@ fn the_search_answers_what_the_logs_leave_open() {
     );
     store.dispatch(Intent::Edit(Edit::Select(server(3), 1)));
     let [loss, election, _] = views(&mut store).try_into().expect("three questions");
-    search(&mut store, Inquire::Start(election.goal), 1.0);
-    search(&mut store, Inquire::Start(loss.goal), 2_500.0);
+    search(&mut store, SearchMsg::Start(election.goal), 1.0);
+    search(&mut store, SearchMsg::Start(loss.goal), 2_500.0);
     let words: Vec<_> = views(&mut store).into_iter().map(|it| it.verdict.map(|it| it.0)).collect();
     assert_eq!(words, [Some("No"), Some("Yes"), None]);
 }
@@ -110,11 +110,11 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let lesson = || Store::open("", "lesson/old-entry", Language::ENGLISH, Theme::default());
     let mut store = lesson();
     assert!(Page::of(&mut store, false).asks_figure_8);
-    store.dispatch(Intent::Inquire(Inquire::Figure8(false)));
+    store.dispatch(Intent::Exhaustive(SearchMsg::Figure8(false)));
     let fate = Page::of(&mut store, false).asked.expect("the panel").fate.clone();
     assert!(fate.is_some_and(|(text, has_run)| has_run && text.contains("can still be lost")));
     let mut store = lesson();
-    search(&mut store, Inquire::Figure8(true), 150.0);
+    search(&mut store, SearchMsg::Figure8(true), 150.0);
     let loss = views(&mut store).remove(0);
     assert!(matches!(loss.goal, Goal::Loss(_)));
     assert_eq!(loss.verdict.map(|it| it.0), Some("No"));
@@ -132,7 +132,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
 fn find_hands_its_rule_to_the_exhaustive_search() {
     let mut store = open("raft-scenario 1\nservers 5\n");
     store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("vote-on-disk"))));
-    search(&mut store, Inquire::FromFind, 1.0);
+    search(&mut store, SearchMsg::FromFind, 1.0);
     assert_eq!(safety(&mut store).verdict, Some(("Yes", "in 7 steps.".to_owned())));
 }
 
@@ -153,8 +153,8 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
             .is_some_and(|it| it.0.contains("cannot be elected in a new term"))
     );
     let goal = Goal::Election(server(1));
-    assert!(answers.inquiries.iter().any(|it| it.goal == goal));
-    search(&mut store, Inquire::Start(goal), 1.0);
+    assert!(answers.searches.iter().any(|it| it.goal == goal));
+    search(&mut store, SearchMsg::Start(goal), 1.0);
     assert_eq!(
         views(&mut store).into_iter().find(|it| it.goal == goal).and_then(|it| it.offer),
         Some(Offer::Play)
@@ -164,19 +164,19 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
 #[test]
 fn an_answer_does_not_outlive_a_change_of_the_run() {
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\n");
-    search(&mut store, Inquire::Start(ANY), 1_500.0);
+    search(&mut store, SearchMsg::Start(ANY), 1_500.0);
     let quest = view::finder::Quest { is_from_now: true, ..Default::default() };
     store.dispatch(Msg::Drawer(Ask::Quest(quest)));
     store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
-    store.dispatch(Intent::Inquire(Inquire::FromFind));
+    store.dispatch(Intent::Exhaustive(SearchMsg::FromFind));
     assert_eq!(safety(&mut store).verdict, None);
 
     // Both runs are at their first record.
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\nlog S1 1\n");
     store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
-    search(&mut store, Inquire::FromFind, 1.0);
+    search(&mut store, SearchMsg::FromFind, 1.0);
     store.dispatch(Msg::Undo);
-    store.dispatch(Intent::Inquire(Inquire::Open));
+    store.dispatch(Intent::Exhaustive(SearchMsg::Open));
     assert!(store.timeline().world().settings().raft.off.is_empty());
     assert_eq!(safety(&mut store).verdict, None);
 }

@@ -1,12 +1,12 @@
 //! Starting, stopping and playing exhaustive searches.
 
+use crate::exhaustive::story::Story;
+use crate::exhaustive::worker::{SearchProgress, SearchTask};
 use crate::frame::answers::Answers;
-use crate::frame::inquiry::{figure_8_title, texts};
-use crate::inquiry::story::Story;
-use crate::inquiry::worker::{InquiryNews, InquiryTask};
+use crate::frame::exhaustive::{figure_8_title, texts};
 use crate::state::choice::Tab;
 use crate::state::editor::Edit;
-use crate::state::inquiry::{Inquire, Inquiry};
+use crate::state::exhaustive::{Search, SearchMsg};
 use crate::state::staging::Screen;
 use crate::state::store::{Effect, Request, Store};
 use explore::internal::{Answer, Bounds, Goal, Report, obstacle, small_cluster};
@@ -35,15 +35,14 @@ const MOMENTS: [Time; 2] = [Time::ms(701), Time::ms(720)];
 
 impl Store {
     #[inline(never)]
-    pub(crate) fn inquire(&mut self, inquire: Inquire, requests: &mut Vec<Request>) {
-        match inquire {
-            Inquire::Open => self.open_what_if(),
-            Inquire::Start(goal) => self.start_inquiry(goal),
-            Inquire::Stop => self.inquiries.running = None,
-            Inquire::Hear(news, ms) => self.hear_inquiry(&news, ms),
-            Inquire::Play(goal) => {
-                let Some(Answer::Found(story)) =
-                    self.inquiries.of(goal).map(|it| &it.report.answer)
+    pub(crate) fn search_exhaustively(&mut self, msg: SearchMsg, requests: &mut Vec<Request>) {
+        match msg {
+            SearchMsg::Open => self.open_what_if(),
+            SearchMsg::Start(goal) => self.start_search(goal),
+            SearchMsg::Stop => self.searches.running = None,
+            SearchMsg::Hear(news, ms) => self.receive_progress(&news, ms),
+            SearchMsg::Play(goal) => {
+                let Some(Answer::Found(story)) = self.searches.of(goal).map(|it| &it.report.answer)
                 else {
                     return;
                 };
@@ -51,28 +50,28 @@ impl Store {
                 let scenario = story.scenario(texts.each_ref().map(String::as_str), self.language);
                 self.open_run(Opening::scenario(scenario));
             }
-            Inquire::FromFind => {
+            SearchMsg::FromFind => {
                 requests.extend(self.stop_hunt());
-                self.inquire_from_find();
+                self.search_from_find();
             }
-            Inquire::Figure8(is_later) => self.inquire_figure_8(is_later),
+            SearchMsg::Figure8(is_later) => self.search_figure_8(is_later),
         }
     }
 
     pub(crate) fn open_what_if(&mut self) {
-        self.inquiries.is_open = true;
+        self.searches.is_open = true;
         self.player.pause();
         self.drawer.tool = None;
         self.show_panel(Tab::Why);
     }
 
-    pub(crate) fn start_inquiry(&mut self, goal: Goal) {
+    pub(crate) fn start_search(&mut self, goal: Goal) {
         self.open_what_if();
-        self.follow_inquiries();
+        self.follow_searches();
         if obstacle(self.timeline(), goal).is_some() {
             return;
         }
-        let all = &mut self.inquiries.all;
+        let all = &mut self.searches.all;
         let earlier =
             all.iter().position(|it| it.goal == goal).map(|place| all.remove(place).report);
         let from = earlier.as_ref().map(|it| it.bounds).filter(|it| *it != Bounds::default());
@@ -82,23 +81,23 @@ impl Store {
             states: 0,
             halt: None,
         };
-        all.push(Inquiry {
+        all.push(Search {
             goal,
             report: Report { states: 0, halt: None, ..earlier.unwrap_or(new) },
             from,
         });
-        self.inquiries.count += 1;
-        self.inquiries.running = Some(self.inquiries.count);
+        self.searches.count += 1;
+        self.searches.running = Some(self.searches.count);
     }
 
-    fn follow_inquiries(&mut self) {
+    fn follow_searches(&mut self) {
         let timeline = self.timeline();
-        self.inquiries.follow((self.past.deeds, timeline.current(), timeline.record()));
+        self.searches.follow((self.past.deeds, timeline.current(), timeline.record()));
     }
 
     /// The word of the latest search that the panel shows.
     pub(crate) fn search_word(&self) -> Option<String> {
-        let latest = self.inquiries.all.last().filter(|_| self.asks_what_if())?;
+        let latest = self.searches.all.last().filter(|_| self.asks_what_if())?;
         self.goals().contains(&latest.goal).then(|| word(latest.goal).to_owned())
     }
 
@@ -106,47 +105,46 @@ impl Store {
     #[inline(never)]
     pub(crate) fn start_named(&mut self, name: &str) -> bool {
         let goal = self.goals().into_iter().find(|it| word(*it) == name);
-        goal.inspect(|it| self.start_inquiry(*it)).is_some()
+        goal.inspect(|it| self.start_search(*it)).is_some()
     }
 
     #[inline(never)]
     fn goals(&self) -> Vec<Goal> {
-        Answers::of(self).inquiries.iter().map(|it| it.goal).collect()
+        Answers::of(self).searches.iter().map(|it| it.goal).collect()
     }
 
-    fn hear_inquiry(&mut self, news: &InquiryNews, ms: f64) {
+    fn receive_progress(&mut self, news: &SearchProgress, ms: f64) {
         let timeline = self.play.timeline();
-        let is_current = self.inquiries.running == Some(news.inquiry);
-        let Some(Inquiry { report, from, .. }) =
-            self.inquiries.all.last_mut().filter(|_| is_current)
+        let is_current = self.searches.running == Some(news.search);
+        let Some(Search { report, from, .. }) = self.searches.all.last_mut().filter(|_| is_current)
         else {
             return;
         };
         let moment = (timeline.now(), timeline.record());
         news.update(report, |script| Story::of(script, acts_done(timeline), moment));
         let is_over = report.is_final() || LONGEST_MS[usize::from(from.is_some())] <= ms;
-        self.inquiries.running = self.inquiries.running.filter(|_| !is_over);
+        self.searches.running = self.searches.running.filter(|_| !is_over);
     }
 
     /// Forgets outdated answers. Returns the effect that makes the browser run the current search, if it does not.
-    pub(crate) fn inquiry_effect(&mut self) -> Option<Effect> {
-        self.follow_inquiries();
-        let running = self.inquiries.running;
-        (core::mem::replace(&mut self.inquiries.sent, running) != running)
-            .then(|| self.inquiry_task())
+    pub(crate) fn search_effect(&mut self) -> Option<Effect> {
+        self.follow_searches();
+        let running = self.searches.running;
+        (core::mem::replace(&mut self.searches.sent, running) != running)
+            .then(|| self.search_task())
     }
 
     #[inline(never)]
-    fn inquiry_task(&self) -> Effect {
-        let task = |(number, it): (u32, &Inquiry)| {
-            InquiryTask::new(number, self.timeline(), it.goal, it.from)
+    fn search_task(&self) -> Effect {
+        let task = |(number, it): (u32, &Search)| {
+            SearchTask::new(number, self.timeline(), it.goal, it.from)
         };
-        Effect::Inquire(
-            self.inquiries.running.zip(self.inquiries.all.last()).map(task).map(Box::new),
+        Effect::Exhaustive(
+            self.searches.running.zip(self.searches.all.last()).map(task).map(Box::new),
         )
     }
 
-    fn inquire_from_find(&mut self) {
+    fn search_from_find(&mut self) {
         let now = self.timeline().world().settings().raft.off;
         let off = self.drawer.hunt.as_ref().map_or(now, |it| it.off);
         if !self.drawer.quest.is_from_now && !off.is_empty() {
@@ -155,10 +153,10 @@ impl Store {
         {
             self.act(act);
         }
-        self.start_inquiry(Goal::Violation(None));
+        self.start_search(Goal::Violation(None));
     }
 
-    fn inquire_figure_8(&mut self, is_later: bool) {
+    fn search_figure_8(&mut self, is_later: bool) {
         let Some(mut script) = lessons::find(FIGURE_8).map(|it| it.scenario().script) else {
             return;
         };

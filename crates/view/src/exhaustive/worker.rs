@@ -17,8 +17,8 @@ const HALTS: [Halt; 3] = [Halt::Complete, Halt::Memory, Halt::Replay];
 
 /// The task of the thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct InquiryTask {
-    inquiry: u32,
+pub struct SearchTask {
+    search: u32,
     /// The run up to the moment, as a scenario.
     run: String,
     /// The number of the moment's record.
@@ -33,8 +33,8 @@ pub struct InquiryTask {
 
 /// The progress of the thread.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct InquiryNews {
-    pub(crate) inquiry: u32,
+pub struct SearchProgress {
+    pub(crate) search: u32,
     /// The run that reaches the goal, as a scenario.
     found: Option<String>,
     /// The largest bounds that are finished, and their states.
@@ -44,8 +44,8 @@ pub struct InquiryNews {
     halt: Option<u8>,
 }
 
-impl InquiryTask {
-    pub(crate) fn new(inquiry: u32, timeline: &Timeline, goal: Goal, from: Option<Bounds>) -> Self {
+impl SearchTask {
+    pub(crate) fn new(search: u32, timeline: &Timeline, goal: Goal, from: Option<Bounds>) -> Self {
         let mut script = timeline.branch().script().clone();
         script.acts.truncate(sim::internal::acts_done(timeline));
         let (entry, server) = match goal {
@@ -55,13 +55,13 @@ impl InquiryTask {
         };
         let run = scenario::print(&Scenario { script, end: timeline.now(), ..Scenario::default() });
         let (record, from) = (timeline.record() as u32, from.map(|it| it.0));
-        Self { inquiry, run, record, entry, server, from }
+        Self { search, run, record, entry, server, from }
     }
 
     /// Searches until the answer is final or `send` returns false. Sends nothing if the search cannot start.
-    pub fn run(&self, send: &mut dyn FnMut(InquiryNews) -> bool) {
+    pub fn run(&self, send: &mut dyn FnMut(SearchProgress) -> bool) {
         let Some(mut search) = self.search() else { return };
-        while send(InquiryNews::of(self.inquiry, search.advance(SLICE)))
+        while send(SearchProgress::of(self.search, search.advance(SLICE)))
             && !search.report().is_final()
         {}
     }
@@ -83,8 +83,8 @@ impl InquiryTask {
     }
 }
 
-impl InquiryNews {
-    fn of(inquiry: u32, report: &Report) -> Self {
+impl SearchProgress {
+    fn of(search: u32, report: &Report) -> Self {
         let (found, finished) = match &report.answer {
             Answer::Found(it) => {
                 let mut scenario =
@@ -96,7 +96,7 @@ impl InquiryNews {
             Answer::NotFinished => (None, None),
         };
         let halt = HALTS.iter().position(|it| Some(*it) == report.halt).map(|it| it as u8);
-        Self { inquiry, found, finished, current: (report.bounds.0, report.states as u32), halt }
+        Self { search, found, finished, current: (report.bounds.0, report.states as u32), halt }
     }
 
     /// Updates a report. An earlier answer stays until there is a new one.
