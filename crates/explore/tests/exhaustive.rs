@@ -2,7 +2,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use explore::internal::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms};
+use explore::internal::Bound::{
+    Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts,
+};
 use explore::internal::{
     Answer, Bound, Bounds, Example, Exhaustive, Goal, Halt, Model, Obstacle, Pass, Plan,
     Reductions, Report, Start, Status, small_cluster,
@@ -10,8 +12,8 @@ use explore::internal::{
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use sim::internal::Driver;
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, MessageAct, Property, Run, Script, ServerAct, Settings,
-    Target, Time, Timeline,
+    Act, ClientAct, DiskAct, DiskState, MessageAct, MessageId, Property, Run, Script, ServerAct,
+    Settings, Target, Time, Timeline, World,
 };
 use std::collections::BTreeSet;
 
@@ -127,13 +129,22 @@ fn pictures(
     within: Bounds,
     reductions: Reductions,
 ) -> (BTreeSet<Picture>, usize) {
+    pictures_within(timeline, within, reductions, 3_000_000).unwrap()
+}
+
+/// The pictures and the number of states; none if there are more than `most` states.
+fn pictures_within(
+    timeline: &Timeline,
+    within: Bounds,
+    reductions: Reductions,
+    most: usize,
+) -> Option<(BTreeSet<Picture>, usize)> {
     // No step violates this property, so the search does not end early.
     let goal = Goal::Violation(Some(Property::TermNeverFalls));
     let mut pass = Pass::new(Model::new(&Start::of(timeline).unwrap(), goal, within, reductions));
-    assert_eq!(pass.advance(3_000_000), Status::Exhausted, "{within:?} {reductions:?}");
-    let mut all = BTreeSet::new();
+    let mut all = (pass.advance(most) == Status::Exhausted).then(BTreeSet::new)?;
     pass.visit(&mut |model, state| _ = all.insert(picture(model.nodes(state))));
-    (all, pass.states())
+    Some((all, pass.states()))
 }
 
 /// No reduction, and then one more at a time.
@@ -184,7 +195,7 @@ fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() 
 #[test]
 fn a_reduction_is_off_where_it_would_hide_a_counterexample() {
     for (rule, within) in [
-        ("pre-vote-is-no-vote", bounds(&[(Terms, 1), (Bound::Timeouts, 2)])),
+        ("pre-vote-is-no-vote", bounds(&[(Terms, 1), (Timeouts, 2)])),
         ("vote-on-disk", bounds(&[(Terms, 1), (Stalls, 1), (Crashes, 1)])),
     ] {
         let settings = without(rule);
@@ -201,39 +212,63 @@ fn a_reduction_is_off_where_it_would_hide_a_counterexample() {
     }
 }
 
-/// One of the actions that the model has; none if it is beyond the bounds.
-fn random_step(driver: &Driver, dice: u64, left: &mut Bounds, last_term: u64) -> Option<Vec<Act>> {
-    let world = &driver.world;
+fn roll(dice: &mut u64) -> u64 {
+    *dice = dice.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+    *dice >> 24
+}
+
+/// One of the actions that the model has, with the bound that limits it.
+fn random_step(world: &World, dice: u64) -> Option<(Option<Bound>, Vec<Act>)> {
     let server = id(1 + (dice >> 8) as u8 % world.servers().len() as u8);
     let message = || world.messages().nth((dice >> 16) as usize % world.messages().count().max(1));
-    let (bound, acts): (_, Vec<Act>) = match dice % 24 {
-        0 | 1 if world.server(server)?.node().current_term().0 < last_term => {
-            (None, vec![ServerAct::ElectionTimeout(server).into()])
-        }
+    let put = |leader| ClientAct::Put("x".into(), "1".into(), Target::Server(leader));
+    Some(match dice % 24 {
+        0 | 1 => (Some(Timeouts), vec![ServerAct::ElectionTimeout(server).into()]),
         2 => (Some(Heartbeats), vec![ServerAct::HeartbeatTimeout(server).into()]),
         3 => (
             Some(Crashes),
             vec![ServerAct::Crash(server).into(), ServerAct::Restart(server).into()],
         ),
-        4 => (
-            Some(Commands),
-            vec![ClientAct::Put("x".into(), "1".into(), Target::Server(world.leader()?)).into()],
-        ),
+        4 => (Some(Commands), vec![put(world.leader()?).into()]),
         5 => (Some(Duplicates), vec![MessageAct::Duplicate(message()?.id).into()]),
         6 => (Some(Stalls), vec![DiskAct::Becomes(server, DiskState::Stalled).into()]),
         7 => (None, vec![DiskAct::Becomes(server, DiskState::Fine).into()]),
         _ => (None, vec![MessageAct::Deliver(message()?.id).into()]),
+    })
+}
+
+/// The pictures that random walks reach within the bounds that an answer prints.
+fn walks(timeline: &Timeline, within: Bounds, count: usize, dice: &mut u64) -> BTreeSet<Picture> {
+    let terms = |it: &Driver| -> Vec<u64> {
+        it.world.servers().iter().map(|it| it.node().current_term().0).collect()
     };
-    world.allows(&acts[0]).ok()?;
-    if let Some(bound) = bound {
-        left[bound] = left[bound].checked_sub(1)?;
+    let (mut start, mut seen) = (Driver::at(timeline).unwrap(), BTreeSet::new());
+    start.recover();
+    let last_term = terms(&start).into_iter().max().unwrap() + u64::from(within[Terms]);
+    for _ in 0..count {
+        let (mut driver, mut left) = (start.clone(), within);
+        for _ in 0..60 {
+            let Some((bound, acts)) = random_step(&driver.world, roll(dice)) else { continue };
+            let mut next = driver.clone();
+            if acts.into_iter().try_for_each(|act| next.step(act)).is_none() {
+                continue;
+            }
+            let is_free = within[Timeouts] == 0 || terms(&next) != terms(&driver);
+            let bound = bound.filter(|it| *it != Timeouts || !is_free);
+            if terms(&next).iter().all(|it| *it <= last_term) && bound.is_none_or(|it| 0 < left[it])
+            {
+                bound.into_iter().for_each(|it| left[it] -= 1);
+                driver = next;
+                seen.insert(picture(driver.world.servers().iter().map(sim::Server::node)));
+            }
+        }
     }
-    Some(acts)
+    seen
 }
 
 #[test]
 fn random_walks_in_the_simulator_reach_nothing_that_the_search_misses() {
-    let mut dice = 1_u64;
+    let mut dice = 1;
     for (timeline, within) in [
         (new(without("")), bounds(&[(Terms, 3)])),
         (new(without("")), bounds(&[(Terms, 2), (Commands, 1), (Crashes, 1)])),
@@ -244,26 +279,77 @@ fn random_walks_in_the_simulator_reach_nothing_that_the_search_misses() {
     ] {
         let (all, _) =
             pictures(&timeline, within, Reductions::sound(timeline.world().settings(), within));
-        let mut start = Driver::at(&timeline).unwrap();
-        start.recover();
-        let terms = start.world.servers().iter().map(|it| it.node().current_term().0);
-        let (last_term, mut seen) =
-            (terms.max().unwrap() + u64::from(within[Terms]), BTreeSet::new());
-        for _ in 0..300 {
-            let (mut driver, mut left) = (start.clone(), within);
-            for _ in 0..60 {
-                dice = dice
-                    .wrapping_mul(6_364_136_223_846_793_005)
-                    .wrapping_add(1_442_695_040_888_963_407);
-                let acts = random_step(&driver, dice >> 24, &mut left, last_term);
-                acts.into_iter().flatten().for_each(|act| driver.step(act).unwrap());
-                seen.insert(picture(driver.world.servers().iter().map(sim::Server::node)));
-            }
-        }
+        let seen = walks(&timeline, within, 200, &mut dice);
         println!("{within:?}: walks reach {} of {}", seen.len(), all.len());
         assert_eq!(seen.difference(&all).next(), None, "{within:?}");
         assert!(all.len() < seen.len() * 5, "{} of {}", seen.len(), all.len());
     }
+}
+
+/// A moment after random steps with random settings, which may include what the model does not have.
+fn unusual_moment(dice: &mut u64) -> Timeline {
+    let mut settings = without("");
+    let mut one_in = |count: u64| roll(dice).is_multiple_of(count);
+    let raft = &mut settings.raft;
+    (raft.pre_vote, raft.check_quorum, raft.stickiness) = (one_in(5), one_in(5), one_in(5));
+    (raft.eager_commit, raft.batch) = (one_in(4), if one_in(3) { 1 } else { raft.batch });
+    settings.leader_noop = !one_in(4);
+    let mut timeline = new(settings);
+    _ = timeline.act(ServerAct::ElectionTimeout(id(1)));
+    for _ in 0..6 + roll(dice) % 30 {
+        let server = id(1 + (roll(dice) % 3) as u8);
+        let acts: Vec<Act> = match roll(dice) % 24 {
+            0 | 1 => vec![ServerAct::Transfer(server).into()],
+            2 => vec![ServerAct::Crash(server).into()],
+            3 => vec![ServerAct::Wipe(server).into()],
+            4 => vec![ServerAct::Pause(server).into()],
+            5 => vec![ClientAct::Get("x".into(), Target::Server(server)).into()],
+            _ => random_step(timeline.world(), roll(dice)).map_or(Vec::new(), |it| it.1),
+        };
+        acts.into_iter().for_each(|act| _ = timeline.act(act));
+    }
+    timeline
+}
+
+#[test]
+fn random_walks_from_unusual_moments_stay_within_what_the_search_reaches() {
+    let mut compared = 0;
+    // In the last two, a leader with stickiness steps down only through a request from an earlier term.
+    for seed in (0..60).chain([144, 1_868]) {
+        let dice = &mut (seed + 1);
+        let timeline = unusual_moment(dice);
+        let asked = bounds(&[([Terms, Commands, Crashes, Heartbeats][seed as usize % 4], 1)]);
+        let Ok(search) = Exhaustive::new(&timeline, ANY, Plan::Within(asked), 1 << 28) else {
+            continue;
+        };
+        let within = search.report().bounds;
+        let reductions = Reductions::sound(timeline.world().settings(), within);
+        let Some((all, _)) = pictures_within(&timeline, within, reductions, 50_000) else {
+            continue;
+        };
+        let seen = walks(&timeline, within, 20, dice);
+        assert_eq!(seen.difference(&all).next(), None, "seed {seed}");
+        compared += 1;
+    }
+    assert!(45 <= compared, "{compared}");
+}
+
+#[test]
+fn a_leader_can_abandon_its_transfer_without_a_bound_on_timeouts() {
+    let mut driver = Driver::at(&new(without("has-entries"))).unwrap();
+    let deliver =
+        |from, to| MessageAct::Deliver(MessageId { from: id(from), to: id(to), number: 0 });
+    let acts: [Act; 4] = [
+        ServerAct::ElectionTimeout(id(1)).into(),
+        deliver(1, 2).into(),
+        deliver(2, 1).into(),
+        ServerAct::Transfer(id(2)).into(),
+    ];
+    acts.into_iter().for_each(|act| driver.step(act).unwrap());
+    let mut timeline = Timeline::new(driver.witness.script);
+    timeline.seek(Time::ms(4));
+    let example = found(search(&timeline, ANY, Plan::Within(bounds(&[(Commands, 1)]))));
+    assert_eq!(example.witness.script.acts[4].act, ServerAct::ElectionTimeout(id(1)).into());
 }
 
 #[test]

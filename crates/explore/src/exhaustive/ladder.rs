@@ -109,9 +109,15 @@ pub(super) fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
     with_timeouts(bounds.with(next, bounds[next].saturating_add(1)), settings)
 }
 
-/// Allows a pre-vote or a quorum check for each term, and one for a second candidate.
+/// Allows a pre-vote or a quorum check for each term, and one for a second candidate. Without those settings, the
+/// bound is 0 and does not apply.
 pub(super) fn with_timeouts(bounds: Bounds, settings: &Settings) -> Bounds {
-    let needs = settings.raft.pre_vote || settings.raft.check_quorum;
-    let least = if needs { bounds[Terms].saturating_add(1) } else { 0 };
-    bounds.with(Timeouts, bounds[Timeouts].max(least))
+    let count = bounds[Timeouts].max(bounds[Terms].saturating_add(1));
+    bounds.with(Timeouts, if repeats_timeouts(settings) { count } else { 0 })
+}
+
+/// True if a server can time out again and again in one term. Any other timeout that starts no term, such as the
+/// one that aborts a leadership transfer, has an effect only once and needs no bound.
+pub(super) const fn repeats_timeouts(settings: &Settings) -> bool {
+    settings.raft.pre_vote || settings.raft.check_quorum
 }

@@ -2,6 +2,7 @@
 
 use super::bounds::{Bound, Bounds};
 use super::goal::Goal;
+use super::ladder::repeats_timeouts;
 use super::reductions::Reductions;
 use super::replica::Event;
 use super::start::{MOST_SERVERS, Start};
@@ -165,7 +166,8 @@ impl Model {
             return None;
         }
         (new.head, new.left) = (old.head, old.left);
-        if let Some(bound) = cost(step, term == before.term) {
+        let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
+        if let Some(bound) = cost(step, may_repeat) {
             new.left[bound] = old.left[bound].checked_sub(1)?;
         }
         new.messages.clone_from(&old.messages);
@@ -196,6 +198,7 @@ impl Model {
         let is_late =
             |is_granted| label.term == receiver.term && !(is_granted && receiver.is_candidate);
         self.reductions.prunes
+            && !label.outlives_term
             && (label.term.0 < receiver.term.0.max(head.phase.into())
                 || label.vote.is_some_and(is_late))
     }
@@ -277,9 +280,9 @@ impl Model {
 }
 
 /// The bound that a step counts against.
-const fn cost(step: Step, keeps_term: bool) -> Option<Bound> {
+const fn cost(step: Step, may_repeat: bool) -> Option<Bound> {
     match step.event {
-        Event::ElectionTimeout if keeps_term => Some(Bound::Timeouts),
+        Event::ElectionTimeout if may_repeat => Some(Bound::Timeouts),
         Event::HeartbeatTimeout => Some(Bound::Heartbeats),
         Event::Crash => Some(Bound::Crashes),
         Event::Stall => Some(Bound::Stalls),

@@ -12,7 +12,8 @@ pub struct Reductions {
     /// True if a state is skipped when the same servers were seen with more messages and more events left.
     pub covers: bool,
     /// True if denied votes, late votes and messages from earlier terms are dropped. For requests this is
-    /// an assumption, which every answer states: the rejection of one can make its sender step down or resend.
+    /// an assumption, which every answer states: the rejection of one can make its sender step down or resend. With
+    /// stickiness they are kept.
     pub prunes: bool,
     /// True if steps come in the order of their resulting terms. Any run can be sorted so, because a server's term
     /// never falls and a message is sent in its own term. Servers left behind keep only log and commit index.

@@ -50,6 +50,9 @@ pub(super) struct MessageInfo {
     pub(super) term: Term,
     /// For the reply to a vote request: true if it grants the vote.
     pub(super) vote: Option<bool>,
+    /// True if it matters even after its term. With stickiness a leader ignores candidates, and learns of their
+    /// term only when they reject its requests.
+    pub(super) outlives_term: bool,
 }
 
 /// The result of an event at one server.
@@ -147,8 +150,13 @@ impl Tables {
         } else {
             None
         };
-        let label =
-            MessageInfo { to: usize::from(message.to.number()) - 1, term: message.term, vote };
+        let is_request = matches!(
+            message.body,
+            Body::AppendEntriesRequest { .. } | Body::RequestVoteRequest { .. }
+        );
+        let outlives_term = is_request && self.settings.raft.stickiness;
+        let (to, term) = (usize::from(message.to.number()) - 1, message.term);
+        let label = MessageInfo { to, term, vote, outlives_term };
         let (number, is_new) = self.messages.add(state.finish(), message);
         self.message_info.extend(is_new.then_some(label));
         number

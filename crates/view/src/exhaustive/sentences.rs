@@ -21,7 +21,7 @@ pub fn bounds(bounds: Bounds, language: Language) -> String {
         let text = language.part("bound", bound.id(), bounds[bound].min(2).into());
         scenario::fill(text, &[("count", &bounds[bound])])
     };
-    // Without pre-votes and quorum checks, every timeout starts a term.
+    // Without pre-votes and quorum checks, timeouts have no bound of their own.
     let applies = |bound: &Bound| *bound != Bound::Timeouts || 0 < bounds[*bound];
     Bound::ALL.into_iter().filter(applies).map(name).collect::<Vec<_>>().join(", ")
 }
