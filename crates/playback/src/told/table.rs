@@ -44,6 +44,7 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
             )
         }
         Flaw::NoWinner(term) => say!(language, "flaw-no-winner", term = term),
+        Flaw::TermsTooLow(term) => say!(language, "flaw-terms-too-low", term = term),
         Flaw::TermBelowLog(server) => say!(language, "flaw-term-below", server = server),
         Flaw::NoMajority(term) => say!(language, "flaw-no-majority", term = term),
         Flaw::NeedsLaterTerm(term) => say!(language, "flaw-later-term", term = term),

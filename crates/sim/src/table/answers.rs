@@ -98,7 +98,9 @@ fn history(
     let needs_later =
         settings.start.is_empty() && history.iter().flatten().any(|it| reached < it.term);
     if needs_later || !limits.is_empty() {
-        return logs.history_until(reached, &limits).map_err(|_| Flaw::NeedsLaterTerm(reached));
+        let explain =
+            |it| if let Flaw::NoWinner(_) = it { Flaw::NeedsLaterTerm(reached) } else { it };
+        return logs.history_until(reached, &limits).map_err(explain);
     }
     Ok(history)
 }

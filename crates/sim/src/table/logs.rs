@@ -53,6 +53,8 @@ pub enum Flaw {
     StartsTwice(u64, [(NodeId, usize); 2]),
     /// No server can have won this term and written its entries.
     NoWinner(u64),
+    /// The same as [`Flaw::NoWinner`], but only because some servers have not reached later terms.
+    TermsTooLow(u64),
     /// The server's `currentTerm` is lower than its last entry's term.
     TermBelowLog(NodeId),
     /// The term has entries, but no majority has reached it.
@@ -184,7 +186,9 @@ impl Logs {
             }
             Flaw::StartsTwice(_, cells) => cells.into(),
             Flaw::NoWinner(term) | Flaw::NoMajority(term) => of_term(term),
-            Flaw::NeedsLaterTerm(_) => self.servers().iter().map(|id| (id, 0)).collect(),
+            Flaw::NeedsLaterTerm(_) | Flaw::TermsTooLow(_) => {
+                self.servers().iter().map(|id| (id, 0)).collect()
+            }
             Flaw::TermBelowLog(id) => [(id, 0), (id, self.of(id).len())].into(),
         }
     }

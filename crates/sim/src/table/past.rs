@@ -55,8 +55,7 @@ impl Logs {
         self.history_until(u64::MAX, &[])
     }
 
-    /// The same, with no leader after this term or that of the last entry, and with no server past its limit. The
-    /// limits can only make the answer unknown.
+    /// The same, with no leader after this term or that of the last entry, and with no server past its limit.
     pub(super) fn history_until(
         &self,
         term: u64,
@@ -80,10 +79,15 @@ impl Logs {
                 Err(Failure::At(_)) => {}
             }
         }
-        match (Search { is_lenient: true, ..Search::default() }).undo_from(self, last, false) {
-            Err(Failure::At(term)) => Err(Flaw::NoWinner(term)),
-            Ok(_) | Err(Failure::Exhausted) => Ok(None),
-        }
+        let refuted = |limits| match (Search { limits, is_lenient: true, ..Search::default() })
+            .undo_from(self, last, false)
+        {
+            Err(Failure::At(term)) => Some(term),
+            Ok(_) | Err(Failure::Exhausted) => None,
+        };
+        let flaw =
+            refuted(&[]).map(Flaw::NoWinner).or_else(|| refuted(limits).map(Flaw::TermsTooLow));
+        flaw.map_or(Ok(None), Err)
     }
 
     /// The present servers other than the leader whose logs are not empty and a prefix of the leader's.
@@ -107,13 +111,13 @@ impl Logs {
         present.contains(id) && self.servers().majority() <= self.voters(id).and(present).len()
     }
 
-    /// True if no other log extends this one, and no lower server has the same.
-    fn is_tip(&self, id: NodeId) -> bool {
+    /// True if a server is present, no present log extends its own, and no lower present server has the same.
+    fn is_tip(&self, id: NodeId, present: NodeSet) -> bool {
         let covers = |other: NodeId| {
             self.of(other).starts_with(self.of(id))
                 && (self.of(id).len() < self.of(other).len() || other < id)
         };
-        !self.servers().iter().any(covers)
+        present.contains(id) && !present.iter().any(covers)
     }
 }
 
@@ -132,7 +136,11 @@ impl Search<'_> {
         let leaders =
             if highest < term { self.idle_leaders(logs, term, has_emptied) } else { Vec::new() };
         if leaders.is_empty() {
-            return self.undo(logs, last, highest, has_emptied);
+            // In an earlier term, more servers may be present.
+            return match self.limits.iter().filter(|it| (highest + 1..term).contains(it)).max() {
+                Some(earlier) => self.undo_from(logs, *earlier, has_emptied),
+                None => self.undo(logs, last, highest, has_emptied),
+            };
         }
         if let Some((.., failure)) =
             self.failed.iter().find(|it| (it.1, it.2) == (term, has_emptied) && it.0 == *logs)
@@ -140,7 +148,7 @@ impl Search<'_> {
             return Err(*failure);
         }
         // With this many unused terms, every leader gets its turn in any order.
-        let has_room = logs.0.len() as u64 / 2 <= term - highest;
+        let has_room = self.limits.is_empty() && logs.0.len() as u64 / 2 <= term - highest;
         let mut lowest = u64::MAX;
         for leader in leaders.into_iter().take(if has_room { 1 } else { usize::MAX }) {
             match self.undo(logs, leader, term, has_emptied) {
@@ -159,7 +167,7 @@ impl Search<'_> {
         let is_waived =
             self.is_lenient && has_emptied && (logs.bar().0 + 1..logs.highest()).any(is_unused);
         let helps = |id: &NodeId| {
-            logs.is_tip(*id)
+            logs.is_tip(*id, present)
                 && !logs.copies_of(*id, present).is_empty()
                 && (is_waived || logs.can_win_among(*id, present))
         };

@@ -9,11 +9,18 @@ use std::collections::BTreeSet;
 type Table = Vec<Vec<u64>>;
 
 /// The tables that one more term can make, by any leader and in any order, with at most `longest` entries in a
-/// leader's log after an append. Written from Figure 2 alone.
-fn after_term(table: &Table, term: u64, longest: usize, all: &mut BTreeSet<Table>) {
+/// leader's log after an append. A server takes no part in a term above its limit. Written from Figure 2 alone.
+fn after_term(
+    table: &Table,
+    (term, longest): (u64, usize),
+    limits: &[u64],
+    all: &mut BTreeSet<Table>,
+) {
     let key = |log: &Vec<u64>| (log.last().copied(), log.len());
+    let takes_part = |place: usize| limits.get(place).is_none_or(|it| term <= *it);
     for (leader, log) in table.iter().enumerate() {
-        if table.iter().filter(|it| key(it) <= key(log)).count() <= table.len() / 2 {
+        let votes = (0..table.len()).filter(|it| takes_part(*it) && key(&table[*it]) <= key(log));
+        if !takes_part(leader) || votes.count() <= table.len() / 2 {
             continue;
         }
         for length in log.len()..=longest.max(log.len()) {
@@ -26,7 +33,7 @@ fn after_term(table: &Table, term: u64, longest: usize, all: &mut BTreeSet<Table
                 let logs: Vec<_> = if place == leader {
                     vec![own.clone()]
                 } else {
-                    copies.chain([old.clone()]).collect()
+                    copies.filter(|_| takes_part(place)).chain([old.clone()]).collect()
                 };
                 tables = extended(&tables, &logs);
             }
@@ -40,10 +47,14 @@ fn extended(tables: &[Table], logs: &[Vec<u64>]) -> Vec<Table> {
     tables.iter().flat_map(|table| logs.iter().map(move |log| with(table, log))).collect()
 }
 
-fn reachable(from: Table, terms: impl Iterator<Item = (u64, usize)>) -> BTreeSet<Table> {
+fn reachable(
+    from: Table,
+    terms: impl Iterator<Item = (u64, usize)>,
+    limits: &[u64],
+) -> BTreeSet<Table> {
     let mut all = BTreeSet::from([from]);
-    for (term, longest) in terms {
-        all.clone().iter().for_each(|table| after_term(table, term, longest, &mut all));
+    for term in terms {
+        all.clone().iter().for_each(|table| after_term(table, term, limits, &mut all));
     }
     all
 }
@@ -96,7 +107,7 @@ fn small_tables_occur_exactly_if_brute_force_reaches_them() {
     {
         // Later leaders append nothing.
         let terms = (1..=highest + 3).map(|term| (term, if term <= highest { longest } else { 0 }));
-        let reached = reachable(vec![Vec::new(); servers], terms);
+        let reached = reachable(vec![Vec::new(); servers], terms, &[]);
         let mut counts = [0; 3];
         for table in small_tables(servers, longest, highest) {
             let timeline = starting_with(&table);
@@ -129,7 +140,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
                 continue;
             }
             let futures =
-                reachable(table.clone(), [(11, 0), (12, 0), (13, longest + 1)].into_iter());
+                reachable(table.clone(), [(11, 0), (12, 0), (13, longest + 1)].into_iter(), &[]);
             for (number, log) in (1..).zip(&table) {
                 let wins = question.election(server(number)).map(|it| replayed(&it).leader());
                 let is_electable = question.logs.electable().contains(server(number));
@@ -214,39 +225,40 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
 }
 
 #[test]
-fn a_history_never_takes_a_server_past_its_stated_term() {
-    let mut counts = [0; 3];
-    for (servers, longest, highest) in [(3, 2, 3), (4, 1, 3), (5, 1, 3)] {
-        for table in small_tables(servers, longest, highest) {
-            for choice in 0..3_u64.pow(servers as u32) {
+fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
+    let (dice, mut counts) = (&mut Dice(7), [0; 3]);
+    for (servers, longest, highest, rounds) in [(3, 2, 4, 60), (4, 2, 3, 20), (5, 1, 4, 20)] {
+        let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
+        // The tables that only their stated terms can rule out.
+        let all = reachable(vec![Vec::new(); servers], terms.clone(), &[]);
+        for _ in 0..rounds {
+            let limits: Vec<u64> = (0..servers).map(|_| 1 + dice.below(highest + 2)).collect();
+            let reached = reachable(vec![Vec::new(); servers], terms.clone(), &limits);
+            let fits =
+                |table: &&Table| table.iter().zip(&limits).all(|(log, it)| log.last() <= Some(it));
+            for table in all.iter().filter(fits).skip(1).step_by(3).cloned() {
                 let mut settings = starting_with(&table).branch().script().settings;
-                // Each server is at its last entry's term, at the highest term, or after it.
-                let term = |(place, log): (usize, &Vec<u64>)| {
-                    let choices = [log.last().copied().unwrap_or(0), highest, highest + 1];
-                    choices[(choice / 3_u64.pow(place as u32) % 3) as usize]
-                };
-                let terms: Vec<u64> = table.iter().enumerate().map(term).collect();
                 (1..)
-                    .zip(&terms)
+                    .zip(&limits)
                     .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(*it as u8)));
                 let timeline = Timeline::new(Script { settings, ..Script::default() });
                 match Question::of(&timeline).unwrap().occurrence() {
                     Occurrence::Possible(witness) => {
                         let world = replayed(&witness);
-                        let mut reached =
-                            world.servers().iter().map(|it| it.node().current_term().0);
-                        assert!(
-                            terms.iter().all(|it| reached.next() <= Some(*it)),
-                            "{table:?} {terms:?}"
-                        );
+                        let mut terms = world.servers().iter().map(|it| it.node().current_term().0);
+                        let is_within = limits.iter().all(|it| terms.next() <= Some(*it));
+                        assert!(is_within && reached.contains(&table), "{table:?} {limits:?}");
                         counts[0] += 1;
                     }
-                    Occurrence::Impossible(_) => counts[1] += 1,
+                    Occurrence::Impossible(flaw) => {
+                        assert!(!reached.contains(&table), "{table:?} {limits:?}: {flaw:?}");
+                        counts[1] += 1;
+                    }
                     Occurrence::Unknown => counts[2] += 1,
                 }
             }
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(counts[2] * 5 < counts[0], "{counts:?}");
+    assert!(1_000 < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
 }
