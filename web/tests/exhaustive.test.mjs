@@ -2,20 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, openPage, together } from './support/browser.mjs';
+import { drawn, together } from './support/browser.mjs';
+import { click, openLab } from './support/lab.mjs';
 
 const here = together();
 
-async function open(t, fragment, options) {
-  const watched = await openPage(here.browser, `${here.dist.url}#${fragment}`, { ready: '.bar', ...options });
-  t.after(() => watched.close());
-  return watched.page;
-}
-
-async function click(page, name) {
-  await page.getByRole('button', { name }).filter({ visible: true }).first().click();
-  await drawn(page);
-}
+const open = (t, fragment, options) => openLab(t, here, fragment, options);
 
 const shows = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 

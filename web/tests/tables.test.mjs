@@ -2,20 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, openPage, together } from './support/browser.mjs';
+import { drawn, together } from './support/browser.mjs';
+import { click, openLab } from './support/lab.mjs';
 
 const here = together();
 
-async function open(t, fragment, options) {
-  const watched = await openPage(here.browser, `${here.dist.url}#${fragment}`, { ready: '.bar', ...options });
-  t.after(() => watched.close());
-  return watched.page;
-}
-
-async function click(page, name) {
-  await page.getByRole('button', { name, exact: true }).first().click();
-  await drawn(page);
-}
+const open = (t, fragment, options) => openLab(t, here, fragment, options);
 
 async function paste(page, table) {
   await click(page, 'Paste');
@@ -91,4 +83,12 @@ test('an ambiguous table is not guessed', async (t) => {
   await page.locator('.readings button').last().click();
   await drawn(page);
   assert.equal(await page.locator('.grid tbody tr').count(), 2);
+});
+
+test('a reload right after typing keeps the table', async (t) => {
+  const page = await open(t, 'servers=3;edit');
+  await page.keyboard.type('1 1 2 3');
+  await page.reload();
+  await page.locator('.grid').waitFor();
+  assert.deepEqual(await page.locator('.grid .entry:not(.is-empty)').allTextContents(), ['1', '1', '2', '3']);
 });

@@ -3,6 +3,7 @@
 use clap::{Args, Parser, Subcommand};
 use explore::internal::Bound;
 use explore::{Fault, Share};
+use raft::NodeId;
 use scenario::Language;
 use sim::Time;
 use std::path::PathBuf;
@@ -117,6 +118,13 @@ pub(crate) struct Analyze {
     /// The moment to analyze [default: that of a link, or of the last action].
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) at: Option<Time>,
+    /// Ask about one entry, such as S2:3, or about a server and its last entry, such as S2. The
+    /// exhaustive search answers where the logs alone do not decide.
+    #[arg(long, value_name = "SERVER[:INDEX]", value_parser = entry)]
+    pub(crate) entry: Option<(NodeId, Option<usize>)>,
+    /// Time limit of each exhaustive search.
+    #[arg(long, value_name = "N", requires = "entry", default_value_t = 5)]
+    pub(crate) seconds: u64,
     /// Print the answers as JSON.
     #[arg(long)]
     pub(crate) json: bool,
@@ -226,7 +234,7 @@ pub(crate) struct Find {
     #[arg(long, value_name = "KIND=N", value_delimiter = ',', requires = "exhaustive", value_parser = bound)]
     pub(crate) bounds: Vec<(Bound, u8)>,
     /// Memory limit of --exhaustive in megabytes, up to 4095.
-    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = 1024, value_parser = clap::value_parser!(u16).range(1..4096))]
+    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = crate::exhaustive::DEFAULT_MB, value_parser = clap::value_parser!(u16).range(1..4096))]
     pub(crate) memory: u16,
     /// Print JSON Lines: each failing run, then a summary.
     #[arg(long)]
@@ -388,6 +396,15 @@ fn language(code: &str) -> Result<Language, String> {
     let all =
         || Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ");
     Language::from_code(code).ok_or_else(|| format!("expected one of {}", all()))
+}
+
+fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {
+    let (server, index) =
+        text.split_once(':').map_or((text, None), |(server, it)| (server, Some(it)));
+    let id = server.trim().trim_start_matches(['S', 's']).parse().ok().and_then(NodeId::new);
+    let index = index.map(|it| it.trim().parse().ok().filter(|it| 0 < *it).ok_or(())).transpose();
+    id.zip(index.ok())
+        .ok_or_else(|| "expected a server and an index from 1, such as S2:3".to_owned())
 }
 
 fn bound(text: &str) -> Result<(Bound, u8), String> {

@@ -12,7 +12,10 @@ pub(crate) fn hear() -> Outcome {
             std::process::exit(130);
         }
     };
-    ctrlc::set_handler(asked).map_err(|why| format!("cannot install the interrupt handler: {why}"))
+    match ctrlc::set_handler(asked) {
+        Ok(()) | Err(ctrlc::Error::MultipleHandlers) => Ok(()),
+        Err(why) => Err(format!("cannot install the interrupt handler: {why}")),
+    }
 }
 
 /// True if a person or a system asked for the end.

@@ -16,6 +16,7 @@ mod arguments;
 mod built;
 mod check;
 mod compare;
+mod exhaustive;
 mod find;
 mod format;
 mod generate;

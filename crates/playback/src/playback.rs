@@ -28,8 +28,8 @@ pub struct Playback {
     pub(crate) lesson: Option<Lesson>,
     /// The branch that the lesson's notes are about.
     pub(crate) home: BranchId,
-    /// The reader's own notes about other branches.
-    pub(crate) shelved: Sorted<BranchId, Lesson>,
+    /// The notes that other branches show; none for a branch that shows no notes.
+    pub(crate) shelved: Sorted<BranchId, Option<Lesson>>,
     /// The pins that a person chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,

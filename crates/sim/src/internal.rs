@@ -12,9 +12,11 @@ pub use crate::table::logs::{Flaw, Logs, Vote};
 pub use crate::table::past::Reign;
 pub use crate::table::witness::{Driver, Witness};
 
+use crate::NotActed;
 use crate::act::{Act, SettingAct};
 use crate::check::liveness;
 use crate::network::message::MessageId;
+use crate::play::run::Script;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::program::{Fault, Note};
@@ -129,4 +131,18 @@ pub const fn configure(node: &mut raft::Node, settings: &crate::Settings) {
 #[must_use]
 pub const fn acts_done(timeline: &Timeline) -> usize {
     timeline.acts_done()
+}
+
+/// The script of the current branch without the actions after this moment.
+#[must_use]
+pub fn script_so_far(timeline: &Timeline) -> Script {
+    timeline.script_so_far()
+}
+
+/// Switches to a new branch with this script, which must continue [`script_so_far`].
+///
+/// # Errors
+/// There are too many branches; then nothing has changed.
+pub fn branch_to(timeline: &mut Timeline, script: Script) -> Result<(), NotActed> {
+    timeline.branch_to(script)
 }

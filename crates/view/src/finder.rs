@@ -5,7 +5,7 @@ pub use explore::{Fault, Mix, Share};
 use raft::{Rule, RuleSet};
 use scenario::{Claim, Expect, Scenario, SourceLine};
 use serde::{Deserialize, Serialize};
-use sim::{Property, Settings};
+use sim::{Property, Settings, Timeline};
 
 /// The choices for a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -100,6 +100,12 @@ impl Finder {
         let worlds = u32::try_from(worlds).unwrap_or(u32::MAX);
         News { search: self.number, worlds, rules, found }
     }
+}
+
+/// The run up to its current moment, as the text of a scenario.
+pub(crate) fn text_so_far(timeline: &Timeline) -> String {
+    let script = sim::internal::script_so_far(timeline);
+    scenario::print(&Scenario { script, end: timeline.now(), ..Scenario::default() })
 }
 
 /// The rules with these names.

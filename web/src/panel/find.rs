@@ -46,7 +46,7 @@ pub(crate) fn find(view: &FindView, language: Language, dispatch: &Dispatch) -> 
                     <p key={view.reached.clone()} class="hint">{ &view.reached }</p>
                 }
             </div>
-            if !view.off.is_empty() {
+            if !view.off.is_empty() || !view.progress.is_empty() {
                 <footer>
                     <p key={view.progress.clone()} role="status">{ &view.progress }</p>
                     if view.is_running {

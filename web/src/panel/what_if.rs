@@ -4,10 +4,8 @@ use super::button::{button, sign_button, tells};
 use crate::dispatch::Dispatch;
 use crate::markup::html;
 use scenario::say;
-use view::choice::Tool;
 use view::intent::Intent;
 use view::internal::{Answers, Claim, Edit, Offer, SearchMsg, SearchView, figure_8_title};
-use view::msg::{Ask, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -80,11 +78,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
             Offer::Play => {
                 ("small primary", say!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
             }
-            Offer::Random => (
-                "small",
-                say!(language, "search-random"),
-                Msg::Drawer(Ask::Open(Tool::Find)).into(),
-            ),
+            Offer::Random => ("small", say!(language, "search-random"), ask(SearchMsg::Random)),
         };
         button(class, name, intent, dispatch)
     };

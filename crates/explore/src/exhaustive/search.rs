@@ -54,9 +54,34 @@ pub struct Report<T = Example> {
     pub states: usize,
     /// The reason why the search cannot continue.
     pub halt: Option<Halt>,
+    /// The number of steps of the path that was found, if its run has more actions than that.
+    pub depth: Option<usize>,
+}
+
+impl<T> Default for Report<T> {
+    fn default() -> Self {
+        Self {
+            answer: Answer::NotFinished,
+            bounds: Bounds::default(),
+            states: 0,
+            halt: None,
+            depth: None,
+        }
+    }
 }
 
 impl<T> Report<T> {
+    /// The same report with its example in another form.
+    pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Report<U> {
+        let Self { answer, bounds, states, halt, depth } = self;
+        let answer = match answer {
+            Answer::Found(it) => Answer::Found(convert(it)),
+            Answer::NoneWithin(bounds, states) => Answer::NoneWithin(bounds, states),
+            Answer::NotFinished => Answer::NotFinished,
+        };
+        Report { answer, bounds, states, halt, depth }
+    }
+
     /// True if more work cannot change the answer.
     #[must_use]
     pub const fn is_final(&self) -> bool {
@@ -99,7 +124,7 @@ impl Exhaustive {
         };
         Ok(Self {
             pass: pass(&start, goal, bounds),
-            report: Report { answer: Answer::NotFinished, bounds, states: 1, halt: None },
+            report: Report { bounds, states: 1, ..Report::default() },
             most_bytes: most_bytes.min(MOST_BYTES),
             start,
             goal,
@@ -126,7 +151,12 @@ impl Exhaustive {
             }
             Status::Reached(path) => {
                 match replay(&self.start, (&self.pass.model, self.goal), &path) {
-                    Some(example) => report.answer = Answer::Found(example),
+                    Some(example) => {
+                        let known = self.start.paused.witness.script.acts.len();
+                        let actions = example.witness.script.acts.len() - known;
+                        report.depth = Some(path.len()).filter(|it| *it < actions);
+                        report.answer = Answer::Found(example);
+                    }
                     None => report.halt = Some(Halt::Replay),
                 }
             }

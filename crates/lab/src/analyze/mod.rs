@@ -1,8 +1,11 @@
 //! `raft-lab analyze`: can these logs occur, who can be elected, and which entries can still be lost?
 
+mod entry;
+
 use crate::arguments::Analyze;
 use crate::input::{Source, played};
 use crate::{Outcome, say};
+use entry::Entry;
 use playback::internal::table;
 use playback::{Destination, Playback};
 use raft::NodeSet;
@@ -24,6 +27,8 @@ struct Analysis {
     unsupported: Option<&'static str>,
     history: Vec<String>,
     servers: Vec<Server>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    entry: Option<Entry>,
 }
 
 #[derive(Debug, Serialize)]
@@ -39,12 +44,14 @@ struct Server {
 
 pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
     let (playback, language) = (open(asked)?, asked.language.of);
-    let analysis = match Question::of(playback.timeline()) {
+    let mut analysis = match Question::of(playback.timeline()) {
         Ok(question) => Analysis::of(&question, language),
         Err(why) => {
             Analysis { unsupported: Some(table::unsupported(why, language)), ..Analysis::default() }
         }
     };
+    let about = |entry| Entry::of(playback.timeline(), entry, asked.seconds, language);
+    analysis.entry = asked.entry.map(about).transpose()?;
     let json = || serde_json::to_string_pretty(&analysis).map_err(|why| why.to_string());
     say(&(if asked.json { json()? } else { analysis.text() } + "\n"))?;
     Ok(ExitCode::SUCCESS)
@@ -72,6 +79,10 @@ fn open(asked: &Analyze) -> Outcome<Playback> {
     Ok(playback)
 }
 
+fn vote((is_granted, who, why): &(bool, String, &str)) -> String {
+    format!("  {} {who}: {why}", if *is_granted { '✓' } else { '✗' })
+}
+
 impl Analysis {
     fn of(question: &Question<'_>, language: Language) -> Self {
         let (logs, occurrence, doubt) = (&question.logs, question.occurrence(), question.doubt());
@@ -96,10 +107,7 @@ impl Analysis {
             let mut sentences = Vec::new();
             if knows_votes {
                 sentences.push(table::election(logs, id, language));
-                let votes = table::votes(logs, id, language).into_iter();
-                sentences.extend(votes.map(|(is_granted, who, why)| {
-                    format!("  {} {who}: {why}", if is_granted { '✓' } else { '✗' })
-                }));
+                sentences.extend(table::votes(logs, id, language).iter().map(vote));
                 sentences.extend(
                     question
                         .is_disrupted()
@@ -128,10 +136,14 @@ impl Analysis {
             unsupported: doubt.map(|it| table::unsupported(it, language)),
             history,
             servers: logs.servers().iter().enumerate().map(server).collect(),
+            entry: None,
         }
     }
 
     fn text(&self) -> String {
+        if let Some(entry) = &self.entry {
+            return entry.text();
+        }
         let history = self.history.iter().map(|it| format!("  {it}"));
         let first: Vec<String> = [self.reason.clone()]
             .into_iter()

@@ -3,38 +3,19 @@
 use super::finding::Finding;
 use super::report;
 use crate::arguments::Find;
-use crate::{FAILED, Outcome, interrupt, say};
+use crate::exhaustive::{Summary, advance};
+use crate::{FAILED, Outcome, say};
 use explore::internal::{
     Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
 };
 use explore::{Failure, Found, Wanted};
 use scenario::Language;
-use serde::Serialize;
 use sim::internal::set;
 use sim::{Act, Amount, Script, Settings, Timeline};
-use std::collections::BTreeMap;
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
 use view::internal::exhaustive;
 
 const ENGLISH: Language = Language::ENGLISH;
-/// The number of states between two looks at the clock.
-const SLICE: usize = 5_000;
-
-/// The last line of JSON.
-#[derive(Debug, Serialize)]
-struct Summary {
-    found: bool,
-    /// `found`, `none` or `not finished`.
-    answer: &'static str,
-    /// The bounds to which the answer applies, and the states within them.
-    bounds: Option<BTreeMap<&'static str, u8>>,
-    states: Option<usize>,
-    /// The bounds that were begun and have no answer.
-    unfinished: Option<BTreeMap<&'static str, u8>>,
-    assumptions: &'static str,
-    seconds: f64,
-}
 
 pub(super) fn find(
     asked: &Find,
@@ -55,10 +36,8 @@ pub(super) fn find(
     let plan = if asked.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
     let (goal, bytes) = (Goal::Violation(wanted.property), usize::from(asked.memory) << 20);
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
-    interrupt::hear()?;
-    let (begin, length) = (Instant::now(), Duration::from_secs(asked.seconds));
-    while !search.advance(SLICE).is_final() && begin.elapsed() < length && !interrupt::is_asked() {}
-    let (result, took) = (search.report(), begin.elapsed());
+    let took = advance(&mut search, asked.seconds)?;
+    let result = search.report();
     if let Answer::Found(it) = &result.answer
         && let (Some(violation), Some(last)) = (it.violation, it.witness.script.acts.last())
     {
@@ -141,25 +120,4 @@ fn tally(result: &Report, settings: &Settings) -> String {
     };
     lines.extend(exhaustive::rest(result, false, ENGLISH).map(|it| it + fix));
     lines.join("\n")
-}
-
-impl Summary {
-    fn of(result: &Report, took: Duration) -> Self {
-        let named =
-            |bounds: Bounds| Bound::ALL.into_iter().map(|it| (it.id(), bounds[it])).collect();
-        let (answer, within) = match result.answer {
-            Answer::Found(_) => ("found", Some((result.bounds, result.states))),
-            Answer::NoneWithin(bounds, states) => ("none", Some((bounds, states))),
-            Answer::NotFinished => ("not finished", None),
-        };
-        Self {
-            found: matches!(result.answer, Answer::Found(_)),
-            answer,
-            bounds: within.map(|it| named(it.0)),
-            states: within.map(|it| it.1),
-            unfinished: within.is_none_or(|it| it.0 != result.bounds).then(|| named(result.bounds)),
-            assumptions: scenario::say!(ENGLISH, "search-assumes"),
-            seconds: took.as_secs_f64(),
-        }
-    }
 }

@@ -391,6 +391,32 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
 }
 
 #[test]
+fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
+    let logs = "raft-scenario 1\nservers 3\nmanual on\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n";
+    let ask = |entry: &str, rules: &str| {
+        let words = ["analyze", "-", "--json", "--seconds", "1", "--entry", entry];
+        let (code, told, errors) = lab(&words, &format!("{logs}{rules}"));
+        assert_eq!((code, errors.as_str()), (0, ""));
+        serde_json::from_str::<serde_json::Value>(&told).expect("JSON")["entry"].take()
+    };
+    let decided = ask("s3", "");
+    assert_eq!((&decided["index"], &decided["searches"]), (&2.into(), &serde_json::json!([])));
+    assert!(decided["sentences"][0].as_str().is_some_and(|it| it.contains("can still be lost")));
+    let [loss, election] = [0, 1].map({
+        let searched = ask("S3:1", "rules off up-to-date-log\n");
+        move |place| searched["searches"][place].clone()
+    });
+    assert_eq!((&loss["goal"], &loss["answer"]), (&"loss".into(), &"none".into()));
+    assert_eq!((&election["goal"], &election["answer"]), (&"election".into(), &"found".into()));
+    let (_, text, _) = lab(&["text", election["link"].as_str().expect("a link")], "");
+    assert!(text.contains("step timeout S3"), "{text}");
+    for entry in ["S4:1", "S1:3", "S1:0", "leader"] {
+        let (code, _, errors) = lab(&["analyze", "-", "--entry", entry], logs);
+        assert!(code == 2 && errors.contains("--entry"), "{errors}");
+    }
+}
+
+#[test]
 fn analyze_answers_or_says_that_it_cannot() {
     let answers = |lines: &str, more: &[&str]| {
         let words = [&["analyze", "-", "--json"], more].concat();

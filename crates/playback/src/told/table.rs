@@ -3,6 +3,7 @@
 use raft::NodeId;
 use scenario::{Language, Moment, Scenario, Text, key, say};
 use sim::internal::{Fate, Flaw, Logs, Occurrence, Question, Reign, Unsupported, Vote, Witness};
+use sim::{Script, Time};
 
 /// The reason why a table cannot occur.
 #[must_use]
@@ -178,18 +179,26 @@ pub fn reign(reign: &Reign, language: Language) -> String {
 
 /// A witness as a scenario with a note for each leader, between a first note and a last sentence.
 #[must_use]
-pub fn scenario(witness: Witness, [title, first, last]: [&str; 3], language: Language) -> Scenario {
+pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Scenario {
+    let notes: Vec<_> = witness.reigns.iter().map(|(at, it)| (*at, reign(it, language))).collect();
+    let end = notes.last().map_or(witness.begins, |it| it.0);
+    narrated(witness.script, (witness.begins, &notes, end), texts, language)
+}
+
+/// A script with a title, a first note, these notes and a last sentence.
+#[must_use]
+pub fn narrated(
+    script: Script,
+    (begin, notes, end): (Time, &[(Time, String)], Time),
+    [title, first, last]: &[String; 3],
+    language: Language,
+) -> Scenario {
     let title = Text::default().with(language, title);
-    let mut scenario = Scenario { title, script: witness.script, ..Scenario::default() };
-    scenario.say(Moment::new(witness.begins), language, first);
-    for (at, done) in &witness.reigns {
-        scenario.say(Moment::new(*at), language, &reign(done, language));
+    let mut scenario = Scenario { title, script, ..Scenario::default() };
+    let notes = notes.iter().map(|(at, note)| (*at, note));
+    for (at, note) in [(begin, first)].into_iter().chain(notes).chain([(end, last)]) {
+        scenario.say(Moment::new(at), language, note);
     }
-    scenario.say(
-        Moment::new(witness.reigns.last().map_or(witness.begins, |it| it.0)),
-        language,
-        last,
-    );
     scenario.end = scenario.usual_end();
     scenario
 }

@@ -4,6 +4,8 @@ use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
+use sim::BranchId;
+use sim::internal::branch_to;
 use std::borrow::Cow;
 
 impl Playback {
@@ -70,17 +72,38 @@ impl Playback {
     fn replace_notes(&mut self, lesson: Option<Lesson>) {
         let old = core::mem::replace(&mut self.lesson, lesson);
         if let Some(old) = old.filter(|it| it.name.is_none() && self.lesson_is_left()) {
-            self.shelved.insert(self.home, old);
+            self.shelved.insert(self.home, Some(old));
         }
         self.home = self.own_branch();
     }
 
-    /// Shows the notes about the current branch, if it has its own.
+    /// Shows the notes about the current branch, if it has its own. True if the notes have changed.
     #[doc(hidden)]
-    pub fn unshelve_notes(&mut self) {
-        if let Some(lesson) = self.shelved.remove(&self.own_branch()) {
-            self.replace_notes(Some(lesson));
+    pub fn unshelve_notes(&mut self) -> bool {
+        self.shelved.remove(&self.own_branch()).map(|it| self.swap_notes(it)).is_some()
+    }
+
+    fn swap_notes(&mut self, lesson: Option<Lesson>) {
+        self.shelved.insert(self.home, core::mem::replace(&mut self.lesson, lesson));
+        self.home = self.own_branch();
+    }
+
+    /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
+    /// keep their own notes, or none. False, without a change, during a comparison or with too many branches.
+    #[doc(hidden)]
+    pub fn branch_to(&mut self, scenario: &Scenario) -> bool {
+        if self.pair.is_some() || branch_to(&mut self.timeline, scenario.script.clone()).is_err() {
+            return false;
         }
+        self.leave_passage();
+        self.swap_notes(Lesson::of(scenario.clone(), 0));
+        for other in (0..self.home.0).map(BranchId) {
+            if self.shelved.get(&other).is_none() {
+                self.shelved.insert(other, None);
+            }
+        }
+        self.go_to_note(0);
+        true
     }
 
     /// Sets the note at this moment, with the current pins; an empty text removes it. Other branches keep

@@ -72,7 +72,7 @@ pub(crate) struct KeptBranch {
     pub(crate) link: String,
     pub(crate) parent: Option<(usize, usize)>,
     pub(crate) name: Option<String>,
-    /// The texts about it, if the shown notes are about another branch.
+    /// The texts about it, if the shown notes are about another branch. Empty if it shows none.
     #[serde(default)]
     pub(crate) notes: Option<String>,
 }
@@ -159,10 +159,10 @@ impl Playback {
         for (place, (kept, branch)) in
             visit.branches.iter().zip(playback.timeline.branches()).enumerate()
         {
-            if let Some(lesson) =
-                kept.notes.as_ref().and_then(|it| Lesson::written(it, branch.script(), 0))
-            {
-                playback.shelved.insert(BranchId(place), lesson);
+            if let Some(words) = &kept.notes {
+                playback
+                    .shelved
+                    .insert(BranchId(place), Lesson::written(words, branch.script(), 0));
             }
         }
         if let Some(pins) = &visit.pins {
@@ -189,7 +189,10 @@ impl Playback {
             link: link::encode(&link).ok()?,
             parent: parent.map(|(id, shared)| (id.0, shared)),
             name: self.names.get(&id).cloned(),
-            notes: self.shelved.get(&id).map(Lesson::words),
+            notes: self
+                .shelved
+                .get(&id)
+                .map(|it| it.as_ref().map(Lesson::words).unwrap_or_default()),
         })
     }
 }

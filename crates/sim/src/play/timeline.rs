@@ -404,8 +404,16 @@ impl Timeline {
     }
 
     fn branch_off(&mut self) -> Result<(), NotActed> {
+        self.branch_to(self.script_so_far())
+    }
+
+    pub(crate) fn script_so_far(&self) -> Script {
         let mut script = self.branch().script.clone();
         script.acts.truncate(self.run.acts_done());
+        script
+    }
+
+    pub(crate) fn branch_to(&mut self, script: Script) -> Result<(), NotActed> {
         self.current = self.add(self.branch_from_here(script))?;
         Ok(())
     }

@@ -50,9 +50,7 @@ impl Driver {
     /// Continues a run from its current moment.
     #[must_use]
     pub fn at(timeline: &Timeline) -> Option<Self> {
-        let mut script = timeline.branch().script().clone();
-        script.acts.truncate(timeline.acts_done());
-        Self::new(timeline.world().clone(), script, timeline.moment().1)
+        Self::new(timeline.world().clone(), timeline.script_so_far(), timeline.moment().1)
     }
 
     /// Continues a run, whose script ends at this world, in manual mode. `after` counts the events at this time.

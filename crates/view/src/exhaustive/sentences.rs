@@ -31,7 +31,13 @@ pub fn bounds(bounds: Bounds, language: Language) -> String {
 pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
     match report.answer {
         Answer::Found(_) => {
-            Some(say!(language, "search-shortest", bounds = bounds(report.bounds, language)))
+            let bounds = bounds(report.bounds, language);
+            let line =
+                report.depth.map_or(key!("search-shortest"), |_| key!("search-shortest-depth"));
+            Some(
+                language
+                    .say_of(line, &[("bounds", &bounds), ("count", &report.depth.unwrap_or(0))]),
+            )
         }
         Answer::NoneWithin(within, states) => Some(say!(
             language,

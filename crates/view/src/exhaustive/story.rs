@@ -1,9 +1,10 @@
 //! A run that a search has found, with the few steps that matter.
 
+use playback::internal::table::narrated;
 use raft::{Fired, NodeId, Rule};
-use scenario::{Claim, Expect, Language, Moment, Scenario, SourceLine, Text};
-use sim::internal::switches_manual;
-use sim::{Act, Action, Record, Run, Script, Time, Violation};
+use scenario::{Claim, Expect, Language, Scenario, SourceLine};
+use sim::internal::{acts_done, switches_manual};
+use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
 
 /// A run that continues a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,8 +56,9 @@ impl Turn {
 }
 
 impl Story {
-    /// The story of a script after its first `known` actions and after this record.
-    pub(crate) fn of(script: Script, known: usize, (begins, record): (Time, u64)) -> Self {
+    /// The story of a script that continues the current moment of a run.
+    pub(crate) fn of(script: Script, timeline: &Timeline) -> Self {
+        let (known, begins, record) = (acts_done(timeline), timeline.now(), timeline.record());
         let (mut run, end) = (Run::new(&script), script.acts.last().map_or(begins, |it| it.at));
         let (mut turns, mut violation) = (Vec::new(), None);
         while let Some(it) = run.step(&script, end) {
@@ -80,15 +82,11 @@ impl Story {
     }
 
     /// The run with a note for each step that matters, between a first and a last one.
-    pub(crate) fn scenario(&self, [title, first, last]: [&str; 3], language: Language) -> Scenario {
-        let title = Text::default().with(language, title);
-        let mut scenario = Scenario { title, script: self.script.clone(), ..Scenario::default() };
-        scenario.say(Moment::new(self.begins), language, first);
-        for (at, turn) in &self.turns {
-            scenario.say(Moment::new(*at), language, &turn.say(language));
-        }
+    pub(crate) fn scenario(&self, texts: &[String; 3], language: Language) -> Scenario {
+        let notes: Vec<_> = self.turns.iter().map(|(at, it)| (*at, it.say(language))).collect();
         let end = self.script.acts.last().map_or(self.begins, |it| it.at);
-        scenario.say(Moment::new(end), language, last);
+        let mut scenario =
+            narrated(self.script.clone(), (self.begins, &notes, end), texts, language);
         let expect = |(at, it): (Time, Violation)| Expect {
             line: SourceLine(0),
             claim: Claim::Breaks(at, it.property),

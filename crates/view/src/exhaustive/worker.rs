@@ -1,5 +1,6 @@
 //! The work of the thread that searches, and the messages between it and the page.
 
+use crate::finder::text_so_far;
 use explore::internal::{Answer, Bounds, Exhaustive, Goal, Halt, Plan, Report};
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Scenario;
@@ -42,18 +43,17 @@ pub struct SearchProgress {
     current: (Counts, u32),
     /// The position in [`HALTS`].
     halt: Option<u8>,
+    depth: Option<u32>,
 }
 
 impl SearchTask {
     pub(crate) fn new(search: u32, timeline: &Timeline, goal: Goal, from: Option<Bounds>) -> Self {
-        let mut script = timeline.branch().script().clone();
-        script.acts.truncate(sim::internal::acts_done(timeline));
         let (entry, server) = match goal {
             Goal::Violation(_) => (None, None),
             Goal::Loss(it) => (Some((it.index.0 as u32, it.term.0 as u32)), None),
             Goal::Election(id) => (None, Some(id.number())),
         };
-        let run = scenario::print(&Scenario { script, end: timeline.now(), ..Scenario::default() });
+        let run = text_so_far(timeline);
         let (record, from) = (timeline.record() as u32, from.map(|it| it.0));
         Self { search, run, record, entry, server, from }
     }
@@ -96,12 +96,15 @@ impl SearchProgress {
             Answer::NotFinished => (None, None),
         };
         let halt = HALTS.iter().position(|it| Some(*it) == report.halt).map(|it| it as u8);
-        Self { search, found, finished, current: (report.bounds.0, report.states as u32), halt }
+        let (current, depth) =
+            ((report.bounds.0, report.states as u32), report.depth.map(|it| it as u32));
+        Self { search, found, finished, current, halt, depth }
     }
 
     /// Updates a report. An earlier answer stays until there is a new one.
     pub(crate) fn update<T>(&self, report: &mut Report<T>, found: impl FnOnce(Script) -> T) {
         (report.bounds, report.states) = (Bounds(self.current.0), self.current.1 as usize);
+        report.depth = self.depth.map(|it| it as usize);
         report.halt = self.halt.and_then(|it| HALTS.get(usize::from(it)).copied());
         if let Some((bounds, states)) = self.finished {
             report.answer = Answer::NoneWithin(Bounds(bounds), states as usize);

@@ -76,42 +76,46 @@ const FEWEST_COLUMNS: usize = 8;
 impl Answers {
     /// The answers about the moment of a run, and about the entry that was selected in it.
     pub(crate) fn of(store: &Store) -> Self {
-        let (mut answers, mut goals) = (Self::default(), Vec::new());
-        match (store.entry, Question::of(store.timeline())) {
-            (Some((id, index)), Ok(question)) => {
-                let is_known;
-                (answers, is_known) = Self::about(&question, (id, index), store.language);
-                let term = question.logs.of(id).get(index.wrapping_sub(1));
-                let loss = term.map(|it| {
-                    Goal::Loss(LogPosition { index: Index(index as u64), term: Term(*it) })
-                });
-                let is_lost = answers.fate.as_ref().is_some_and(|it| it.1);
-                let word = if is_lost { key!("table-yes") } else { key!("table-no") };
-                let heading =
-                    |goal| (exhaustive::question(goal, store.language), store.language.say(word));
-                answers.heading = loss.filter(|_| is_known).map(heading);
-                goals.extend(loss.filter(|_| !is_known));
-                // Votes in flight and changing logs can elect a server that the present logs would not.
-                let may_change = !question.is_at_rest() && !question.logs.electable().contains(id);
-                let leads = store.timeline().world().leader() == Some(id);
-                goals.extend(
-                    (!leads && (!question.knows_votes() || may_change))
-                        .then_some(Goal::Election(id)),
-                );
-                goals.retain(|it| obstacle(store.timeline(), *it).is_none());
-                // The search's answer replaces "not known".
-                let is_searched =
-                    |it: &Goal| matches!(it, Goal::Loss(_)) && store.searches.of(*it).is_some();
-                answers.fate = answers.fate.filter(|_| !goals.iter().any(is_searched));
-            }
-            (Some(_), Err(why)) => {
-                answers.unsupported = Some(table::unsupported(why, store.language))
-            }
-            (None, _) => {}
-        }
+        let about = |entry| Self::in_run(store.timeline(), entry, store.language);
+        let (mut answers, mut goals) = store.entry.map(about).unwrap_or_default();
+        // The search's answer replaces "not known".
+        let is_searched =
+            |it: &Goal| matches!(it, Goal::Loss(_)) && store.searches.of(*it).is_some();
+        answers.fate = answers.fate.filter(|_| !goals.iter().any(is_searched));
         goals.push(Goal::Violation(None));
         answers.searches = goals.into_iter().map(|it| SearchView::of(store, it)).collect();
         answers
+    }
+
+    /// The answers from the logs of a run, and the questions that they leave to the exhaustive search.
+    #[must_use]
+    pub fn in_run(
+        timeline: &Timeline,
+        (id, index): (NodeId, usize),
+        language: Language,
+    ) -> (Self, Vec<Goal>) {
+        let question = match Question::of(timeline) {
+            Ok(question) => question,
+            Err(why) => {
+                let unsupported = Some(table::unsupported(why, language));
+                return (Self { unsupported, ..Self::default() }, Vec::new());
+            }
+        };
+        let (mut answers, is_known) = Self::about(&question, (id, index), language);
+        let term = question.logs.of(id).get(index.wrapping_sub(1));
+        let loss =
+            term.map(|it| Goal::Loss(LogPosition { index: Index(index as u64), term: Term(*it) }));
+        let is_lost = answers.fate.as_ref().is_some_and(|it| it.1);
+        let word = language.say(if is_lost { key!("table-yes") } else { key!("table-no") });
+        answers.heading =
+            loss.filter(|_| is_known).map(|it| (exhaustive::question(it, language), word));
+        // Votes in flight and changing logs can elect a server that the present logs would not.
+        let may_change = !question.is_at_rest() && !question.logs.electable().contains(id);
+        let is_open =
+            timeline.world().leader() != Some(id) && (!question.knows_votes() || may_change);
+        let goals =
+            loss.filter(|_| !is_known).into_iter().chain(is_open.then_some(Goal::Election(id)));
+        (answers, goals.filter(|it| obstacle(timeline, *it).is_none()).collect())
     }
 
     /// The answers from the logs alone, and true if the entry's fate is known.

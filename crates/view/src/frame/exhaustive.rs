@@ -3,8 +3,9 @@
 use crate::exhaustive::sentences;
 use crate::exhaustive::story::Story;
 use crate::state::store::Store;
-use explore::internal::{Answer, Bounds, Goal, obstacle};
-use scenario::{Language, say};
+use explore::internal::{Answer, Bounds, Goal, Report, obstacle};
+use scenario::{Language, Scenario, say};
+use sim::Timeline;
 
 /// The most groups of steps that are listed.
 const MOST_STEPS: usize = 5;
@@ -94,9 +95,8 @@ impl SearchView {
         matches!(self.goal, Goal::Loss(_))
     }
 
-    pub(crate) fn of(store: &Store, goal: Goal) -> Self {
-        let (language, is_running) = (store.language, store.searches.runs(goal));
-        let mut view = Self {
+    fn unanswered(goal: Goal, language: Language) -> Self {
+        Self {
             goal,
             question: question(goal, language),
             verdict: None,
@@ -105,15 +105,52 @@ impl SearchView {
             rest: None,
             assumes: false,
             offer: Some(Offer::Start),
+        }
+    }
+
+    pub(crate) fn of(store: &Store, goal: Goal) -> Self {
+        let (timeline, language) = (store.timeline(), store.language);
+        if let Some(search) = store.searches.of(goal) {
+            return Self::answered(
+                timeline,
+                goal,
+                (&search.report, store.searches.runs(goal)),
+                language,
+            );
+        }
+        let mut view = Self::unanswered(goal, language);
+        if let Some(it) = obstacle(timeline, goal) {
+            let (sentence, has_random) = sentences::obstacle(it, language);
+            view.sentences.push(sentence);
+            let can_start = has_random && store.code().is_none() && store.can_hunt_from_now();
+            view.offer = can_start.then_some(Offer::Random);
+        }
+        view
+    }
+
+    /// The answer of a search that has stopped, and the run that it has found.
+    #[must_use]
+    pub fn stopped(
+        timeline: &Timeline,
+        goal: Goal,
+        report: Report,
+        language: Language,
+    ) -> (Self, Option<Scenario>) {
+        let report = report.map(|it| Story::of(it.witness.script, timeline));
+        let run = match &report.answer {
+            Answer::Found(story) => Some(story.scenario(&texts(goal, story, language), language)),
+            Answer::NoneWithin(..) | Answer::NotFinished => None,
         };
-        let Some(report) = store.searches.of(goal).map(|it| &it.report) else {
-            if let Some(it) = obstacle(store.timeline(), goal) {
-                let (sentence, has_random) = sentences::obstacle(it, language);
-                view.sentences.push(sentence);
-                view.offer = (has_random && store.code().is_none()).then_some(Offer::Random);
-            }
-            return view;
-        };
+        (Self::answered(timeline, goal, (&report, false), language), run)
+    }
+
+    fn answered(
+        timeline: &Timeline,
+        goal: Goal,
+        (report, is_running): (&Report<Story>, bool),
+        language: Language,
+    ) -> Self {
+        let mut view = Self::unanswered(goal, language);
         view.offer = if is_running {
             Some(Offer::Stop)
         } else {
@@ -135,7 +172,7 @@ impl SearchView {
             }
             Answer::NoneWithin(..) => {
                 view.verdict = Some((say!(language, "table-no"), scope.unwrap_or_default()));
-                view.sentences = sentences::hints(store.timeline().world().settings(), language);
+                view.sentences = sentences::hints(timeline.world().settings(), language);
                 view.assumes = true;
             }
             Answer::NotFinished if is_running => {}

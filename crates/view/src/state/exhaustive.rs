@@ -20,6 +20,8 @@ pub enum SearchMsg {
     Play(Goal),
     /// Asks about the rules that are chosen in the find tool.
     FromFind,
+    /// Starts the random search from this moment.
+    Random,
     /// Asks about Figure 8 (c), or about (e) if true.
     Figure8(bool),
 }

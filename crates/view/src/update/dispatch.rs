@@ -111,7 +111,10 @@ impl Store {
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
     fn follow_run(&mut self, is_same_run: bool) {
-        self.play.unshelve_notes();
+        if self.play.unshelve_notes() {
+            self.layout.tab = Tab::Why;
+            self.show_notes();
+        }
         if self.play.pair().is_some() {
             self.play.keep_pair();
         }

@@ -4,7 +4,7 @@ use crate::exhaustive::story::Story;
 use crate::exhaustive::worker::{SearchProgress, SearchTask};
 use crate::frame::answers::Answers;
 use crate::frame::exhaustive::{figure_8_title, texts};
-use crate::state::choice::Tab;
+use crate::state::choice::{Tab, Tool};
 use crate::state::editor::Edit;
 use crate::state::exhaustive::{Search, SearchMsg};
 use crate::state::staging::Screen;
@@ -13,7 +13,7 @@ use explore::internal::{Answer, Bounds, Goal, Report, obstacle, small_cluster};
 use playback::Opening;
 use raft::NodeId;
 use scenario::{Scenario, Text, lessons};
-use sim::internal::{acts_done, set};
+use sim::internal::set;
 use sim::{Act, Amount, Script, Time};
 
 /// The time after which a first search stops, and a continued one, in milliseconds.
@@ -47,12 +47,15 @@ impl Store {
                     return;
                 };
                 let texts = texts(goal, story, self.language);
-                let scenario = story.scenario(texts.each_ref().map(String::as_str), self.language);
-                self.open_run(Opening::scenario(scenario));
+                self.open_branch(story.scenario(&texts, self.language));
             }
             SearchMsg::FromFind => {
                 requests.extend(self.stop_hunt());
                 self.search_from_find();
+            }
+            SearchMsg::Random => {
+                (self.drawer.tool, self.drawer.quest.is_from_now) = (Some(Tool::Find), true);
+                requests.push(self.hunt_without(self.timeline().world().settings().raft.off));
             }
             SearchMsg::Figure8(is_later) => self.search_figure_8(is_later),
         }
@@ -75,15 +78,9 @@ impl Store {
         let earlier =
             all.iter().position(|it| it.goal == goal).map(|place| all.remove(place).report);
         let from = earlier.as_ref().map(|it| it.bounds).filter(|it| *it != Bounds::default());
-        let new = Report {
-            answer: Answer::NotFinished,
-            bounds: Bounds::default(),
-            states: 0,
-            halt: None,
-        };
         all.push(Search {
             goal,
-            report: Report { states: 0, halt: None, ..earlier.unwrap_or(new) },
+            report: Report { states: 0, halt: None, ..earlier.unwrap_or_default() },
             from,
         });
         self.searches.count += 1;
@@ -120,8 +117,7 @@ impl Store {
         else {
             return;
         };
-        let moment = (timeline.now(), timeline.record());
-        news.update(report, |script| Story::of(script, acts_done(timeline), moment));
+        news.update(report, |script| Story::of(script, timeline));
         let is_over = report.is_final() || LONGEST_MS[usize::from(from.is_some())] <= ms;
         self.searches.running = self.searches.running.filter(|_| !is_over);
     }

@@ -1,6 +1,6 @@
 //! Searching for a run that breaks.
 
-use crate::finder::{News, Quest};
+use crate::finder::{News, Quest, text_so_far};
 use crate::found::{broken, with_notes};
 use crate::state::choice::Tool;
 use crate::state::hunt::Hunt;
@@ -17,13 +17,16 @@ impl Store {
         let off = self.timeline().world().settings().raft.off;
         let off = rule.map_or(off, |rule| RuleSet::NONE.with(rule));
         self.drawer.tool = Some(Tool::Find);
-        (off != RuleSet::NONE).then(|| self.hunt_without(off))
+        // Only What if starts a search with all rules on; this repeats it.
+        let repeats = self.drawer.hunt.as_ref().is_some_and(|it| it.off == off);
+        (off != RuleSet::NONE || repeats).then(|| self.hunt_without(off))
     }
 
-    fn hunt_without(&mut self, off: RuleSet) -> Request {
+    pub(crate) fn hunt_without(&mut self, off: RuleSet) -> Request {
         let quest = self.drawer.quest;
         let number = self.drawer.hunt.as_ref().map_or(0, |last| last.number) + 1;
-        let begin = (quest.is_from_now && self.can_hunt_from_now()).then(|| self.until_now());
+        let begin =
+            (quest.is_from_now && self.can_hunt_from_now()).then(|| text_so_far(self.timeline()));
         let hunt = Hunt::new(number, off);
         let task = hunt.task(quest, begin);
         self.drawer.hunt = Some(hunt);
@@ -37,13 +40,6 @@ impl Store {
         !self.is_start_impossible
             && world.broken().is_empty()
             && self.timeline().record() < explore::MOST_RECORDS
-    }
-
-    /// The run up to this moment, as text.
-    fn until_now(&self) -> String {
-        let (mut script, end) = (self.timeline().branch().script().clone(), self.timeline().now());
-        script.acts.retain(|cue| cue.at <= end);
-        scenario::print(&Scenario { script, end, ..Scenario::default() })
     }
 
     /// Chooses what to search for. A search that runs begins again with it.

@@ -11,6 +11,7 @@ use crate::update::tools::BEFORE_IT_BREAKS;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
+use scenario::Scenario;
 use sim::{BranchId, Script, Span, Time};
 
 /// The time for which a run plays on behind the moment at which it broke without a rule.
@@ -23,6 +24,18 @@ impl Store {
         self.replace(playback);
         self.begin_run(plays);
         self.notices.remark(remark);
+    }
+
+    /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
+    #[inline(never)]
+    pub(crate) fn open_branch(&mut self, scenario: Scenario) {
+        if !self.play.branch_to(&scenario) {
+            return self.open_run(Opening::scenario(scenario));
+        }
+        (self.entry, self.searches.is_open) = (None, false);
+        self.past.deeds += 1;
+        self.player.pause();
+        self.show_notes();
     }
 
     /// Shows a lesson that the reader chose.
@@ -41,7 +54,7 @@ impl Store {
         }
     }
 
-    fn show_notes(&mut self) {
+    pub(crate) fn show_notes(&mut self) {
         self.plan_stage();
         if self.play.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
             self.layout.tab = Tab::Lesson;

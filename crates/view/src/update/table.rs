@@ -108,8 +108,12 @@ impl Store {
         let edited = self.edited_script().map(Timeline::new);
         let Ok(question) = Question::of(edited.as_ref().unwrap_or(self.timeline())) else { return };
         let entry = self.editor.as_ref().map(|it| it.cursor).or(self.entry);
-        if let Some(scenario) = entry.and_then(|entry| self.witness(&question, claim, entry)) {
-            self.open_run(Opening::scenario(scenario));
+        match entry.and_then(|entry| self.witness(&question, claim, entry)) {
+            Some(scenario) if edited.is_none() && claim != Claim::Occurs => {
+                self.open_branch(scenario)
+            }
+            Some(scenario) => self.open_run(Opening::scenario(scenario)),
+            None => {}
         }
     }
 
@@ -148,6 +152,6 @@ impl Store {
                 (*witness, [say!(language, "witness-loss", index = index), first, last])
             }
         };
-        Some(table::scenario(witness, texts.each_ref().map(String::as_str), language))
+        Some(table::scenario(witness, &texts, language))
     }
 }

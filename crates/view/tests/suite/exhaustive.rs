@@ -5,12 +5,13 @@
 use crate::manual::{open, server};
 use explore::internal::Goal;
 use scenario::Language;
-use sim::Time;
+use sim::{BranchId, Time};
 use view::choice::Theme;
+use view::finder::Finder;
 use view::intent::Intent;
 use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
 use view::msg::{Ask, Msg};
-use view::store::Store;
+use view::store::{Request, Store};
 
 const ANY: Goal = Goal::Violation(None);
 
@@ -179,4 +180,67 @@ fn an_answer_does_not_outlive_a_change_of_the_run() {
     store.dispatch(Intent::Exhaustive(SearchMsg::Open));
     assert!(store.timeline().world().settings().raft.off.is_empty());
     assert_eq!(safety(&mut store).verdict, None);
+}
+
+#[test]
+fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
+    for start in ["", "manual on\n", "title Mine\n"] {
+        let mut store =
+            open(&format!("raft-scenario 1\n{start}servers 3\nrules off has-entries\n"));
+        store.dispatch(Msg::Seek(Time::ms(400)));
+        let (before, title) = (store.shared_link(), |it: &mut Store| {
+            it.playback().lesson().map(|it| it.scenario.title.clone())
+        });
+        let own_title = title(&mut store);
+        search(&mut store, SearchMsg::Start(ANY), 1.0);
+        store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
+        assert_eq!(
+            (store.timeline().branches().len(), store.timeline().current()),
+            (2, BranchId(1))
+        );
+        let found_title = title(&mut store);
+        assert_ne!(found_title, own_title);
+        let mut reloaded = open("raft-scenario 1\n");
+        reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+        for mut store in [store, reloaded] {
+            store.dispatch(Msg::Branch(BranchId(0)));
+            assert_eq!(
+                (title(&mut store), store.shared_link()),
+                (own_title.clone(), before.clone())
+            );
+            store.dispatch(Msg::Branch(BranchId(1)));
+            assert_eq!(title(&mut store), found_title);
+            (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
+            (0..2_000).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
+            assert!(!store.timeline().world().broken().is_empty());
+        }
+    }
+}
+
+#[test]
+fn the_shortest_run_says_how_it_counts_a_restart() {
+    let rest = |lines: &str| {
+        let mut store = open(&format!("raft-scenario 1\nservers 3\nmanual on\n{lines}"));
+        store.dispatch(Msg::Seek(Time::ms(9)));
+        search(&mut store, SearchMsg::Start(ANY), 1.0);
+        let view = safety(&mut store);
+        format!("{} {}", view.verdict.expect("an answer").1, view.rest.expect("the bounds"))
+    };
+    assert!(rest("rules off keeps-vote\n").starts_with("in 5 steps. No run is shorter"));
+    let restarted = rest("rules off keeps-vote\nstep crash S1\nstep crash S2\n");
+    assert!(restarted.starts_with("in 7 steps. The search counts 5 steps"), "{restarted}");
+}
+
+#[test]
+fn the_random_search_starts_from_the_moment_with_all_rules_on() {
+    let mut store = open("raft-scenario 1\nservers 3\nraft paxos on\n");
+    store.dispatch(Msg::Seek(Time::ms(400)));
+    for intent in [Intent::Exhaustive(SearchMsg::Random), Msg::Drawer(Ask::Find(None)).into()] {
+        let task = store.dispatch(intent).into_iter().find_map(|it| {
+            if let Effect::Request(Request::Search(task)) = it { task } else { None }
+        });
+        let task = task.expect("a random search");
+        assert!(task.off.is_empty() && task.begin.as_ref().is_some_and(|it| it.contains("paxos")));
+        assert!(0 < Finder::new(&task).expect("it starts").advance().worlds);
+    }
 }

@@ -1,0 +1,102 @@
+//! `analyze --entry`: the answers of the What if panel, with the exhaustive search where the logs do not decide.
+
+use crate::Outcome;
+use crate::exhaustive::{DEFAULT_MB, Summary, advance};
+use explore::internal::{Exhaustive, Goal, Plan};
+use playback::{Opening, Playback};
+use raft::NodeId;
+use scenario::{Language, say};
+use serde::Serialize;
+use sim::Timeline;
+use view::internal::{Answers, SearchView};
+
+/// The answers about one entry and its server.
+#[derive(Debug, Serialize)]
+pub(super) struct Entry {
+    server: String,
+    index: usize,
+    /// The answers from the logs alone.
+    sentences: Vec<String>,
+    searches: Vec<Search>,
+}
+
+#[derive(Debug, Serialize)]
+struct Search {
+    /// `loss` or `election`.
+    goal: &'static str,
+    #[serde(flatten)]
+    summary: Summary,
+    sentences: Vec<String>,
+    /// The run that was found, as the fragment of a link.
+    link: Option<String>,
+}
+
+impl Entry {
+    /// Without an index, the answers are about the server's last entry.
+    pub(super) fn of(
+        timeline: &Timeline,
+        (id, index): (NodeId, Option<usize>),
+        seconds: u64,
+        language: Language,
+    ) -> Outcome<Self> {
+        let count = timeline.world().servers().len();
+        let missing =
+            || format!("--entry: there is no {id} at this moment; choose from S1 to S{count}");
+        let last =
+            timeline.world().server(id).ok_or_else(missing)?.node().log().last_index().0 as usize;
+        let index = index.unwrap_or(last);
+        if last < index {
+            return Err(format!(
+                "--entry: the last index of {id} is {last} at this moment; choose another entry, or another moment with --at"
+            ));
+        }
+        let (answers, goals) = Answers::in_run(timeline, (id, index), language);
+        let is_searched = goals.iter().any(|it| matches!(it, Goal::Loss(_)));
+        let known = answers.fate.filter(|_| !is_searched).into_iter().chain(answers.election);
+        let votes = answers.votes.iter().map(super::vote);
+        let sentences =
+            known.map(|it| it.0).chain(votes).chain(answers.unsupported.map(str::to_owned));
+        let searches = goals.into_iter().map(|it| Search::of(timeline, it, seconds, language));
+        Ok(Self {
+            server: id.to_string(),
+            index,
+            sentences: sentences.collect(),
+            searches: searches.collect::<Outcome<_>>()?,
+        })
+    }
+
+    pub(super) fn text(&self) -> String {
+        let search = |it: &Search| {
+            let link = it.link.iter().map(|it| format!("#{it}"));
+            it.sentences.iter().cloned().chain(link).collect::<Vec<_>>().join("\n  ")
+        };
+        let all = [self.sentences.join("\n")].into_iter().chain(self.searches.iter().map(search));
+        all.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("\n\n")
+    }
+}
+
+impl Search {
+    fn of(timeline: &Timeline, goal: Goal, seconds: u64, language: Language) -> Outcome<Self> {
+        let mut search =
+            Exhaustive::new(timeline, goal, Plan::Rising, usize::from(DEFAULT_MB) << 20)
+                .map_err(|it| view::internal::exhaustive::obstacle(it, language).0)?;
+        let took = advance(&mut search, seconds)?;
+        let (view, run) = SearchView::stopped(timeline, goal, search.report().clone(), language);
+        let verdict =
+            view.verdict.map(|(word, rest)| format!("{word} {rest}").trim_end().to_owned());
+        let assumes = view.assumes.then(|| {
+            format!(
+                "{}: {}",
+                say!(language, "search-assumptions"),
+                say!(language, "search-assumes")
+            )
+        });
+        let first = [view.question].into_iter().chain(verdict).chain(view.steps);
+        Ok(Self {
+            goal: if matches!(goal, Goal::Loss(_)) { "loss" } else { "election" },
+            summary: Summary::of(search.report(), took),
+            sentences: first.chain(view.sentences).chain(view.rest).chain(assumes).collect(),
+            link: run.and_then(|it| Playback::open(Opening::scenario(it)).playback.link().ok()),
+        })
+    }
+}

@@ -1,0 +1,57 @@
+//! Running an exhaustive search for a given time, and its result as JSON.
+
+use crate::{Outcome, interrupt};
+use explore::internal::{Answer, Bound, Bounds, Exhaustive, Report};
+use scenario::Language;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+/// The default memory limit in megabytes.
+pub(crate) const DEFAULT_MB: u16 = 1_024;
+/// The number of states between two looks at the clock.
+const SLICE: usize = 5_000;
+
+/// The result of a search.
+#[derive(Debug, Serialize)]
+pub(crate) struct Summary {
+    found: bool,
+    /// `found`, `none` or `not finished`.
+    answer: &'static str,
+    /// The bounds to which the answer applies, and the states within them.
+    bounds: Option<BTreeMap<&'static str, u8>>,
+    states: Option<usize>,
+    /// The bounds that were begun and have no answer.
+    unfinished: Option<BTreeMap<&'static str, u8>>,
+    assumptions: &'static str,
+    seconds: f64,
+}
+
+/// Searches until the answer is final, the time is up or the user interrupts. Returns the time taken.
+pub(crate) fn advance(search: &mut Exhaustive, seconds: u64) -> Outcome<Duration> {
+    interrupt::hear()?;
+    let (begin, length) = (Instant::now(), Duration::from_secs(seconds));
+    while !search.advance(SLICE).is_final() && begin.elapsed() < length && !interrupt::is_asked() {}
+    Ok(begin.elapsed())
+}
+
+impl Summary {
+    pub(crate) fn of(result: &Report, took: Duration) -> Self {
+        let named =
+            |bounds: Bounds| Bound::ALL.into_iter().map(|it| (it.id(), bounds[it])).collect();
+        let (answer, within) = match result.answer {
+            Answer::Found(_) => ("found", Some((result.bounds, result.states))),
+            Answer::NoneWithin(bounds, states) => ("none", Some((bounds, states))),
+            Answer::NotFinished => ("not finished", None),
+        };
+        Self {
+            found: matches!(result.answer, Answer::Found(_)),
+            answer,
+            bounds: within.map(|it| named(it.0)),
+            states: within.map(|it| it.1),
+            unfinished: within.is_none_or(|it| it.0 != result.bounds).then(|| named(result.bounds)),
+            assumptions: scenario::say!(Language::ENGLISH, "search-assumes"),
+            seconds: took.as_secs_f64(),
+        }
+    }
+}

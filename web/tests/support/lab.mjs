@@ -1,0 +1,26 @@
+// Opening the lab and clicking in it.
+
+import { drawn, openPage } from './browser.mjs';
+
+/**
+ * Opens the lab at a fragment, until the end of the test.
+ * @param {import('node:test').TestContext} t
+ * @param {{ browser: import('playwright-core').Browser, dist: { url: string } }} here
+ * @param {string} fragment
+ * @param {object} [options]
+ */
+export async function openLab(t, here, fragment, options) {
+  const watched = await openPage(here.browser, `${here.dist.url}#${fragment}`, { ready: '.bar', ...options });
+  t.after(() => watched.close());
+  return watched.page;
+}
+
+/**
+ * Clicks the first visible button with this name, and waits for the next frame.
+ * @param {import('playwright-core').Page} page
+ * @param {string | RegExp} name
+ */
+export async function click(page, name) {
+  await page.getByRole('button', { name, exact: true }).filter({ visible: true }).first().click();
+  await drawn(page);
+}
