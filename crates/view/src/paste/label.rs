@@ -25,7 +25,7 @@ pub(super) struct Label<'a> {
 }
 
 const NOUNS: &str = "s n p r server node peer replica srv 서버 노드";
-const ROLES: &str = "leader follower f candidate down crashed 리더 팔로워 후보";
+const ROLES: &str = "leader follower f candidate other down crashed 리더 팔로워 후보";
 const FILLERS: &str = "s log logs for of in current old new 로그";
 const TERMS: &str = "term currentterm t 임기";
 
