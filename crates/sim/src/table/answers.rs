@@ -180,11 +180,10 @@ impl<'a> Question<'a> {
             .or_else(|| doubts.next())
     }
 
-    /// True if the votes in a new term follow from the logs. A damaged disk does not change how logs compare.
+    /// True if the votes in a new term follow from the logs. A server with a damaged disk may refuse to vote.
     #[must_use]
     pub fn knows_votes(&self) -> bool {
-        matches!(self.doubt(), None | Some(Unsupported::DamagedDisk))
-            && self.timeline.world().settings().raft.off.is_empty()
+        self.doubt().is_none()
     }
 
     /// Answers whether a cluster that follows all rules can have these logs.

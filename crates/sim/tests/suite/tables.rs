@@ -220,6 +220,7 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
         damaged.act(ServerAct::Crash(server(2))).unwrap();
         damaged.act(damage).unwrap();
         assert_eq!(Question::of(&damaged).unwrap().doubt(), Some(Unsupported::DamagedDisk));
+        assert!(!Question::of(&damaged).unwrap().knows_votes());
         assert!(!matches!(fate(&damaged), Fate::Safe | Fate::Committed));
     }
 }
@@ -236,8 +237,8 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
             let reached = reachable(vec![Vec::new(); servers], terms.clone(), &limits);
             let fits =
                 |table: &&Table| table.iter().zip(&limits).all(|(log, it)| log.last() <= Some(it));
-            for table in all.iter().filter(fits).skip(1).step_by(3).cloned() {
-                let mut settings = starting_with(&table).branch().script().settings;
+            for table in all.iter().filter(fits).skip(1).step_by(3) {
+                let mut settings = starting_with(table).branch().script().settings;
                 (1..)
                     .zip(&limits)
                     .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(*it as u8)));
@@ -247,11 +248,11 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
                         let world = replayed(&witness);
                         let mut terms = world.servers().iter().map(|it| it.node().current_term().0);
                         let is_within = limits.iter().all(|it| terms.next() <= Some(*it));
-                        assert!(is_within && reached.contains(&table), "{table:?} {limits:?}");
+                        assert!(is_within && reached.contains(table), "{table:?} {limits:?}");
                         counts[0] += 1;
                     }
                     Occurrence::Impossible(flaw) => {
-                        assert!(!reached.contains(&table), "{table:?} {limits:?}: {flaw:?}");
+                        assert!(!reached.contains(table), "{table:?} {limits:?}: {flaw:?}");
                         counts[1] += 1;
                     }
                     Occurrence::Unknown => counts[2] += 1,
