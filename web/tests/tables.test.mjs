@@ -92,3 +92,10 @@ test('a reload right after typing keeps the table', async (t) => {
   await page.locator('.grid').waitFor();
   assert.deepEqual(await page.locator('.grid .entry:not(.is-empty)').allTextContents(), ['1', '1', '2', '3']);
 });
+
+test('a reload keeps a pasted text that is not read yet', async (t) => {
+  const page = await open(t, 'servers=3;edit');
+  await paste(page, 'S1: 1 x\nS2: 1');
+  await page.reload();
+  assert.equal(await page.locator('.pasted textarea').inputValue(), 'S1: 1 x\nS2: 1');
+});

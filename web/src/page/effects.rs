@@ -1,7 +1,7 @@
 //! The browser's side of the store's effects: history, storage, files, focus and searches.
 
 use super::app::{AGAIN_MS, App, FOCUS_TRIES};
-use super::events::{Heard, is_for_editor};
+use super::events::Heard;
 use crate::finder::{self, Threads};
 use crate::logs::Follower;
 use crate::panel::{client, drawer, lesson, menu};
@@ -70,7 +70,7 @@ impl App {
                 }
             }
             // Typing has no pauses, and a reload must not lose it.
-            Request::Follow if is_for_editor() => self.follow_in(ctx, 0),
+            Request::Follow if ports::find(".log-editor").is_some() => self.follow_in(ctx, 0),
             Request::Follow => self.follow_in(ctx, FOLLOW_MS),
             Request::Copy(text) => {
                 let link = ctx.link().clone();

@@ -112,7 +112,7 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<Keyb
 }
 
 /// True if the log editor's table takes keys and pasted text.
-pub(super) fn is_for_editor() -> bool {
+fn is_for_editor() -> bool {
     ports::find(".log-editor .grid").is_some() && ports::find("dialog[open]").is_none()
 }
 

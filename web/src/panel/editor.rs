@@ -113,14 +113,18 @@ impl LogEditor {
 
     fn row(&self, row: &EditorRow) -> Html {
         let (view, language, id) = (&self.view, self.language, row.id);
+        let below = view.rows.get(usize::from(id.number())).and_then(|it| it.safe);
         let cell = |index: usize| {
+            let is_safe = |safe: Option<usize>| safe.is_some_and(|it| index <= it);
             let term = if index == 0 { Some(row.term) } else { row.log.get(index - 1).copied() };
             let is_entry = 0 < index && term.is_some();
             let class = classes!(
                 if index == 0 { "current" } else { "entry" },
                 term.map_or("is-empty", |it| term_class(Term(it.into()))),
-                (is_entry && row.safe.is_some_and(|it| index <= it)).then_some("is-committed"),
+                (is_entry && is_safe(row.safe)).then_some("is-committed"),
+                (index == 0 && !row.is_term_stated).then_some("hint"),
                 (row.safe == Some(index)).then_some("is-last-safe"),
+                (below.is_some() && is_safe(below) != is_safe(row.safe)).then_some("is-above-line"),
                 view.marked.contains(&(id, index)).then_some("is-conflict"),
             );
             let onclick = tells(&self.dispatch, Intent::Edit(Edit::Select(id, index)));
@@ -177,11 +181,11 @@ impl LogEditor {
                     rows="7" spellcheck="false" value={text.to_owned()} {oninput} />
                 if view.readings.is_empty() {
                     { self.button(say!(language, "table-paste-read").to_owned(), true, Edit::Paste(text.to_owned())) }
-                } else {
-                    <p role="alert">{ say!(language, "table-paste-which") }</p>
-                    <div class="readings" translate="no">{ for view.readings.iter().enumerate().map(reading) }</div>
                 }
-                if let Some(error) = &view.error { <p key={error.clone()} class="is-impossible" role="alert">{ error }</p> }
+                if let Some(error) = &view.error {
+                    <p key={error.clone()} class={view.readings.is_empty().then_some("is-impossible")} role="alert">{ error }</p>
+                }
+                <div class="readings" translate="no">{ for view.readings.iter().enumerate().map(reading) }</div>
             </div>
         }
     }

@@ -89,7 +89,7 @@ impl Playback {
     }
 
     /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
-    /// keep their own notes, or none. False, without a change, during a comparison or with too many branches.
+    /// keep their own notes, or none. True if that is possible: not during a comparison, or with too many branches.
     #[doc(hidden)]
     pub fn branch_to(&mut self, scenario: &Scenario) -> bool {
         if self.pair.is_some() || branch_to(&mut self.timeline, scenario.script.clone()).is_err() {

@@ -52,7 +52,7 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub note: Option<String>,
-    /// The table in the log editor, as a link.
+    /// The table in the log editor as a link, and on further lines a pasted text that has not been read.
     #[doc(hidden)]
     #[serde(default)]
     pub table: Option<String>,

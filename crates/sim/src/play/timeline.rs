@@ -97,6 +97,10 @@ impl Timeline {
             self.run.wait(&branch.script, end);
             branch.end = branch.end.max(self.run.world().now());
         }
+        // A branch may not have played its first own action yet.
+        if let Some((id, shared)) = parent.filter(|_| branch.parent.is_none()) {
+            (branch.parent, branch.shared) = (Some((id, branch.end, branch.last_record)), shared);
+        }
         self.record().min(last)
     }
 

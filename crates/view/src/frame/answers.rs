@@ -51,7 +51,7 @@ pub struct EditorView {
     pub text: Option<String>,
     /// The readings of a text that needs a confirmation.
     pub readings: Vec<String>,
-    /// The reason why the text is no table.
+    /// The reason why the text was not loaded.
     pub error: Option<String>,
 }
 
@@ -62,6 +62,8 @@ pub struct EditorRow {
     pub id: NodeId,
     /// `currentTerm`.
     pub term: u8,
+    /// True if the user has set it.
+    pub is_term_stated: bool,
     /// The terms of its entries.
     pub log: Vec<u8>,
     /// The number of entries that cannot be lost; none if there is no answer.
@@ -159,6 +161,7 @@ impl EditorView {
         let row = |(place, id): (usize, NodeId)| EditorRow {
             id,
             term: editor.start.current_term(id, logs.servers()),
+            is_term_stated: editor.start.term(id).is_some(),
             log: editor.start.log(id).to_vec(),
             safe: safe.as_ref().map(|all| all[place]),
             voters: knows_votes.then(|| logs.voters(id)),
@@ -181,7 +184,13 @@ impl EditorView {
             readings: editor.readings().iter().map(reading).collect(),
             error: match &editor.pasted {
                 Some(Pasted::Refused(why)) => Some(no_table(why, language)),
-                Some(Pasted::Certain(_) | Pasted::Uncertain(_)) | None => None,
+                Some(Pasted::Uncertain(_, Some(line))) => {
+                    Some(say!(language, "table-paste-unclear", line = line))
+                }
+                Some(Pasted::Uncertain(_, None)) => {
+                    Some(say!(language, "table-paste-which").to_owned())
+                }
+                Some(Pasted::Certain(_)) | None => None,
             },
         })
     }

@@ -1,8 +1,9 @@
 //! Pasted tables whose header names their columns, such as `Server | currentTerm | Log`.
 
-use super::NoTable;
+use super::error::NoTable;
 use super::label::{is_among, is_number};
 use super::line::{Line, counts, is_blank, words};
+use super::spacing::is_misaligned;
 
 /// The meaning of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +99,7 @@ fn row<'a>(columns: &[Column], number: usize, cells: &[&'a str]) -> Result<Line<
     }
     let mut line = Line::new(number, of(Column::Name).next().unwrap_or_default(), &lists);
     let term = of(Column::Term).find(|it| !it.is_empty() && !is_blank(it));
-    line.label.term = term.map(|it| it.trim_start_matches(['T', 't'])).or(line.label.term);
+    line.label.term = term.or(line.label.term);
     Ok(line)
 }
 
@@ -107,10 +108,10 @@ pub(super) fn rows<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Vec<Line<'a>
     let ((_, first), others) = lines.split_first()?;
     let separator = ['|', '\t', ';', ',', ' '].into_iter().find(|it| first.contains(*it))?;
     let columns = header(&cells(first, separator))?;
-    Some(
-        others
-            .iter()
-            .map(|(number, text)| row(&columns, *number, &cells(text, separator)))
-            .collect(),
-    )
+    let line = |(number, text): &(usize, &'a str)| {
+        let mut line = row(&columns, *number, &cells(text, separator))?;
+        line.is_regular &= separator != ' ' || !is_misaligned(first, text);
+        Ok(line)
+    };
+    Some(others.iter().map(line).collect())
 }

@@ -26,7 +26,7 @@ pub(super) struct Label<'a> {
 
 const NOUNS: &str = "s n p r server node peer replica srv 서버 노드";
 const ROLES: &str = "leader follower f candidate other down crashed 리더 팔로워 후보";
-const FILLERS: &str = "s log logs for of in current old new 로그";
+const FILLERS: &str = "s log logs for of 로그";
 const TERMS: &str = "term currentterm t 임기";
 
 /// True if a word is in a list of words with spaces between them, in any case.
@@ -41,7 +41,9 @@ pub(super) fn is_number(word: &str) -> bool {
 /// The runs of letters and the runs of digits.
 fn tokens(text: &str) -> Vec<&str> {
     let (mut all, mut rest) = (Vec::new(), text);
-    let is_letter = |it: char| it.is_ascii_alphabetic() || '\u{ac00}' <= it;
+    let is_letter = |it: char| {
+        it.is_ascii_alphabetic() || '\u{c0}' <= it && !('\u{2000}'..'\u{3040}').contains(&it)
+    };
     while let Some(start) = rest.find(|it: char| is_letter(it) || it.is_ascii_digit()) {
         rest = &rest[start..];
         let is_word = rest.starts_with(is_letter);
@@ -62,13 +64,14 @@ impl<'a> Label<'a> {
             let follows = |list| 0 < place && is_among(all[place - 1], list);
             let precedes_number = all.get(place + 1).is_some_and(|it| is_number(it));
             let may_name = label.name == Name::Missing && (place == 0 || follows(NOUNS));
+            let may_be_letter = may_name || label.name == Name::Missing && follows(ROLES);
             match (word.as_bytes(), is_number(word)) {
                 (_, true) if follows(TERMS) => is_understood &= label.term.replace(word).is_none(),
                 (_, true) if may_name => {
                     label.name = word.parse().map_or(Name::Unknown, Name::Number)
                 }
                 (_, true) => is_understood &= follows("follower f 팔로워"),
-                ([letter], false) if may_name && !precedes_number => {
+                ([letter], false) if may_be_letter && !precedes_number => {
                     label.name = Name::Letter(letter.to_ascii_lowercase());
                 }
                 (_, false) => {

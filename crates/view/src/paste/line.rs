@@ -1,6 +1,7 @@
 //! One line of a pasted table, split into its label and its terms.
 
-use super::label::{Label, Name, is_among, is_number};
+use super::label::{Label, is_among, is_number};
+use super::spacing::Spacing;
 
 /// A line with contents.
 #[derive(Clone, Debug)]
@@ -15,12 +16,13 @@ pub(super) struct Line<'a> {
     pub(super) is_regular: bool,
     /// True if it has several cells with words, and no term.
     pub(super) is_heading: bool,
+    pub(super) spacing: Option<Spacing>,
 }
 
 const CELL_ENDS: [char; 4] = [',', '\t', '|', ';'];
 
 fn is_gap(it: char) -> bool {
-    it.is_whitespace() || ",;|[]()*`\"".contains(it)
+    it.is_whitespace() || ",;|[](){}*`\"".contains(it)
 }
 
 pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -36,11 +38,18 @@ fn count_numbers(text: &str) -> usize {
     words(text).filter(|it| is_number(it)).count()
 }
 
-/// True unless a line is a Markdown rule, a code fence or a comment.
+/// True if a line is no Markdown rule, code fence or comment.
 pub(super) fn has_contents(text: &str) -> bool {
     let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
-    let is_rule = text.chars().all(|it| "-=:|+ \t`".contains(it)) && text.trim() != "-";
+    let is_rule = text.chars().all(|it| "-=:|+ \t`{}".contains(it)) && text.trim() != "-";
     !(is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|'))
+}
+
+/// A line without a remark after its last term, such as `(crashed)` or `<- leader`. One with a number stays.
+pub(super) fn without_remark(text: &str) -> &str {
+    let end = text.trim_end_matches(|it: char| !it.is_ascii_digit()).len();
+    let start = text[end..].find(['(', '#', '<', '←', '/']).filter(|_| 0 < end);
+    start.map_or(text, |it| &text[..end + it])
 }
 
 /// The label, and the text after it.
@@ -52,8 +61,9 @@ fn split(text: &str) -> (&str, &str) {
     text.split_once(':').or(text.split_once('=')).or(first_cell).unwrap_or_else(|| {
         let (mut end, mut last) = (0, "");
         for word in words(text) {
-            // `Server 1 1 1 2` has a number in its label.
-            if (is_number(word) || is_blank(word)) && !is_among(last, "server node 서버 노드") {
+            // `Server 1 1 1 2` and `Leader for term 8 1 1` have a number in their label.
+            if (is_number(word) || is_blank(word)) && !is_among(last, "server node term 서버 노드")
+            {
                 break;
             }
             (end, last) = (end + text[end..].find(word).unwrap_or(0) + word.len(), word);
@@ -79,7 +89,7 @@ fn misplaced(list: &str) -> Option<&str> {
 
 /// True if the same punctuation is between all numbers of a list, and no empty cell is before them.
 fn is_regular(list: &str) -> bool {
-    let marks = |gap: &str| gap.replace([' ', '*', '`', '"', '\u{a0}'], "");
+    let marks = |gap: &str| gap.replace([' ', '*', '`', '"'], "");
     let (before, rest) = list.split_at(list.find(|it: char| it.is_ascii_digit()).unwrap_or(0));
     let inner = rest.trim_end_matches(|it: char| !it.is_ascii_digit());
     let mut gaps =
@@ -111,11 +121,12 @@ impl<'a> Line<'a> {
             words: all,
             is_regular: lists.iter().all(|it| is_regular(it)),
             is_heading: false,
+            spacing: None,
         }
     }
 
-    pub(super) fn of(number: usize, text: &'a str) -> Self {
-        let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
+    pub(super) fn of(number: usize, whole: &'a str) -> Self {
+        let text = whole.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
         let (title, rest) = split(text);
         let rest = rest.trim_start_matches(' ');
         let is_delimited = text[title.len()..].starts_with(['|', '\t']);
@@ -123,22 +134,17 @@ impl<'a> Line<'a> {
         let names =
             text.split(CELL_ENDS).filter(|it| it.contains(|it: char| it.is_ascii_alphabetic()));
         let is_heading = 1 < names.count() && count_numbers(text) == 0;
-        Self { is_heading, ..Self::new(number, title.trim(), &[list]) }
+        let spacing = Spacing::of(number, whole.trim_end_matches(' '), list);
+        Self { is_heading, spacing, ..Self::new(number, title.trim(), &[list]) }
     }
+}
 
-    /// True if the words count from 0 or 1.
-    pub(super) fn counts(&self) -> bool {
-        2 <= self.words.len() && counts(self.words.iter().copied())
-    }
-
-    /// True if the first number may be part of the label, as in `Follower 2 1 1`.
-    pub(super) fn lacks_number(&self) -> bool {
-        self.label.name == Name::Missing || is_among(self.title, "follower peer replica 팔로워")
-    }
+/// True if words count from this number.
+pub(super) fn counts_from<'a>(first: u16, words: impl Iterator<Item = &'a str>) -> bool {
+    words.zip(u64::from(first)..).all(|(word, it)| word.parse() == Ok(it))
 }
 
 /// True if words count from 0 or 1.
 pub(super) fn counts<'a>(words: impl Iterator<Item = &'a str> + Clone) -> bool {
-    let from = |first: u32| words.clone().zip(first..).all(|(word, it)| word.parse() == Ok(it));
-    from(0) || from(1)
+    counts_from(0, words.clone()) || counts_from(1, words)
 }

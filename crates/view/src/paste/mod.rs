@@ -4,13 +4,18 @@
 //! Otherwise the user confirms a reading, or gets an error.
 
 mod columns;
+mod error;
 mod label;
 mod line;
+mod readings;
+mod spacing;
 #[cfg(test)]
 mod tests;
 
-use label::{Label, Name, is_among, is_number};
-use line::{Line, counts, has_contents};
+pub(crate) use error::NoTable;
+
+use line::{Line, has_contents, without_remark};
+use readings::{Reading, unnamed};
 use sim::InitialLogs;
 
 /// The log and the stated `currentTerm` of each server, from S1 on.
@@ -20,163 +25,57 @@ pub(crate) type Rows = Vec<(Vec<u8>, Option<u8>)>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Pasted {
     Certain(Rows),
-    /// The readings from which the user chooses; there may be only one.
-    Uncertain(Vec<Rows>),
+    /// The readings from which the user chooses, perhaps only one, and the line whose meaning is unclear.
+    Uncertain(Vec<Rows>, Option<usize>),
     Refused(NoTable),
 }
-
-/// The reason why a text is no table. Lines count from 1.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NoTable {
-    Empty,
-    /// A word that is no term, with its line.
-    Word(usize, String),
-    /// An index header, on this line, that does not count from 0 or 1.
-    Start(usize),
-    /// A line that is not about one server: a header with unknown columns, or a variable.
-    Row(usize),
-    /// A line whose cells do not match the header's.
-    Cells(usize),
-    TooLarge,
-}
-
-/// The lines of one reading, and true if they are the whole text in its plain meaning.
-type Reading<'a> = (Vec<Line<'a>>, bool);
 
 /// Reads a text as a table.
 pub(crate) fn read(text: &str) -> Pasted {
     if let Some(rows) = of_scenario(text) {
         return fitting(rows).map_or_else(Pasted::Refused, Pasted::Certain);
     }
-    let mut text = text.replace("\r\n", "\n").replace('\r', "\n");
-    if text.trim_start().starts_with("[[") {
+    let mut text: String = text.replace("\r\n", "\n").chars().map(ordinary).collect();
+    // JSON on one line has a log in each list.
+    if text.trim_start().starts_with(['[', '{']) && !text.trim().contains('\n') {
         text = text.replace("],", "]\n");
     }
-    let lines: Vec<_> = (1..).zip(text.lines()).filter(|it| has_contents(it.1)).collect();
-    let named = columns::rows(&lines).map(|rows| rows.map(|it| vec![(it, true)]));
+    let lines = (1..).zip(text.lines().map(without_remark));
+    let lines: Vec<_> = lines.filter(|it| has_contents(it.1)).collect();
+    let named = columns::rows(&lines).map(|it| Ok(vec![Reading { lines: it?, doubt: None }]));
     match named.unwrap_or_else(|| unnamed(&lines)) {
-        Ok(readings) => choose(readings.into_iter().flat_map(ordered)),
+        Ok(readings) => choose(readings.into_iter().flat_map(Reading::ordered).flatten()),
         Err(error) => Pasted::Refused(error),
     }
 }
 
-/// The readings of a table without named columns.
-fn unnamed<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<Reading<'a>>, NoTable> {
-    let lines: Vec<Line<'_>> = lines.iter().map(|(number, text)| Line::of(*number, text)).collect();
-    let first = lines.first().filter(|it| it.is_heading && it.label.name != Name::Missing);
-    let stray = first.or(lines.iter().find(|it| columns::is_variable(it.title)));
-    stray.map_or(Ok(()), |it| Err(NoTable::Row(it.number)))?;
-    let mut all = without_header(lines.clone(), true)?;
-    // A title or a caption is no server.
-    let is_title = |it: &Line<'_>| it.label.name == Name::Unknown && !is_index_title(it.title);
-    let servers: Vec<_> = lines.iter().filter(|it| !is_title(it)).cloned().collect();
-    if servers.len() < lines.len() && 2 <= servers.len() {
-        all.splice(0..0, without_header(servers, false)?);
+/// The ASCII form of a full-width character, a space or a line end.
+fn ordinary(it: char) -> char {
+    match it {
+        '\r' => '\n',
+        '\u{a0}' | '\u{3000}' => ' ',
+        '、' => ',',
+        '！'..='～' => char::from((u32::from(it) - 0xfee0) as u8),
+        _ => it,
     }
-    Ok(all.into_iter().flat_map(variants).collect())
-}
-
-fn is_index_title(title: &str) -> bool {
-    let is_it =
-        |word| is_among(word, "index indexes indices idx logindex # slot pos position 인덱스");
-    title.split([' ', '*', '_', '/', '\\']).any(is_it)
-}
-
-/// The lines without their index header; both ways if the first line may also be a log.
-fn without_header(lines: Vec<Line<'_>>, is_plain: bool) -> Result<Vec<Reading<'_>>, NoTable> {
-    let (first, others) = lines.split_first().ok_or(NoTable::Empty)?;
-    let longest = others.iter().map(|it| it.words.len()).max().unwrap_or(usize::MAX);
-    let title = first.title.trim_matches([' ', '*']);
-    let may_be_header = first.counts()
-        && longest <= first.words.len() + 1
-        && (title.is_empty() || is_among(title, "server node log"));
-    let are_labelled = others.iter().all(|it| it.label.name != Name::Missing);
-    let rest =
-        (others.to_vec(), is_plain && longest <= first.words.len() + usize::from(!are_labelled));
-    if is_index_title(first.title)
-        && !counts(first.words.iter().copied().filter(|it| is_number(it)))
-    {
-        Err(NoTable::Start(first.number))
-    } else if is_index_title(first.title)
-        || may_be_header && (are_labelled || first.words[0] == "0")
-    {
-        Ok(vec![rest])
-    } else {
-        Ok([(lines, is_plain)].into_iter().chain(may_be_header.then_some(rest)).collect())
-    }
-}
-
-/// A reading, and those in which the rows are numbered or each digit is an entry.
-fn variants((lines, is_plain): Reading<'_>) -> Vec<Reading<'_>> {
-    let mut all = vec![(lines.clone(), is_plain)];
-    let numbers =
-        || lines.iter().filter(|it| it.lacks_number()).map(|it| it.words.first().copied());
-    if 2 <= numbers().count() && counts(numbers().map(Option::unwrap_or_default)) {
-        let mut lines = lines.clone();
-        lines.iter_mut().filter(|it| it.lacks_number()).for_each(|it| _ = it.words.remove(0));
-        all.push((lines, is_plain));
-    }
-    let mut words = lines.iter().flat_map(|it| &it.words);
-    if lines.iter().all(|it| it.words.len() <= 1) && words.any(|it| 1 < it.len() && is_number(it)) {
-        let mut lines = lines;
-        for line in &mut lines {
-            let word = line.words.pop().unwrap_or_default();
-            line.words.extend((0..word.len()).filter_map(|at| word.get(at..=at)));
-        }
-        all.push((lines, is_plain));
-    }
-    all
-}
-
-/// Sorts the rows by their numbers. If a server is missing, it may also have an empty log.
-fn ordered((mut lines, is_plain): Reading<'_>) -> Vec<Reading<'_>> {
-    let number =
-        |it: &Line<'_>| if let Name::Number(number) = it.label.name { Some(number) } else { None };
-    let are_numbered = lines.iter().all(|it| number(it).is_some());
-    if are_numbered {
-        sim::ascend(&mut lines, number);
-    }
-    let first = lines.first().and_then(number).map_or(1, |it| it.min(1));
-    let is_unlabelled = |it: &Line<'_>| it.label.name == Name::Missing;
-    let is_in_place = |(place, line): (usize, &Line<'_>)| match line.label.name {
-        Name::Missing => lines.iter().all(is_unlabelled),
-        Name::Number(it) => usize::from(it) == place + usize::from(first),
-        Name::Letter(it) => !lines[..place]
-            .iter()
-            .any(|other| matches!(other.label.name, Name::Letter(earlier) if it <= earlier)),
-        Name::Role => true,
-        Name::Unknown => false,
-    };
-    let is_plain = is_plain
-        && lines.iter().enumerate().all(is_in_place)
-        && lines.iter().all(|it| it.is_regular);
-    let is_distinct = lines.windows(2).all(|it| number(&it[0]) < number(&it[1]));
-    let last = lines.last().and_then(number).filter(|_| are_numbered && is_distinct);
-    let padded = last.map(|last| {
-        let empty = Line { label: Label::default(), ..Line::new(0, "", &[]) };
-        let row =
-            |wanted| lines.iter().find(|it| number(it) == Some(wanted)).unwrap_or(&empty).clone();
-        ((first..=last).map(row).collect(), false)
-    });
-    [(lines, is_plain)].into_iter().chain(padded).collect()
 }
 
 /// The different readings that are tables, or else the first one's error.
 fn choose<'a>(readings: impl Iterator<Item = Reading<'a>>) -> Pasted {
-    let (mut all, mut error, mut is_certain) = (Vec::new(), None, false);
-    for (lines, is_plain) in readings {
+    let (mut all, mut error, mut doubts) = (Vec::new(), None, Vec::new());
+    for Reading { lines, doubt } in readings {
         match rows(&lines) {
             Ok(rows) => {
-                is_certain |= is_plain;
+                doubts.push(doubt);
                 all.extend(Some(rows).filter(|it| !all.contains(it)));
             }
             Err(why) => error = error.or(Some(why)),
         }
     }
-    match all.len() {
-        0 => Pasted::Refused(error.unwrap_or(NoTable::Empty)),
-        1 if is_certain => Pasted::Certain(all.remove(0)),
-        _ => Pasted::Uncertain(all),
+    match (all.len(), doubts.into_iter().min().flatten()) {
+        (0, _) => Pasted::Refused(error.unwrap_or(NoTable::Empty)),
+        (1, None) => Pasted::Certain(all.remove(0)),
+        (_, doubt) => Pasted::Uncertain(all, doubt),
     }
 }
 
@@ -207,7 +106,7 @@ fn of_scenario(text: &str) -> Option<Rows> {
 fn rows(lines: &[Line<'_>]) -> Result<Rows, NoTable> {
     let row = |line: &Line<'_>| {
         let term = |word: &str, least: u8| {
-            let term = word.parse().ok().filter(|it| least <= *it);
+            let term = word.trim_start_matches(['T', 't']).parse().ok().filter(|it| least <= *it);
             term.ok_or_else(|| NoTable::Word(line.number, word.to_owned()))
         };
         let stated = line.label.term.map(|it| term(it, 0)).transpose()?;

@@ -34,6 +34,12 @@ fn usual_spellings_give_the_same_table() {
         "S3:\nS1: 1 1 4\nS2: 1 1",
         "[[1, 1, 4], [1, 1], []]",
         "0 1 2\n1 1 4\n1 1\n-",
+        "S1：１，1，4\nS2：1、1\nS3：",
+        "S1: T1 T1 T4 <- leader\nS2: t1 t1 (crashed)\nS3:",
+        "{\"s1\":[1,1,4],\"s2\":[1,1],\"s3\":[]}",
+        "{\n  \"a\": [1, 1, 4],\n  \"b\": [1, 1],\n  \"c\": []\n}",
+        "Follower A: 1 1 4\nFollower B:  1  1\nLeader:",
+        "index     1   2   3\nleader    1   1   4\n(a)       1   1\n(b)",
     ] {
         assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1, 4], &[1, 1], &[]])), "{text}");
     }
@@ -49,6 +55,7 @@ fn named_columns_and_short_labels_keep_the_term_apart_from_the_log() {
         "server,1,2,currentTerm\r\nS1,1,2,4\r\nS2,1,,3\r\n",
         "node,log,current_term\nn1,\"1,2\",4\nn2,1,3",
         "server,role,term,log\n1,leader,4,1,2\n2,follower,3,1",
+        "leader for term 4  1 2\n(a) term 3  1",
         "S1 T4 | 1 2\nS2 (T3): 1",
         "S1 (currentTerm=4): 1 2\nS2 t=3: 1",
     ] {
@@ -96,7 +103,7 @@ fn other_texts_are_errors_with_their_line() {
 }
 
 fn uncertain(text: &str) -> Vec<Rows> {
-    let Pasted::Uncertain(all) = read(text) else { panic!("{text}: {:?}", read(text)) };
+    let Pasted::Uncertain(all, _) = read(text) else { panic!("{text}: {:?}", read(text)) };
     all
 }
 
@@ -135,6 +142,7 @@ fn a_row_must_match_its_header() {
     ] {
         assert_eq!(read(text), Pasted::Refused(NoTable::Word(2, word.into())), "{text}");
     }
+    assert_eq!(read("10 11 12\nS1 1 1 2\nS2 1 1"), Pasted::Refused(NoTable::Start(1)));
     assert_eq!(read("index 1 2 5\nS1 1 1 2"), Pasted::Refused(NoTable::Start(1)));
 }
 
@@ -167,7 +175,7 @@ fn a_number_or_word_without_a_known_meaning_needs_a_confirmation() {
         "S2: 1\nLeader: 1 1\nS3: 1",
         "S1: 1\nS2: 1\nS1: 1 2\nS2: 1",
         "B: 1\nA: 1 1",
-        "10 11 12\nS1 1 1 2\nS2 1 1",
+        "S1 (leader in term 2): 1 1 2\nS2: 1",
         "S1: 1 1 1\n2 2\nS2: 1",
         "Server | 1 | 2\nS1 | 3 | 1 | 1\nS2 | 3 | 1",
         "Leader 1 1 2\nFollower 1 1 1\nFollower 2 1",
@@ -191,5 +199,31 @@ fn no_text_panics() {
         if let Pasted::Certain(rows) = read(&(0..14).map(&mut part).collect::<String>()) {
             assert_eq!(fitting(rows.clone()), Ok(rows));
         }
+    }
+}
+
+#[test]
+fn a_gap_with_room_for_a_term_is_pointed_out() {
+    for (text, line) in [
+        ("index 1 2 3 4\nS1    1 1 2 2\nS2        2 2", 3),
+        ("    1 2 3\nS1  1 1 2\nS2  1   2", 3),
+        ("S1  1 1 2      4\nS2  1 1        3", 1),
+        ("1 1 2 2\n    2 2", 2),
+        ("server term log\nS1     3    1 1\nS2          1 1", 3),
+        ("server term log\nS1     3    1   2", 2),
+        ("server term 1 2 3\nS1     3    1   2", 2),
+    ] {
+        assert!(matches!(read(text), Pasted::Uncertain(_, Some(it)) if it == line), "{text}");
+    }
+    let wide = "S1:  1  9 10\nS2:  1  9";
+    assert_eq!(read(wide), Pasted::Certain(table(&[&[1, 9, 10], &[1, 9]])));
+}
+
+#[test]
+fn labels_on_their_own_lines_or_in_another_language_have_a_right_reading() {
+    for text in
+        ["Server 1\n1 1 2\nServer 2\n1", "Knoten 1 1 1 2\nKnoten 2 1", "节点A：1，1，2\n节点B：1"]
+    {
+        assert!(uncertain(text).contains(&table(&[&[1, 1, 2], &[1]])), "{text}");
     }
 }

@@ -95,9 +95,19 @@ impl Editor {
         })
     }
 
+    /// The editor of a visit.
+    #[inline(never)]
+    pub(crate) fn restored(kept: &str) -> Option<Box<Self>> {
+        let (link, text) =
+            kept.split_once('\n').map_or((kept, None), |(link, it)| (link, Some(it)));
+        let settings = scenario::link::decode(link).ok()?.script.settings;
+        let editor = Self::new(settings.start, settings.servers)?;
+        Some(Box::new(Self { text: text.map(str::to_owned), ..editor }))
+    }
+
     /// The readings from which the user chooses.
     pub(crate) fn readings(&self) -> &[Rows] {
-        if let Some(Pasted::Uncertain(all)) = &self.pasted { all } else { &[] }
+        if let Some(Pasted::Uncertain(all, _)) = &self.pasted { all } else { &[] }
     }
 
     /// Makes a change that can be undone.

@@ -33,7 +33,7 @@ impl Store {
             return self.open_run(Opening::scenario(scenario));
         }
         (self.entry, self.searches.is_open) = (None, false);
-        self.past.deeds += 1;
+        self.rename(self.timeline().current(), scenario.title.read(self.language));
         self.player.pause();
         self.show_notes();
     }
@@ -172,7 +172,7 @@ impl Store {
         }
         visit.draft = self.drawer.draft.as_ref().map(|it| it.text.clone());
         visit.note.clone_from(&self.note);
-        visit.table = self.editor.as_ref().and_then(|_| self.link().ok());
+        visit.table = self.editor.as_deref().and_then(|it| self.kept_table(it));
         visit.entry = self.entry.map(|(id, index)| (id.number(), index));
         visit.search = self.search_word();
         visit.is_on_stage = self.screen() != Screen::Lab;
@@ -198,10 +198,7 @@ impl Store {
         if let Some(word) = &visit.search {
             self.start_named(word);
         }
-        let table = visit.table.as_ref().and_then(|it| scenario::link::decode(it).ok());
-        self.editor = table
-            .and_then(|it| Editor::new(it.script.settings.start, it.script.settings.servers))
-            .map(Box::new);
+        self.editor = visit.table.as_deref().and_then(Editor::restored);
         if let Some(text) = &visit.draft {
             self.write(text.clone(), String::new());
         }

@@ -51,7 +51,7 @@ impl Store {
             (Edit::Type(text), Some(editor)) => (editor.text, editor.pasted) = (text, None),
             (Edit::Paste(text), Some(editor)) => match paste::read(&text) {
                 Pasted::Certain(rows) => editor.load(&rows),
-                other @ (Pasted::Uncertain(_) | Pasted::Refused(_)) => {
+                other @ (Pasted::Uncertain(..) | Pasted::Refused(_)) => {
                     (editor.text, editor.pasted) = (Some(text), Some(other))
                 }
             },
@@ -91,6 +91,13 @@ impl Store {
         self.selected.clear();
         (self.entry, self.composing, self.drawer.tool) = (None, None, None);
         self.searches.running = None;
+    }
+
+    /// The table as a link, and on further lines the text in the field for pasting.
+    #[inline(never)]
+    pub(crate) fn kept_table(&self, editor: &Editor) -> Option<String> {
+        let link = self.link().ok()?;
+        Some(editor.text.iter().fold(link, |link, text| format!("{link}\n{text}")))
     }
 
     fn ask_about(&mut self, id: NodeId, index: usize) {

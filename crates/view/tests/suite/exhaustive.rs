@@ -203,6 +203,13 @@ fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
         let mut reloaded = open("raft-scenario 1\n");
         reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
         for mut store in [store, reloaded] {
+            assert_eq!(
+                store.timeline().branches()[1].keep_for_later().parent,
+                Some((BranchId(0), 0))
+            );
+            assert!(
+                store.playback().name_of(BranchId(1)).is_some_and(|it| it.contains("violated"))
+            );
             store.dispatch(Msg::Branch(BranchId(0)));
             assert_eq!(
                 (title(&mut store), store.shared_link()),
