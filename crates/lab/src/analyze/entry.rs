@@ -31,6 +31,11 @@ struct Search {
     link: Option<String>,
 }
 
+/// The line about the votes that have one reason.
+pub(super) fn vote((is_granted, who, why): &(bool, String, &str)) -> String {
+    format!("  {} {who}: {why}", if *is_granted { '✓' } else { '✗' })
+}
+
 impl Entry {
     /// Without an index, the answers are about the server's last entry.
     pub(super) fn of(
@@ -53,7 +58,7 @@ impl Entry {
         let (answers, goals) = Answers::in_run(timeline, (id, index), language);
         let is_searched = goals.iter().any(|it| matches!(it, Goal::Loss(_)));
         let known = answers.fate.filter(|_| !is_searched).into_iter().chain(answers.election);
-        let votes = answers.votes.iter().map(super::vote);
+        let votes = answers.votes.iter().map(vote);
         let sentences =
             known.map(|it| it.0).chain(votes).chain(answers.unsupported.map(str::to_owned));
         let searches = goals.into_iter().map(|it| Search::of(timeline, it, seconds, language));

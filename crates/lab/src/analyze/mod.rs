@@ -5,7 +5,7 @@ mod entry;
 use crate::arguments::Analyze;
 use crate::input::{Source, played};
 use crate::{Outcome, say};
-use entry::Entry;
+use entry::{Entry, vote};
 use playback::internal::table;
 use playback::{Destination, Playback};
 use raft::NodeSet;
@@ -77,10 +77,6 @@ fn open(asked: &Analyze) -> Outcome<Playback> {
         return Err(remark.say(asked.language.of));
     }
     Ok(playback)
-}
-
-fn vote((is_granted, who, why): &(bool, String, &str)) -> String {
-    format!("  {} {who}: {why}", if *is_granted { '✓' } else { '✗' })
 }
 
 impl Analysis {

@@ -98,7 +98,8 @@ impl Timeline {
             branch.end = branch.end.max(self.run.world().now());
         }
         // A branch may not have played its first own action yet.
-        if let Some((id, shared)) = parent.filter(|_| branch.parent.is_none()) {
+        let is_to_come = |(_, shared): &(BranchId, usize)| *shared < kept.script.acts.len();
+        if let Some((id, shared)) = parent.filter(is_to_come).filter(|_| branch.parent.is_none()) {
             (branch.parent, branch.shared) = (Some((id, branch.end, branch.last_record)), shared);
         }
         self.record().min(last)

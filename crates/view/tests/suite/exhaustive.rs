@@ -235,7 +235,10 @@ fn the_shortest_run_says_how_it_counts_a_restart() {
     };
     assert!(rest("rules off keeps-vote\n").starts_with("in 5 steps. No run is shorter"));
     let restarted = rest("rules off keeps-vote\nstep crash S1\nstep crash S2\n");
-    assert!(restarted.starts_with("in 7 steps. The search counts 5 steps"), "{restarted}");
+    assert!(
+        restarted.starts_with("in 7 steps. The search counts these actions as 5 steps"),
+        "{restarted}"
+    );
 }
 
 #[test]
