@@ -44,6 +44,17 @@ pub(crate) fn part<'a>(
     (stays, goes)
 }
 
+/// The blocks of source file names in a module. Each name ends in a zero byte, and only a panic reads it.
+#[must_use]
+pub fn source_names(module: &[u8]) -> Vec<Vec<u8>> {
+    let is_name =
+        |it: &[u8]| it.strip_suffix(b".rs\0").is_some_and(|it| it.iter().all(u8::is_ascii_graphic));
+    let strings: Vec<&[u8]> = module.split_inclusive(|it| *it == 0).collect();
+    let blocks = strings.chunk_by(|one, other| is_name(one) == is_name(other));
+    // The first name of a block may have the end of another text before it.
+    blocks.filter(|it| is_name(it[0])).map(|it| it[1..].concat()).collect()
+}
+
 fn find(data: &[u8], text: &[u8]) -> Option<Range<usize>> {
     let start = data.windows(text.len()).position(|window| window == text)?;
     Some(start..start + text.len())
@@ -61,6 +72,12 @@ pub(crate) fn section(pieces: &[Piece<'_>]) -> DataSection {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_whole_source_file_names_are_found() {
+        let module = b"\x01\0labelsrc/a.rs\0src/b.rs\0/lib/c.rs\0a text\0see d.rs\0e.rs";
+        assert_eq!(source_names(module), [b"src/b.rs\0/lib/c.rs\0"]);
+    }
 
     #[test]
     fn long_texts_go_and_everything_else_stays_where_it_was() {

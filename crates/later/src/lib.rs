@@ -9,6 +9,7 @@ mod split;
 mod texts;
 mod watch;
 
+pub use data::source_names;
 pub use names::Later;
 pub use program::{Program, Unreadable};
 pub use split::{Parts, split};

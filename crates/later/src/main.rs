@@ -1,7 +1,7 @@
 //! `later split PROGRAM LIST FIRST REST TEXTS…`, `later text FIRST TEXT OUT`, `later watch PROGRAM OUT`, and
 //! `later list PROGRAM NEEDED` with the numbers of the functions that were called.
 
-use later::{Later, Program, split, take_out, watch};
+use later::{Later, Program, source_names, split, take_out, watch};
 use std::error::Error;
 use std::fs;
 
@@ -11,8 +11,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     match words[..] {
         ["split", program, list, first, rest, ref texts @ ..] => {
             let (bytes, later) = (fs::read(program)?, Later::read(&fs::read_to_string(list)?));
-            let texts =
+            let mut texts =
                 texts.iter().map(|file| texts_of(file)).collect::<Result<Vec<_>, _>>()?.concat();
+            texts.extend(source_names(&bytes));
             let parts = split(&Program::read(&bytes)?, &later, &texts)?;
             fs::write(first, parts.first)?;
             fs::write(rest, parts.rest)?;
