@@ -11,7 +11,7 @@ use explore::internal::{
 use explore::{Failure, Found, Wanted};
 use scenario::Language;
 use sim::internal::set;
-use sim::{Act, Amount, Script, Settings, Timeline};
+use sim::{Act, Amount, Script, Settings, Timeline, World};
 use std::process::ExitCode;
 use view::internal::exhaustive;
 
@@ -59,7 +59,7 @@ pub(super) fn find(
     if asked.json {
         say(&report::json(&Summary::of(result, took)))?;
     }
-    note!("{}", tally(result, timeline.world().settings()));
+    note!("{}", tally(result, timeline.world()));
     Ok(if matches!(result.answer, Answer::Found(_)) {
         ExitCode::from(FAILED)
     } else {
@@ -101,15 +101,16 @@ fn refusal(obstacle: Obstacle) -> String {
 }
 
 /// The answer with its bounds and assumptions.
-fn tally(result: &Report, settings: &Settings) -> String {
+fn tally(result: &Report, world: &World) -> String {
     let mut lines = Vec::new();
     let scope = exhaustive::scope(result, ENGLISH).unwrap_or_default();
     match result.answer {
         Answer::Found(_) => lines.push(scope),
         Answer::NoneWithin(..) => {
-            lines.push(format!("No violation in a cluster of {} {scope}", settings.servers));
+            lines
+                .push(format!("No violation in a cluster of {} {scope}", world.settings().servers));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
-            lines.extend(exhaustive::hints(settings, ENGLISH));
+            lines.extend(exhaustive::hints(world, ENGLISH));
         }
         Answer::NotFinished => {}
     }

@@ -392,3 +392,21 @@ fn a_long_outage_is_not_hidden_behind_a_later_short_one() {
     let opening = &json["clusters"][0]["diagnosis"]["outages"][0]["opening"];
     assert_eq!((&opening["event"], &opening["line"]["line"]), (&"election".into(), &2.into()));
 }
+
+#[test]
+fn a_server_whose_own_log_changes_is_named_once() {
+    for (logs, sentence) in [
+        (
+            [r#"{"term":1},{"term":3}"#, r#"{"term":2},{"term":3}"#],
+            "node 1 still has term 3 at index 2, but its entry at index 1 has changed.",
+        ),
+        (
+            [r#"{"term":1,"command":"a"}"#, r#"{"term":1,"command":"b"}"#],
+            "node 1 replaced its entry at index 1 with a different entry of the same term.",
+        ),
+    ] {
+        let line = |log| format!(r#"{{"t":1,"node":1,"role":"follower","term":3,"log":[{log}]}}"#);
+        let (code, said, _) = lab(&["show", "-"], &logs.map(line).join("\n"));
+        assert!(code == 1 && said.contains(sentence), "{said}");
+    }
+}

@@ -2,7 +2,7 @@
 
 use explore::internal::{Answer, Bound, Bounds, Halt, Obstacle, Report, requirement};
 use scenario::{Language, key, say};
-use sim::Settings;
+use sim::World;
 
 /// A number with a comma between its groups of three digits.
 #[must_use]
@@ -63,9 +63,13 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
     Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
 }
 
-/// The behaviour of servers without each disabled rule, and the setting that hides its effect.
+/// The remarks on a "No": unfinished writes, the behaviour of servers without each disabled rule, and the setting
+/// that hides its effect.
 #[must_use]
-pub fn hints(settings: &Settings, language: Language) -> Vec<String> {
+pub fn hints(world: &World, language: Language) -> Vec<String> {
+    let settings = world.settings();
+    let is_writing = world.servers().iter().any(|it| 0 < it.disk().waiting());
+    let writes = is_writing.then(|| say!(language, "search-writes").to_owned());
     let hint = |rule: raft::Rule| {
         let instead = language.part("off", rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));
@@ -73,7 +77,7 @@ pub fn hints(settings: &Settings, language: Language) -> Vec<String> {
             unmet.map(|it| say!(language, "search-hint", rule = rule.id(), line = it.line()));
         [say!(language, "found-rule", rule = rule.id(), instead = instead)].into_iter().chain(unmet)
     };
-    settings.raft.off.iter().flat_map(hint).collect()
+    writes.into_iter().chain(settings.raft.off.iter().flat_map(hint)).collect()
 }
 
 /// The reason why there is no search, and true if the random search can help.

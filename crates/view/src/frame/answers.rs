@@ -208,6 +208,9 @@ fn reading(rows: &Rows) -> String {
 fn no_table(error: &NoTable, language: Language) -> String {
     match error {
         NoTable::Empty => say!(language, "table-paste-empty").to_owned(),
+        NoTable::Word(line, word) if word.is_empty() => {
+            say!(language, "table-paste-gap", line = line)
+        }
         NoTable::Word(line, word) => say!(language, "table-paste-word", line = line, word = word),
         NoTable::Start(line) => say!(language, "table-paste-start", line = line),
         NoTable::Row(line) => say!(language, "table-paste-row", line = line),

@@ -172,7 +172,7 @@ impl SearchView {
             }
             Answer::NoneWithin(..) => {
                 view.verdict = Some((say!(language, "table-no"), scope.unwrap_or_default()));
-                view.sentences = sentences::hints(timeline.world().settings(), language);
+                view.sentences = sentences::hints(timeline.world(), language);
                 view.assumes = true;
             }
             Answer::NotFinished if is_running => {}

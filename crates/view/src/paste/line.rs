@@ -45,8 +45,8 @@ pub(super) fn has_contents(text: &str) -> bool {
     !(is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|'))
 }
 
-/// A line without a remark after its last term, such as `(crashed)` or `<- leader`. One with a number stays.
-pub(super) fn without_remark(text: &str) -> &str {
+/// A list without a remark after its last term, such as `(crashed)` or `<- leader`. One with a number stays.
+fn without_remark(text: &str) -> &str {
     let end = text.trim_end_matches(|it: char| !it.is_ascii_digit()).len();
     let start = text[end..].find(['(', '#', '<', '←', '/']).filter(|_| 0 < end);
     start.map_or(text, |it| &text[..end + it])
@@ -62,8 +62,9 @@ fn split(text: &str) -> (&str, &str) {
         let (mut end, mut last) = (0, "");
         for word in words(text) {
             // `Server 1 1 1 2` and `Leader for term 8 1 1` have a number in their label.
-            if (is_number(word) || is_blank(word)) && !is_among(last, "server node term 서버 노드")
-            {
+            let takes_number =
+                is_among(last, "server node term 서버 노드") && text[end..].starts_with(' ');
+            if (is_number(word) || is_blank(word)) && !takes_number {
                 break;
             }
             (end, last) = (end + text[end..].find(word).unwrap_or(0) + word.len(), word);
@@ -134,8 +135,8 @@ impl<'a> Line<'a> {
         let names =
             text.split(CELL_ENDS).filter(|it| it.contains(|it: char| it.is_ascii_alphabetic()));
         let is_heading = 1 < names.count() && count_numbers(text) == 0;
-        let spacing = Spacing::of(number, whole.trim_end_matches(' '), list);
-        Self { is_heading, spacing, ..Self::new(number, title.trim(), &[list]) }
+        let spacing = Spacing::of(number, whole.trim_end_matches(' '), list, without_remark(list));
+        Self { is_heading, spacing, ..Self::new(number, title.trim(), &[without_remark(list)]) }
     }
 }
 

@@ -14,7 +14,7 @@ mod tests;
 
 pub(crate) use error::NoTable;
 
-use line::{Line, has_contents, without_remark};
+use line::{Line, has_contents};
 use readings::{Reading, unnamed};
 use sim::InitialLogs;
 
@@ -40,8 +40,7 @@ pub(crate) fn read(text: &str) -> Pasted {
     if text.trim_start().starts_with(['[', '{']) && !text.trim().contains('\n') {
         text = text.replace("],", "]\n");
     }
-    let lines = (1..).zip(text.lines().map(without_remark));
-    let lines: Vec<_> = lines.filter(|it| has_contents(it.1)).collect();
+    let lines: Vec<_> = (1..).zip(text.lines()).filter(|it| has_contents(it.1)).collect();
     let named = columns::rows(&lines).map(|it| Ok(vec![Reading { lines: it?, doubt: None }]));
     match named.unwrap_or_else(|| unnamed(&lines)) {
         Ok(readings) => choose(readings.into_iter().flat_map(Reading::ordered).flatten()),

@@ -38,7 +38,7 @@ pub(super) fn unnamed<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<Reading<'a>>
 
 fn is_index_title(title: &str) -> bool {
     let is_it =
-        |word| is_among(word, "index indexes indices idx logindex # slot pos position 인덱스");
+        |word| is_among(word, "i index indexes indices idx logindex # slot pos position 인덱스");
     title.split([' ', '*', '_', '/', '\\']).any(is_it)
 }
 
@@ -107,9 +107,10 @@ impl Reading<'_> {
     fn by_digits(&self) -> Option<Self> {
         let mut lines = self.lines.clone();
         for line in &mut lines {
-            let word = line.words.pop().unwrap_or_default();
-            line.words.is_empty().then_some(())?;
-            line.words.extend((0..word.len()).filter_map(|at| word.get(at..=at)));
+            if let [word] = line.words[..] {
+                line.words = (0..word.len()).filter_map(|at| word.get(at..=at)).collect();
+            }
+            line.words.iter().all(|it| it.len() == 1).then_some(())?;
         }
         Some(Self { lines, ..*self })
     }

@@ -12,10 +12,12 @@ pub(super) struct Spacing {
 }
 
 impl Spacing {
-    /// The spacing of a line that ends in this list; none without terms, or with separators between them.
-    pub(super) fn of(line: usize, text: &str, list: &str) -> Option<Self> {
-        let terms = &list[list.find(|it: char| it.is_ascii_digit())?..];
-        let before = text.strip_suffix(terms).filter(|_| !list.contains([',', '\t', '|', ';']))?;
+    /// The spacing of a line that ends in `rest`, which starts with this list. None without terms, or with
+    /// separators between them.
+    pub(super) fn of(line: usize, text: &str, rest: &str, list: &str) -> Option<Self> {
+        let start = list.find(|it: char| it.is_ascii_digit())?;
+        let terms = Some(&list[start..]).filter(|_| !list.contains([',', '\t', '|', ';']))?;
+        let before = text.strip_suffix(&rest[start..])?;
         let widths = terms.trim_end().split(|it| it != ' ').map(str::len).filter(|it| 0 < *it);
         Some(Self {
             line,

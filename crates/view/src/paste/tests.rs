@@ -38,6 +38,8 @@ fn usual_spellings_give_the_same_table() {
         "S1: T1 T1 T4 <- leader\nS2: t1 t1 (crashed)\nS3:",
         "{\"s1\":[1,1,4],\"s2\":[1,1],\"s3\":[]}",
         "{\n  \"a\": [1, 1, 4],\n  \"b\": [1, 1],\n  \"c\": []\n}",
+        "node,1,2,3\nn1,1,1,4\nn2,1,1,\nn3,,,",
+        "i: 1 2 3\nA: 1 1 4\nB: 1 1\nC:",
         "Follower A: 1 1 4\nFollower B:  1  1\nLeader:",
         "index     1   2   3\nleader    1   1   4\n(a)       1   1\n(b)",
     ] {
@@ -226,4 +228,11 @@ fn labels_on_their_own_lines_or_in_another_language_have_a_right_reading() {
     {
         assert!(uncertain(text).contains(&table(&[&[1, 1, 2], &[1]])), "{text}");
     }
+}
+
+#[test]
+fn a_remark_is_no_log_and_joined_digits_may_be_one() {
+    assert_eq!(read("S1: 1 1\nS2: (same)"), Pasted::Refused(NoTable::Word(2, "same".into())));
+    assert!(uncertain("S1: 1 1 2\nS2: 112").contains(&table(&[&[1, 1, 2], &[1, 1, 2]])));
+    assert_eq!(read("S1: 11 12\nS2: 11"), Pasted::Certain(table(&[&[11, 12], &[11]])));
 }

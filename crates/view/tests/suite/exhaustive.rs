@@ -254,3 +254,16 @@ fn the_random_search_starts_from_the_moment_with_all_rules_on() {
         assert!(0 < Finder::new(&task).expect("it starts").advance().worlds);
     }
 }
+
+#[test]
+fn a_no_points_out_the_writes_that_the_search_completes() {
+    let steps = "step disk S1 stalled\nstep timeout S1\n";
+    let mut store = open(&format!("raft-scenario 1\nservers 3\nmanual on\n{steps}"));
+    for (at, is_writing) in [(1, false), (2, true)] {
+        store.dispatch(Msg::Seek(Time::ms(at)));
+        search(&mut store, SearchMsg::Start(ANY), 1_500.0);
+        let view = safety(&mut store);
+        assert_eq!(view.verdict.map(|it| it.0), Some("No"));
+        assert_eq!(view.sentences.iter().any(|it| it.contains("unfinished writes")), is_writing);
+    }
+}
