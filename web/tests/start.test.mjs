@@ -177,8 +177,22 @@ test('the places of the panels have names in the language of the program', async
   await page.locator('[data-name=server-S1]').waitFor();
 });
 
+test('the first screen plays without the rest of the program', async (t) => {
+  // Which functions run depends on timing, so one start may need more. With an outdated list, every start does.
+  for (let start = 0; start < 5; start += 1) {
+    const page = await fresh(t, { serviceWorkers: 'block' });
+    await page.route('**/*_rest.wasm', (route) => route.request().resourceType() === 'xhr' && route.continue());
+    await page.goto(here.dist.url);
+    await page.locator('.front:not(.is-painted) .front-act').click();
+    await page.locator('.say p').filter({ hasText: /^S1 is gone/ }).waitFor();
+    if (await page.evaluate(() => !globalThis.rest)) return;
+    await page.close();
+  }
+  assert.fail('every start waited for the rest of the program: run `cargo xtask later`');
+});
+
 test('what needs the rest of the program before it has arrived gets it at once', async (t) => {
-  const page = await fresh(t);
+  const page = await fresh(t, { serviceWorkers: 'block' });
   const errors = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   let asked = 0;
@@ -201,8 +215,14 @@ test('what needs the rest of the program before it has arrived gets it at once',
   await openTool(page, 'Rules');
   await page.locator('.drawer').getByText('Leader election').waitFor();
   assert.deepEqual([asked, errors], [1, []]);
-  await page.waitForFunction(() => window.retries.length === 1);
-  assert.equal(await page.evaluate(() => { window.retries[0](); return window.downloads; }), 1, 'it is not downloaded again');
+  // If the start itself needed the rest, no download in the background has begun.
+  await page.waitForFunction(() => window.downloads <= window.retries.length);
+  const again = await page.evaluate(() => {
+    const before = window.downloads;
+    for (const retry of window.retries.splice(0)) retry();
+    return window.downloads - before;
+  });
+  assert.equal(again, 0, 'it is not downloaded again');
 });
 
 test('a host that names another type for the program does no harm', async (t) => {

@@ -25,6 +25,10 @@ impl Named {
     }
 }
 
+/// The hash table functions that run only after a collision. Hash seeds differ between visits, so a profile
+/// may miss them.
+const AFTER_COLLISION: [&str; 2] = ["::find_or_find_insert_index::", "::rehash_in_place"];
+
 impl Later {
     /// Reads a list. Lines with `#` at their beginning are remarks.
     #[must_use]
@@ -35,6 +39,9 @@ impl Later {
 
     /// The shortest list by which none of `needed` loads later, and as many of `all` as possible do.
     pub(crate) fn without(all: &BTreeSet<Named>, needed: &BTreeSet<Named>) -> Self {
+        let by_chance =
+            all.iter().filter(|it| AFTER_COLLISION.iter().any(|name| it.name.contains(name)));
+        let needed: BTreeSet<Named> = needed.iter().chain(by_chance).cloned().collect();
         let is_free = |start: &str| {
             let begin = Named { name: start.to_owned(), length: 0 };
             let next = needed.range(begin..).next();
@@ -117,5 +124,17 @@ mod tests {
         let are_later = all.map(|(name, length)| later.has(&Named::new(name, length)));
         assert_eq!(are_later, [true, true, false, true, false, true]);
         assert_eq!(Later::read(&format!("# a remark\n{later}")).to_string(), later.to_string());
+    }
+
+    #[test]
+    fn what_only_a_hash_collision_calls_stays_although_the_profile_missed_it() {
+        let names = [
+            "hashbrown::raw::RawTable<T,A>::find_or_find_insert_index::{{closure}}::h648d570871235b43",
+            "<hashbrown[5e619d7d1129c59f]::raw::RawTableInner>::rehash_in_place",
+            "hashbrown::raw::RawTable<T,A>::reserve::h1c35eef01859fd2f",
+        ];
+        let all = names.map(|name| Named::new(name, 24));
+        let later = Later::without(&all.iter().cloned().collect(), &BTreeSet::new());
+        assert_eq!(all.map(|it| later.has(&it)), [false, false, true]);
     }
 }
