@@ -110,8 +110,8 @@ pub(super) fn rows<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Vec<Line<'a>
     let columns = header(&cells(first, separator))?;
     let line = |(number, text): &(usize, &'a str)| {
         let mut line = row(&columns, *number, &cells(text, separator))?;
-        line.is_regular &= separator != ' ' || !is_misaligned(first, text);
-        Ok(line)
+        line.is_clear &= separator != ' ' || !is_misaligned(first, text);
+        Ok(line.ungrouped())
     };
-    Some(others.iter().map(line).collect())
+    Some(others.iter().map(line).collect::<Result<Vec<_>, _>>().map(|it| it.concat()))
 }

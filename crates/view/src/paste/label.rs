@@ -22,6 +22,8 @@ pub(super) struct Label<'a> {
     pub(super) name: Name,
     /// The stated `currentTerm`.
     pub(super) term: Option<&'a str>,
+    /// True if it says that the server is down.
+    pub(super) is_down: bool,
 }
 
 const NOUNS: &str = "s n p r server node peer replica srv 서버 노드";
@@ -55,6 +57,30 @@ fn tokens(text: &str) -> Vec<&str> {
     all
 }
 
+/// The numbers of the servers that share a row, as in `S2, S3`, `S2 and S3` or `S2-S5`. None for any other label.
+pub(super) fn group(text: &str) -> Option<Vec<u8>> {
+    let (mut all, mut noun) = (Vec::<u8>::new(), None);
+    let mut rest = text.trim_matches([' ', '*', '`', '"']);
+    while !rest.is_empty() {
+        let start = rest.find(|it: char| it.is_ascii_digit())?;
+        let end =
+            rest[start..].find(|it: char| !it.is_ascii_digit()).map_or(rest.len(), |it| start + it);
+        let (before, number) = (rest[..start].trim(), rest[start..end].parse().ok()?);
+        // Each number has the same noun, so that none can be a term.
+        let joint = before.strip_suffix(*noun.get_or_insert(before))?.trim_end();
+        match all.last() {
+            None if is_among(before, NOUNS) => all.push(number),
+            Some(_) if is_among(joint, ", / & + and") => all.push(number),
+            Some(&last) if last < number && is_among(joint, "- – ~ .. ... to") => {
+                all.extend(last + 1..=number);
+            }
+            Some(_) | None => return None,
+        }
+        rest = &rest[end..];
+    }
+    Some(all).filter(|it| 1 < it.len())
+}
+
 impl<'a> Label<'a> {
     /// The name is unknown unless every word and number of the text has a meaning.
     pub(super) fn of(text: &'a str) -> Self {
@@ -76,6 +102,7 @@ impl<'a> Label<'a> {
                 }
                 (_, false) => {
                     has_role |= is_among(word, ROLES);
+                    label.is_down |= is_among(word, "down crashed");
                     is_understood &= [NOUNS, ROLES, FILLERS].iter().any(|it| is_among(word, it))
                         || is_among(word, TERMS) && precedes_number && 0 < place;
                 }

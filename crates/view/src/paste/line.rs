@@ -1,6 +1,6 @@
 //! One line of a pasted table, split into its label and its terms.
 
-use super::label::{Label, is_among, is_number};
+use super::label::{Label, Name, group, is_among, is_number};
 use super::spacing::Spacing;
 
 /// A line with contents.
@@ -12,8 +12,9 @@ pub(super) struct Line<'a> {
     pub(super) title: &'a str,
     pub(super) label: Label<'a>,
     pub(super) words: Vec<&'a str>,
-    /// True if its punctuation sets no number apart from the others.
-    pub(super) is_regular: bool,
+    /// True if nothing in it suggests another log than these words: punctuation that sets a number apart, an
+    /// unknown remark, or a server that is down and shows no log.
+    pub(super) is_clear: bool,
     /// True if it has several cells with words, and no term.
     pub(super) is_heading: bool,
     pub(super) spacing: Option<Spacing>,
@@ -45,11 +46,11 @@ pub(super) fn has_contents(text: &str) -> bool {
     !(is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|'))
 }
 
-/// A list without a remark after its last term, such as `(crashed)` or `<- leader`. One with a number stays.
-fn without_remark(text: &str) -> &str {
+/// A list, and the remark after its last term, such as `(crashed)` or `<- leader`. A remark has no number.
+fn split_remark(text: &str) -> (&str, &str) {
     let end = text.trim_end_matches(|it: char| !it.is_ascii_digit()).len();
     let start = text[end..].find(['(', '#', '<', '←', '/']).filter(|_| 0 < end);
-    start.map_or(text, |it| &text[..end + it])
+    text.split_at(start.map_or(text.len(), |it| end + it))
 }
 
 /// The label, and the text after it.
@@ -115,12 +116,15 @@ impl<'a> Line<'a> {
             all.pop();
         }
         all.retain(|_| lists.iter().any(|it| words(it).next().is_some()));
+        let label = if title.is_empty() { Label::default() } else { Label::of(title) };
+        let is_unwritten = |list: &&str| list.split(CELL_ENDS).all(|it| it.trim().is_empty());
+        let is_hidden = label.is_down && lists.iter().all(is_unwritten);
         Self {
             number,
             title,
-            label: if title.is_empty() { Label::default() } else { Label::of(title) },
+            label,
             words: all,
-            is_regular: lists.iter().all(|it| is_regular(it)),
+            is_clear: !is_hidden && lists.iter().all(|it| is_regular(it)),
             is_heading: false,
             spacing: None,
         }
@@ -135,8 +139,20 @@ impl<'a> Line<'a> {
         let names =
             text.split(CELL_ENDS).filter(|it| it.contains(|it: char| it.is_ascii_alphabetic()));
         let is_heading = 1 < names.count() && count_numbers(text) == 0;
-        let spacing = Spacing::of(number, whole.trim_end_matches(' '), list, without_remark(list));
-        Self { is_heading, spacing, ..Self::new(number, title.trim(), &[without_remark(list)]) }
+        let (terms, remark) = split_remark(list);
+        let spacing = Spacing::of(number, whole.trim_end_matches(' '), list, terms);
+        let mut line = Self { is_heading, spacing, ..Self::new(number, title.trim(), &[terms]) };
+        line.is_clear &= remark.is_empty() || Label::of(remark).name == Name::Role;
+        line
+    }
+
+    /// One line for each server that the label names.
+    pub(super) fn ungrouped(self) -> Vec<Self> {
+        let of = |number| Self {
+            label: Label { name: Name::Number(number), ..self.label },
+            ..self.clone()
+        };
+        group(self.title).map(|all| all.into_iter().map(of).collect()).unwrap_or_else(|| vec![self])
     }
 }
 

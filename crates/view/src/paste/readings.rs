@@ -16,7 +16,8 @@ pub(super) struct Reading<'a> {
 
 /// The readings of a table without named columns.
 pub(super) fn unnamed<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<Reading<'a>>, NoTable> {
-    let lines: Vec<Line<'_>> = lines.iter().map(|(number, text)| Line::of(*number, text)).collect();
+    let lines: Vec<Line<'_>> =
+        lines.iter().flat_map(|(number, text)| Line::of(*number, text).ungrouped()).collect();
     let first = lines.first().filter(|it| it.is_heading && it.label.name != Name::Missing);
     let stray = first.or(lines.iter().find(|it| is_variable(it.title)));
     stray.map_or(Ok(()), |it| Err(NoTable::Row(it.number)))?;
@@ -133,7 +134,7 @@ impl Reading<'_> {
             Name::Unknown => false,
         };
         let odd =
-            lines.iter().enumerate().find(|(place, it)| !it.is_regular || !is_in_place(*place, it));
+            lines.iter().enumerate().find(|(place, it)| !it.is_clear || !is_in_place(*place, it));
         let doubt = doubt.or(odd.map(|(_, it)| it.number));
         let is_distinct = lines.windows(2).all(|it| number(&it[0]) < number(&it[1]));
         let last = lines.last().and_then(number).filter(|_| are_numbered && is_distinct);

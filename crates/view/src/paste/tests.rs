@@ -236,3 +236,37 @@ fn a_remark_is_no_log_and_joined_digits_may_be_one() {
     assert!(uncertain("S1: 1 1 2\nS2: 112").contains(&table(&[&[1, 1, 2], &[1, 1, 2]])));
     assert_eq!(read("S1: 11 12\nS2: 11"), Pasted::Certain(table(&[&[11, 12], &[11]])));
 }
+
+#[test]
+fn an_unknown_remark_or_the_missing_log_of_a_crashed_server_is_pointed_out() {
+    for text in [
+        "S1: 1 1\nS2: 1 (twice)",
+        "S1: 1 1\nS2: 1 <- then the same as above",
+        "S1 1 1\nS2 (down)",
+        "S1: 1 1\nS2 (crashed):",
+        "server,log\nS2 (down),\nS1,1 1",
+    ] {
+        assert!(matches!(read(text), Pasted::Uncertain(_, Some(2))), "{text}");
+    }
+    for text in ["S1: 1 1 // leader\nS2 (down): []", "S1 (down): 1 1\nS2 (down): -"] {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1], &[]])), "{text}");
+    }
+}
+
+#[test]
+fn servers_can_share_a_row() {
+    for text in [
+        "S1: 1 2\nS2, S3, S4: 1",
+        "S2-S4: 1\nS1: 1 2",
+        "Server 1: 1 2\nServer 2 and Server 3: 1\nServer 4: 1",
+        "| | 1 | 2 |\n|-|-|-|\n| S1 | 1 | 2 |\n| **S2/S3/S4** | 1 | |",
+        "node;log\nn1;1 2\nn2 – n4;1",
+    ] {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 2], &[1], &[1], &[1]])), "{text}");
+    }
+    for label in ["S2, 3", "S2, T3", "S3-S2", "S2 -> S3", "S1, S2", "2, 3", "S2-S200"] {
+        let text = format!("S1: 1 2\n{label}: 1");
+        let rows = table(&[&[1, 2], &[1], &[1]]);
+        assert_ne!(read(&text), Pasted::Certain(rows), "{text}");
+    }
+}
