@@ -263,3 +263,19 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
     println!("possible, impossible, unknown: {counts:?}");
     assert!(1_000 < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
 }
+
+#[test]
+fn a_server_with_a_low_term_may_have_copied_its_log_between_two_terms_with_entries() {
+    // S3 voted for S2 in term 2, so it got its entry in a term from 3 to 5, whose leader appended nothing.
+    let table = vec![vec![1, 1], vec![2, 7], vec![1]];
+    let occurrence = |low| {
+        let mut settings = starting_with(&table).branch().script().settings;
+        (1..)
+            .zip([7, 8, low])
+            .for_each(|(id, it)| _ = settings.start.set_term(server(id), Some(it)));
+        Question::of(&Timeline::new(Script { settings, ..Script::default() })).unwrap().occurrence()
+    };
+    let Occurrence::Possible(witness) = occurrence(5) else { panic!("{:?}", occurrence(5)) };
+    assert_eq!(table_of(&replayed(&witness)), table);
+    assert!(matches!(occurrence(2), Occurrence::Impossible(_)));
+}
