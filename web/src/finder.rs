@@ -60,7 +60,9 @@ pub(crate) fn search_exhaustively(task: &SearchTask, tell: impl Fn(SearchMsg) + 
         } else {
             None
         };
-        tell(news.map_or(SearchMsg::Stop, |it| SearchMsg::Hear(it, js_sys::Date::now() - began)));
+        tell(
+            news.map_or(SearchMsg::Stop, |it| SearchMsg::Progress(it, js_sys::Date::now() - began)),
+        );
     };
     pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(hear));
     pool

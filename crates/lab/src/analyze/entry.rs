@@ -2,13 +2,13 @@
 
 use crate::Outcome;
 use crate::exhaustive::{DEFAULT_MB, Summary, advance};
-use explore::internal::{Exhaustive, Goal, Plan};
+use explore::internal::{Exhaustive, Goal, Plan, obstacle};
 use playback::{Opening, Playback};
 use raft::NodeId;
 use scenario::{Language, say};
 use serde::Serialize;
 use sim::Timeline;
-use view::internal::{Answers, SearchView};
+use view::internal::{Answers, SearchView, exhaustive};
 
 /// The answers about one entry and its server.
 #[derive(Debug, Serialize)]
@@ -55,12 +55,15 @@ impl Entry {
                 "--entry: the last index of {id} is {last} at this moment; choose another entry, or another moment with --at"
             ));
         }
-        let (answers, goals) = Answers::in_run(timeline, (id, index), language);
+        let (answers, mut goals) = Answers::in_run(timeline, (id, index), language);
+        let obstacle = goals.iter().find_map(|it| obstacle(timeline, *it));
+        goals.retain(|_| obstacle.is_none());
         let is_searched = goals.iter().any(|it| matches!(it, Goal::Loss(_)));
         let known = answers.fate.filter(|_| !is_searched).into_iter().chain(answers.election);
         let votes = answers.votes.iter().map(vote);
         let sentences =
             known.map(|it| it.0).chain(votes).chain(answers.unsupported.map(str::to_owned));
+        let sentences = sentences.chain(obstacle.map(|it| exhaustive::obstacle(it, language).0));
         let searches = goals.into_iter().map(|it| Search::of(timeline, it, seconds, language));
         Ok(Self {
             server: id.to_string(),
@@ -84,7 +87,7 @@ impl Search {
     fn of(timeline: &Timeline, goal: Goal, seconds: u64, language: Language) -> Outcome<Self> {
         let mut search =
             Exhaustive::new(timeline, goal, Plan::Rising, usize::from(DEFAULT_MB) << 20)
-                .map_err(|it| view::internal::exhaustive::obstacle(it, language).0)?;
+                .map_err(|it| exhaustive::obstacle(it, language).0)?;
         let took = advance(&mut search, seconds)?;
         let (view, run) = SearchView::stopped(timeline, goal, search.report().clone(), language);
         let verdict =

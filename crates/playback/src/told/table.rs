@@ -141,7 +141,19 @@ pub fn fate(
             let first = match witness.reigns.len() - 1 {
                 0 => say!(language, "fate-lost", entry = entry, leader = leader),
                 count => {
-                    say!(language, "fate-lost-later", entry = entry, leader = leader, count = count)
+                    let lost = say!(
+                        language,
+                        "fate-lost-later",
+                        entry = entry,
+                        leader = leader,
+                        count = count
+                    );
+                    // One election overwrites the entry with any batch size.
+                    if witness.limits_batch {
+                        format!("{lost} {}", say!(language, "fate-batch"))
+                    } else {
+                        lost
+                    }
                 }
             };
             (first, witness.skips_noop.then(|| say!(language, "fate-no-noop")))

@@ -28,6 +28,8 @@ pub struct Witness {
     pub reigns: Vec<(Time, Reign)>,
     /// True if the steps switch the leader's no-op off.
     pub skips_noop: bool,
+    /// True if the steps limit each message to one entry.
+    pub limits_batch: bool,
 }
 
 /// A world that is steered step by step.
@@ -58,7 +60,13 @@ impl Driver {
         let begins = world.now();
         let mut driver = Self {
             world,
-            witness: Witness { script, begins, reigns: Vec::new(), skips_noop: false },
+            witness: Witness {
+                script,
+                begins,
+                reigns: Vec::new(),
+                skips_noop: false,
+                limits_batch: false,
+            },
             limits: Vec::new(),
         };
         if !driver.world.settings().manual {
@@ -136,8 +144,8 @@ impl Driver {
             // With more entries per message, a follower would get more than its prefix.
             let is_partial =
                 reign.copies.iter().any(|(_, copied)| *copied < length || reign.appends == 0);
-            if is_partial {
-                self.step(set::<Act>("raft batch", Amount::Number(1))?);
+            if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
+                self.witness.limits_batch = true;
             }
             let term = self.elect(reign.leader, reign.term)?;
             while (self.log(reign.leader)?.last_index().0 as usize) < length {

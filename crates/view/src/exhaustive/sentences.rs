@@ -69,7 +69,7 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
 pub fn hints(world: &World, language: Language) -> Vec<String> {
     let settings = world.settings();
     let is_writing = world.servers().iter().any(|it| 0 < it.disk().waiting());
-    let writes = is_writing.then(|| say!(language, "search-writes").to_owned());
+    let writes = is_writing.then(|| say!(language, "search-unfinished-writes").to_owned());
     let hint = |rule: raft::Rule| {
         let instead = language.part("off", rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));

@@ -80,6 +80,8 @@ impl Answers {
     pub(crate) fn of(store: &Store) -> Self {
         let about = |entry| Self::in_run(store.timeline(), entry, store.language);
         let (mut answers, mut goals) = store.entry.map(about).unwrap_or_default();
+        // The question about safety names the obstacle.
+        goals.retain(|it| obstacle(store.timeline(), *it).is_none());
         // The search's answer replaces "not known".
         let is_searched =
             |it: &Goal| matches!(it, Goal::Loss(_)) && store.searches.of(*it).is_some();
@@ -89,7 +91,7 @@ impl Answers {
         answers
     }
 
-    /// The answers from the logs of a run, and the questions that they leave to the exhaustive search.
+    /// The answers from the logs of a run, and the questions that they leave open.
     #[must_use]
     pub fn in_run(
         timeline: &Timeline,
@@ -117,7 +119,7 @@ impl Answers {
             timeline.world().leader() != Some(id) && (!question.knows_votes() || may_change);
         let goals =
             loss.filter(|_| !is_known).into_iter().chain(is_open.then_some(Goal::Election(id)));
-        (answers, goals.filter(|it| obstacle(timeline, *it).is_none()).collect())
+        (answers, goals.collect())
     }
 
     /// The answers from the logs alone, and true if the entry's fate is known.

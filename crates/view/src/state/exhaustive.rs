@@ -15,7 +15,7 @@ pub enum SearchMsg {
     /// Stops the search, also if its thread has died.
     Stop,
     /// The thread has made progress, so many milliseconds after its start.
-    Hear(Box<SearchProgress>, f64),
+    Progress(Box<SearchProgress>, f64),
     /// Opens the run that was found.
     Play(Goal),
     /// Asks about the rules that are chosen in the find tool.

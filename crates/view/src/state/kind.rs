@@ -53,7 +53,7 @@ impl Intent {
                 | Self::LogWidth(_)
                 | Self::Screen(_)
                 | Self::Load(_)
-                | Self::Exhaustive(SearchMsg::Hear(..))
+                | Self::Exhaustive(SearchMsg::Progress(..))
         )
     }
 

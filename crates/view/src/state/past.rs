@@ -3,7 +3,7 @@
 use crate::state::editor::Editor;
 use crate::state::window::Window;
 use playback::Playback;
-use sim::{Branch, Timeline};
+use sim::{Branch, BranchId, Time, Timeline};
 
 /// The runs that others took the place of.
 #[derive(Clone, Debug, Default)]
@@ -15,6 +15,8 @@ pub(crate) struct Past {
     pub(crate) left: Option<Replaced>,
     /// Grows with everything that a person does to the run.
     pub(crate) deeds: u64,
+    /// The value of `deeds` when the run of an answer was opened, and the branch, time and record of the question.
+    pub(crate) question: Option<(u64, BranchId, Time, u64)>,
 }
 
 /// A run that another took the place of.

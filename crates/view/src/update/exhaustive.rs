@@ -40,7 +40,7 @@ impl Store {
             SearchMsg::Open => self.open_what_if(),
             SearchMsg::Start(goal) => self.start_search(goal),
             SearchMsg::Stop => self.searches.running = None,
-            SearchMsg::Hear(news, ms) => self.receive_progress(&news, ms),
+            SearchMsg::Progress(news, ms) => self.receive_progress(&news, ms),
             SearchMsg::Play(goal) => {
                 let Some(Answer::Found(story)) = self.searches.of(goal).map(|it| &it.report.answer)
                 else {

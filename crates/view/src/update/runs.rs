@@ -8,7 +8,7 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
 use crate::update::tools::BEFORE_IT_BREAKS;
-use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
+use playback::{Destination, GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
 use scenario::Scenario;
@@ -29,11 +29,14 @@ impl Store {
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     #[inline(never)]
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
+        let (branch, time, record) =
+            (self.timeline().current(), self.play.now(), self.timeline().record());
         if !self.play.branch_to(&scenario) {
             return self.open_run(Opening::scenario(scenario));
         }
         (self.entry, self.searches.is_open) = (None, false);
         self.rename(self.timeline().current(), scenario.title.read(self.language));
+        self.past.question = Some((self.past.deeds, branch, time, record));
         self.player.pause();
         self.show_notes();
     }
@@ -124,10 +127,20 @@ impl Store {
         }
     }
 
-    /// Undoes the last act, or restores the run that this one replaced.
+    /// Undoes the last act, returns from an answer to its question, or restores the run that this one replaced.
     pub(crate) fn undo(&mut self) {
         if let Some(editor) = &mut self.editor {
             return editor.undo();
+        }
+        if let Some((_, branch, time, record)) =
+            self.past.question.filter(|it| it.0 == self.past.deeds)
+        {
+            self.switch_branch(branch);
+            self.play.go(Destination::Record(record));
+            if self.play.now() < time {
+                self.play.leap_to(time);
+            }
+            return;
         }
         match self.play.take_back() {
             Ok(true) => {

@@ -26,7 +26,7 @@ fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
     let work = task(store.dispatch(Intent::Exhaustive(msg))).flatten().expect("a search");
     let mut clock = (1..).map(|count| ms * f64::from(count));
     work.run(&mut |news| {
-        let hear = SearchMsg::Hear(Box::new(news), clock.next().expect("endless"));
+        let hear = SearchMsg::Progress(Box::new(news), clock.next().expect("endless"));
         task(store.dispatch(Intent::Exhaustive(hear))).is_none()
     });
 }
@@ -266,4 +266,19 @@ fn a_no_points_out_the_writes_that_the_search_completes() {
         assert_eq!(view.verdict.map(|it| it.0), Some("No"));
         assert_eq!(view.sentences.iter().any(|it| it.contains("unfinished writes")), is_writing);
     }
+}
+
+#[test]
+fn undo_returns_from_a_counterexample_to_its_question() {
+    let mut store = open("raft-scenario 1\nservers 3\nrules off has-entries\n");
+    store.dispatch(Msg::Seek(Time::ms(400)));
+    let before = (store.timeline().record(), store.shared_link());
+    search(&mut store, SearchMsg::Start(ANY), 1.0);
+    store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
+    store.dispatch(Msg::NextNote);
+    (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
+    store.dispatch(Msg::Undo);
+    assert_eq!((store.timeline().current(), store.timeline().branches().len()), (BranchId(0), 2));
+    assert_eq!((store.timeline().record(), store.shared_link()), before);
+    assert_eq!(store.timeline().now(), Time::ms(400));
 }

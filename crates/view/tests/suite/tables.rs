@@ -138,3 +138,16 @@ fn figure_7_is_shown_from_its_first_entry_if_exactly_its_entries_fit() {
     assert_eq!((page.frame.logs.first.0, page.frame.logs.columns), (1, 12));
     assert!(page.table.hidden.iter().all(|it| *it == [0, 0]));
 }
+
+#[test]
+fn a_loss_that_takes_several_elections_names_its_batch_size() {
+    for (logs, entry, is_named) in
+        [("a 1 1 3\nb 1 4\nc 1 4\nd\ne 2", 1, true), ("a 1 2\nb 1\nc 1 3", 2, false)]
+    {
+        let mut store = open("servers=3;edit");
+        edit(&mut store, Edit::Paste(logs.to_owned()));
+        edit(&mut store, Edit::Select(server(1), entry));
+        let (fate, is_lost) = editor(&mut store).answers.fate.expect("an answer");
+        assert_eq!((is_lost, fate.contains("one entry per message")), (true, is_named), "{fate}");
+    }
+}
