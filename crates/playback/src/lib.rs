@@ -41,7 +41,8 @@ pub mod internal {
     /// The answers about a table of logs.
     pub mod table {
         pub use crate::told::table::{
-            election, fate, flaw, narrated, occurrence, reign, scenario, unsupported, votes,
+            FailedElection, election, failed_election, fate, flaw, narrated, occurrence, reign,
+            scenario, unsupported, votes,
         };
     }
     pub use crate::told::verdict::{

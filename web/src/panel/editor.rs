@@ -190,14 +190,14 @@ impl LogEditor {
         }
     }
 
-    /// The servers, with a line to each one that would vote for the selected one.
+    /// The servers, with a line to each one that would vote for the candidate.
     fn ring(&self) -> Html {
-        let (view, candidate) = (&self.view, self.view.cursor.0);
+        let (view, (candidate, voters)) = (&self.view, self.view.ring.unzip());
+        let candidate = candidate.unwrap_or(view.cursor.0);
         let ring = Ring::of(
             view.rows.iter().map(|it| it.id).collect(),
             Size { width: 400.0, height: 380.0 },
         );
-        let voters = view.rows.iter().find(|it| it.id == candidate).and_then(|it| it.voters);
         let grants = |id: NodeId| voters.is_some_and(|it| it.contains(id));
         let ends = ring.places().iter().filter(|it| grants(it.0));
         let lines: String =

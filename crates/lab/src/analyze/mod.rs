@@ -89,6 +89,8 @@ impl Analysis {
             Occurrence::Impossible(_) => (Some(false), Vec::new()),
             Occurrence::Unknown => (None, Vec::new()),
         };
+        let verdict = table::occurrence(logs, &occurrence, language);
+        let failed = table::failed_election(logs, &occurrence, language);
         let names = |set: NodeSet| set.iter().map(|id| id.to_string()).collect();
         let (safe, knows_votes) = (question.safe_lengths(), question.knows_votes());
         let server = |(place, id)| {
@@ -128,7 +130,7 @@ impl Analysis {
             possible,
             electable: knows_votes.then(|| names(logs.electable())),
             safe_through: safe.as_ref().and_then(|all| all.iter().copied().max()),
-            reason: table::occurrence(logs, &occurrence, language),
+            reason: failed.into_iter().fold(verdict, |all, it| format!("{all} {}", it.sentence)),
             unsupported: doubt.map(|it| table::unsupported(it, language)),
             history,
             servers: logs.servers().iter().enumerate().map(server).collect(),

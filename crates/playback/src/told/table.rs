@@ -1,6 +1,6 @@
 //! The answers about a table of logs, in sentences and as runs with notes.
 
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use scenario::{Language, Moment, Scenario, Text, key, say};
 use sim::internal::{Fate, Flaw, Logs, Occurrence, Question, Reign, Unsupported, Vote, Witness};
 use sim::{Script, Time};
@@ -69,6 +69,53 @@ pub fn occurrence(logs: &Logs, answer: &Occurrence, language: Language) -> Strin
     }
 }
 
+/// An election that a table needs, and that its leader cannot win.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailedElection {
+    /// A server with the leader's log.
+    pub candidate: NodeId,
+    /// The servers that may have voted for it.
+    pub voters: NodeSet,
+    /// The explanation.
+    pub sentence: String,
+    /// The other servers' votes, as in [`votes`].
+    pub votes: Vec<(bool, String, &'static str)>,
+}
+
+/// The election that shows why a table cannot occur, if there is one.
+#[must_use]
+pub fn failed_election(
+    logs: &Logs,
+    answer: &Occurrence,
+    language: Language,
+) -> Option<FailedElection> {
+    let Occurrence::Impossible(flaw) = answer else { return None };
+    let (candidate, before) = logs.failed_election(*flaw)?;
+    let (all, voters) = (logs.servers(), before.voters(candidate));
+    let is_copy = |id: &NodeId| *id != candidate && logs.of(*id) != before.of(*id);
+    let copies: NodeSet = all.iter().filter(is_copy).collect();
+    let copied = (true, names(copies, " "), say!(language, "elect-copy"));
+    let others = votes_of(all.without(copies), &before, candidate, language);
+    Some(FailedElection {
+        candidate,
+        voters,
+        sentence: say!(
+            language,
+            "elect-failed",
+            term = logs.highest(),
+            server = candidate,
+            count = voters.len(),
+            all = all.len(),
+            servers = names(all.without(voters), ", ")
+        ),
+        votes: Some(copied).filter(|_| !copies.is_empty()).into_iter().chain(others).collect(),
+    })
+}
+
+fn names(servers: NodeSet, separator: &str) -> String {
+    servers.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(separator)
+}
+
 /// The reason why the logs alone do not answer.
 #[must_use]
 pub fn unsupported(reason: Unsupported, language: Language) -> &'static str {
@@ -105,19 +152,27 @@ pub fn votes(
     candidate: NodeId,
     language: Language,
 ) -> Vec<(bool, String, &'static str)> {
+    votes_of(logs.servers(), logs, candidate, language)
+}
+
+fn votes_of(
+    servers: NodeSet,
+    logs: &Logs,
+    candidate: NodeId,
+    language: Language,
+) -> Vec<(bool, String, &'static str)> {
     let group = |vote: Vote| {
-        let voters = logs
-            .servers()
+        let voters: NodeSet = servers
             .iter()
-            .filter(|id| *id != candidate && logs.vote(candidate, *id) == vote);
-        let names: Vec<String> = voters.map(|id| id.to_string()).collect();
+            .filter(|id| *id != candidate && logs.vote(candidate, *id) == vote)
+            .collect();
         let (is_granted, line) = match vote {
             Vote::LowerTerm => (true, key!("elect-lower")),
             Vote::NotLonger => (true, key!("elect-not-longer")),
             Vote::Longer => (false, key!("elect-longer")),
             Vote::HigherTerm => (false, key!("elect-higher")),
         };
-        (!names.is_empty()).then(|| (is_granted, names.join(" "), language.say(line)))
+        (!voters.is_empty()).then(|| (is_granted, names(voters, " "), language.say(line)))
     };
     Vote::ALL.into_iter().filter_map(group).collect()
 }

@@ -90,6 +90,29 @@ impl Logs {
         flaw.map_or(Ok(None), Err)
     }
 
+    /// The election of the highest term, if this flaw is that nobody wins it: a server with the most entries from
+    /// that term, and the logs before it. Every log that can be a copy of its own is empty there.
+    #[must_use]
+    pub fn failed_election(&self, flaw: Flaw) -> Option<(NodeId, Self)> {
+        let (Flaw::NoWinner(term) | Flaw::NeedsLaterTerm(term)) = flaw else { return None };
+        let leader = self.most_up_to_date().filter(|_| term == self.highest())?;
+        let before = self.before(leader, term, &self.copies_of(leader, self.servers()));
+        (!before.can_win(leader)).then_some((leader, before))
+    }
+
+    /// The lowest server with the most up-to-date log.
+    fn most_up_to_date(&self) -> Option<NodeId> {
+        self.servers().iter().max_by_key(|id| (key(self.of(*id)), core::cmp::Reverse(*id)))
+    }
+
+    /// The logs without a leader's entries from its term, and without its copies.
+    fn before(&self, leader: NodeId, term: u64, copies: &[(NodeId, usize)]) -> Self {
+        let mut before = self.clone();
+        copies.iter().for_each(|(id, _)| before.0[row(*id)].clear());
+        before.0[row(leader)].retain(|it| *it != term);
+        before
+    }
+
     /// The present servers other than the leader whose logs are not empty and a prefix of the leader's.
     fn copies_of(&self, leader: NodeId, present: NodeSet) -> Vec<(NodeId, usize)> {
         let is_copy = |id: &NodeId| {
@@ -130,9 +153,9 @@ impl Search<'_> {
         has_emptied: bool,
     ) -> Result<Vec<Reign>, Failure> {
         let highest = logs.highest();
-        let last =
-            logs.servers().iter().max_by_key(|id| (key(logs.of(*id)), core::cmp::Reverse(*id)));
-        let Some(last) = last.filter(|_| 0 < highest) else { return Ok(Vec::new()) };
+        let Some(last) = logs.most_up_to_date().filter(|_| 0 < highest) else {
+            return Ok(Vec::new());
+        };
         let leaders =
             if highest < term { self.idle_leaders(logs, term, has_emptied) } else { Vec::new() };
         if leaders.is_empty() {
@@ -186,9 +209,8 @@ impl Search<'_> {
             return Err(Failure::Exhausted);
         }
         let present = logs.present(term, self.limits);
-        let (copies, mut before) = (logs.copies_of(leader, present), logs.clone());
-        copies.iter().for_each(|(id, _)| before.0[row(*id)].clear());
-        before.0[row(leader)].retain(|it| *it != term);
+        let copies = logs.copies_of(leader, present);
+        let before = logs.before(leader, term, &copies);
         let appends = logs.of(leader).len() - before.of(leader).len();
         if 0 < appends && !before.can_win_among(leader, present) {
             return Err(Failure::At(term));

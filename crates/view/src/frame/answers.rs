@@ -5,7 +5,7 @@ use crate::paste::{NoTable, Pasted, Rows};
 use crate::state::editor::Editor;
 use crate::state::store::Store;
 use explore::internal::{Goal, obstacle};
-use playback::internal::table;
+use playback::internal::table::{self, FailedElection};
 use raft::{Index, LogPosition, NodeId, NodeSet, Term};
 use scenario::{Language, key, say};
 use sim::internal::{Fate, Occurrence, Question};
@@ -43,7 +43,9 @@ pub struct EditorView {
     pub verdict: String,
     /// The cells that show why they cannot.
     pub marked: Vec<(NodeId, usize)>,
-    /// The answers about the selection.
+    /// The candidate in the ring, and its voters: the selected server, or that of an election that cannot be won.
+    pub ring: Option<(NodeId, NodeSet)>,
+    /// The answers about the selection, or about that election.
     pub answers: Answers,
     /// True if a change can be undone.
     pub can_undo: bool,
@@ -168,6 +170,17 @@ impl EditorView {
             safe: safe.as_ref().map(|all| all[place]),
             voters: knows_votes.then(|| logs.voters(id)),
         };
+        let (ring, answers) = match table::failed_election(logs, &occurrence, language) {
+            Some(FailedElection { candidate, voters, sentence, votes }) => (
+                Some((candidate, voters)),
+                Answers { election: Some((sentence, false)), votes, ..Answers::default() },
+            ),
+            None if is_possible == Some(false) => (None, Answers::default()),
+            None => (
+                knows_votes.then(|| (editor.cursor.0, logs.voters(editor.cursor.0))),
+                Answers::about(&question, editor.cursor, language).0,
+            ),
+        };
         let longest = logs.0.iter().map(Vec::len).max().unwrap_or(0);
         Some(Self {
             rows: logs.servers().iter().enumerate().map(row).collect(),
@@ -176,11 +189,8 @@ impl EditorView {
             is_possible,
             verdict: table::occurrence(logs, &occurrence, language),
             marked,
-            answers: if is_possible == Some(false) {
-                Answers::default()
-            } else {
-                Answers::about(&question, editor.cursor, language).0
-            },
+            ring,
+            answers,
             can_undo: !editor.undo.is_empty(),
             text: editor.text.clone(),
             readings: editor.readings().iter().map(reading).collect(),

@@ -151,3 +151,27 @@ fn a_loss_that_takes_several_elections_names_its_batch_size() {
         assert_eq!((is_lost, fate.contains("one entry per message")), (true, is_named), "{fate}");
     }
 }
+
+#[test]
+fn the_ring_shows_the_election_that_makes_a_table_impossible() {
+    let shown = |logs: &str| {
+        let mut store = open("servers=3;edit");
+        edit(&mut store, Edit::Paste(logs.to_owned()));
+        let view = editor(&mut store);
+        assert_eq!(view.is_possible, Some(false), "{logs}");
+        let voters = |it: raft::NodeSet| it.iter().map(|id| id.number()).collect::<Vec<_>>();
+        (view.ring.map(|it| (it.0, voters(it.1))), view.answers)
+    };
+    let (ring, answers) = shown("S1 T3: 1 2 2\nS2 T3: 1 3\nS3 T3: 1 2 2");
+    assert_eq!(ring, Some((server(2), vec![2])));
+    assert!(answers.election.is_some_and(|it| it.0.ends_with("1 of 3 votes (denied by S1, S3).")));
+    assert_eq!(answers.votes, [(false, "S1 S3".to_owned(), "last term is higher")]);
+
+    let (ring, answers) = shown("S1: 1 2\nS2: 5\nS3: 1 3\nS4: 5 5\nS5: 1 4");
+    assert_eq!((ring, answers.votes[0].1.as_str()), (Some((server(4), vec![2, 4])), "S2"));
+
+    // Log Matching fails; an election before the last one fails.
+    for logs in ["S1: 1 2\nS2: 2 2\nS3:", "S1: 1 2\nS2: 4\nS3: 1 3 5"] {
+        assert_eq!(shown(logs), (None, Default::default()), "{logs}");
+    }
+}
