@@ -2,7 +2,7 @@
 
 use super::error::NoTable;
 use super::label::{is_among, is_number};
-use super::line::{Line, counts, is_blank, words};
+use super::line::{Line, counts, has_loose_mark, is_blank, words};
 use super::spacing::is_misaligned;
 
 /// The meaning of a column.
@@ -35,7 +35,7 @@ fn index(heading: &str) -> Option<&str> {
 impl Column {
     fn of(heading: &str) -> Option<Self> {
         let all = [
-            ("server node id name peer replica serverid nodeid", Self::Name),
+            ("server servers node nodes id name peer replica serverid nodeid", Self::Name),
             ("term currentterm", Self::Term),
             ("log logs entries logentries logterms entryterms", Self::Log),
             (OTHERS, Self::Other),
@@ -110,7 +110,7 @@ pub(super) fn rows<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Vec<Line<'a>
     let columns = header(&cells(first, separator))?;
     let line = |(number, text): &(usize, &'a str)| {
         let mut line = row(&columns, *number, &cells(text, separator))?;
-        line.is_clear &= separator != ' ' || !is_misaligned(first, text);
+        line.is_clear &= (separator != ' ' || !is_misaligned(first, text)) && !has_loose_mark(text);
         Ok(line.ungrouped())
     };
     Some(others.iter().map(line).collect::<Result<Vec<_>, _>>().map(|it| it.concat()))

@@ -26,8 +26,8 @@ pub(super) struct Label<'a> {
     pub(super) is_down: bool,
 }
 
-const NOUNS: &str = "s n p r server node peer replica srv 서버 노드";
-const ROLES: &str = "leader follower f candidate other down crashed 리더 팔로워 후보";
+pub(super) const NOUNS: &str = "s n p r server node peer replica srv 서버 노드";
+pub(super) const ROLES: &str = "leader follower f candidate other down crashed 리더 팔로워 후보";
 const FILLERS: &str = "s log logs for of 로그";
 const TERMS: &str = "term currentterm t 임기";
 
@@ -41,7 +41,7 @@ pub(super) fn is_number(word: &str) -> bool {
 }
 
 /// The runs of letters and the runs of digits.
-fn tokens(text: &str) -> Vec<&str> {
+pub(super) fn tokens(text: &str) -> Vec<&str> {
     let (mut all, mut rest) = (Vec::new(), text);
     let is_letter = |it: char| {
         it.is_ascii_alphabetic() || '\u{c0}' <= it && !('\u{2000}'..'\u{3040}').contains(&it)
@@ -55,30 +55,6 @@ fn tokens(text: &str) -> Vec<&str> {
         all.push(token);
     }
     all
-}
-
-/// The numbers of the servers that share a row, as in `S2, S3`, `S2 and S3` or `S2-S5`. None for any other label.
-pub(super) fn group(text: &str) -> Option<Vec<u8>> {
-    let (mut all, mut noun) = (Vec::<u8>::new(), None);
-    let mut rest = text.trim_matches([' ', '*', '`', '"']);
-    while !rest.is_empty() {
-        let start = rest.find(|it: char| it.is_ascii_digit())?;
-        let end =
-            rest[start..].find(|it: char| !it.is_ascii_digit()).map_or(rest.len(), |it| start + it);
-        let (before, number) = (rest[..start].trim(), rest[start..end].parse().ok()?);
-        // Each number has the same noun, so that none can be a term.
-        let joint = before.strip_suffix(*noun.get_or_insert(before))?.trim_end();
-        match all.last() {
-            None if is_among(before, NOUNS) => all.push(number),
-            Some(_) if is_among(joint, ", / & + and") => all.push(number),
-            Some(&last) if last < number && is_among(joint, "- – ~ .. ... to") => {
-                all.extend(last + 1..=number);
-            }
-            Some(_) | None => return None,
-        }
-        rest = &rest[end..];
-    }
-    Some(all).filter(|it| 1 < it.len())
 }
 
 impl<'a> Label<'a> {

@@ -1,6 +1,7 @@
 //! One line of a pasted table, split into its label and its terms.
 
-use super::label::{Label, Name, group, is_among, is_number};
+use super::group::Group;
+use super::label::{Label, Name, is_among, is_number};
 use super::spacing::Spacing;
 
 /// A line with contents.
@@ -13,10 +14,12 @@ pub(super) struct Line<'a> {
     pub(super) label: Label<'a>,
     pub(super) words: Vec<&'a str>,
     /// True if nothing in it suggests another log than these words: punctuation that sets a number apart, an
-    /// unknown remark, or a server that is down and shows no log.
+    /// unknown remark, a ditto mark, or a server that is down and shows no log.
     pub(super) is_clear: bool,
     /// True if it has several cells with words, and no term.
     pub(super) is_heading: bool,
+    /// True if a colon follows its label.
+    pub(super) has_colon: bool,
     pub(super) spacing: Option<Spacing>,
 }
 
@@ -126,6 +129,7 @@ impl<'a> Line<'a> {
             words: all,
             is_clear: !is_hidden && lists.iter().all(|it| is_regular(it)),
             is_heading: false,
+            has_colon: false,
             spacing: None,
         }
     }
@@ -142,18 +146,29 @@ impl<'a> Line<'a> {
         let (terms, remark) = split_remark(list);
         let spacing = Spacing::of(number, whole.trim_end_matches(' '), list, terms);
         let mut line = Self { is_heading, spacing, ..Self::new(number, title.trim(), &[terms]) };
+        line.has_colon = text[title.len()..].starts_with(':');
+        line.is_clear &= !has_loose_mark(list);
         line.is_clear &= remark.is_empty() || Label::of(remark).name == Name::Role;
         line
     }
 
     /// One line for each server that the label names.
     pub(super) fn ungrouped(self) -> Vec<Self> {
-        let of = |number| Self {
-            label: Label { name: Name::Number(number), ..self.label },
+        let Some(Group { names, is_clear }) = Group::of(self.title) else { return vec![self] };
+        let of = |name| Self {
+            label: Label { name, ..self.label },
+            is_clear: is_clear && self.is_clear,
+            is_heading: self.words.is_empty() && !self.has_colon,
             ..self.clone()
         };
-        group(self.title).map(|all| all.into_iter().map(of).collect()).unwrap_or_else(|| vec![self])
+        names.into_iter().map(of).collect()
     }
+}
+
+/// True if a line has a mark that stands alone, such as a ditto mark. Next to a word it is a quote or emphasis.
+pub(super) fn has_loose_mark(text: &str) -> bool {
+    let mut all = text.split(|it: char| it == ' ' || it == ':' || CELL_ENDS.contains(&it));
+    all.any(|it| !it.is_empty() && it.chars().all(|it| "\"*`".contains(it)))
 }
 
 /// True if words count from this number.

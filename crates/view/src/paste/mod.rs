@@ -5,6 +5,7 @@
 
 mod columns;
 mod error;
+mod group;
 mod label;
 mod line;
 mod readings;

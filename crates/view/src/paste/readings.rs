@@ -62,7 +62,7 @@ impl Reading<'_> {
             && start.is_some_and(|it| counts_from(it, indexes.clone()))
             && !others.is_empty()
             && others.iter().all(|it| it.words.len() <= first.words.len() + 1)
-            && (title.is_empty() || is_among(title, "server node log"));
+            && (title.is_empty() || is_among(title, "server servers node nodes log"));
         let is_header =
             is_index_title(title) || may_be_header && (are_labelled || start == Some(0));
         let starts_right = counts(indexes.filter(|it| is_number(it)));
@@ -133,8 +133,13 @@ impl Reading<'_> {
             Name::Role => true,
             Name::Unknown => false,
         };
-        let odd =
-            lines.iter().enumerate().find(|(place, it)| !it.is_clear || !is_in_place(*place, it));
+        // A label without the usual colon may belong to the next line.
+        let has_colons = lines.iter().any(|it| it.has_colon);
+        let is_wrapped = |line: &Line<'_>| has_colons && !line.has_colon && line.words.is_empty();
+        let odd = lines
+            .iter()
+            .enumerate()
+            .find(|(place, it)| !it.is_clear || is_wrapped(it) || !is_in_place(*place, it));
         let doubt = doubt.or(odd.map(|(_, it)| it.number));
         let is_distinct = lines.windows(2).all(|it| number(&it[0]) < number(&it[1]));
         let last = lines.last().and_then(number).filter(|_| are_numbered && is_distinct);

@@ -261,12 +261,38 @@ fn servers_can_share_a_row() {
         "Server 1: 1 2\nServer 2 and Server 3: 1\nServer 4: 1",
         "| | 1 | 2 |\n|-|-|-|\n| S1 | 1 | 2 |\n| **S2/S3/S4** | 1 | |",
         "node;log\nn1;1 2\nn2 – n4;1",
+        "Server 1: 1 2\nServers 2, 3 and 4: 1",
+        "A: 1 2\nB-D: 1",
+        "(a): 1 2\n(b), (c), (d): 1",
+        "S1 (leader): 1 2\nS2 S3: 1\nS4 (down): 1",
+        "S2 (down), S3 (down): 1\nS1: 1 2\nS4: 1",
+        "Nodes | Log\nS1 | 1 2\nS2, ..., S4 | 1",
     ] {
         assert_eq!(read(text), Pasted::Certain(table(&[&[1, 2], &[1], &[1], &[1]])), "{text}");
     }
-    for label in ["S2, 3", "S2, T3", "S3-S2", "S2 -> S3", "S1, S2", "2, 3", "S2-S200"] {
+    for label in ["S2, 3", "S2, T3", "S3-S2", "S2 -> S3", "S1, S2", "2, 3", "S2-S200", "S2 (S3)"] {
         let text = format!("S1: 1 2\n{label}: 1");
         let rows = table(&[&[1, 2], &[1], &[1]]);
         assert_ne!(read(&text), Pasted::Certain(rows), "{text}");
+    }
+    for text in ["S1: 1 2\nS2-3: 1", "S1: 1 2\nS2,3: 1"] {
+        assert_eq!(uncertain(text)[0], table(&[&[1, 2], &[1], &[1]]), "{text}");
+    }
+    assert_eq!(uncertain("S1: 1\nS2, S3 (down)")[0], table(&[&[1], &[], &[]]));
+    assert_eq!(read("S1 S2 S3\n1 1 1\n2 2"), Pasted::Refused(NoTable::Row(1)));
+}
+
+#[test]
+fn a_ditto_mark_or_a_wrapped_label_is_no_empty_log() {
+    for text in [
+        "S1: 1 1 2\nS2: \"",
+        "S1\t1\t1\nS2\t\"\t\"",
+        "S1: 1 1 2\nS2: \" \" 3",
+        "server,log\nS2,\"\nS1,1 1",
+        "S1: 1 1\nS2: 1 * *",
+        "S1: 1\nS2,\nS3: 1 1 2",
+        "S1: 1\nS2\nS3: 1 1 2",
+    ] {
+        assert!(matches!(read(text), Pasted::Uncertain(_, Some(2))), "{text}");
     }
 }
