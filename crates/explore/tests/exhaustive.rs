@@ -421,3 +421,57 @@ fn unsupported_features_are_named() {
         assert_eq!(Exhaustive::new(&timeline, goal, Plan::Rising, 1 << 20).err(), Some(expected));
     }
 }
+
+/// The moments of a run in automatic mode just before its first violation.
+fn before_violation(settings: Settings, seed: u64) -> Vec<Timeline> {
+    let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
+    timeline.seek(Time::ms(400));
+    let (record, _) = timeline.world().broken()[0];
+    let earlier = |back| {
+        let mut earlier = timeline.clone();
+        earlier.seek_record(record - back);
+        earlier
+    };
+    (1..4).map(earlier).collect()
+}
+
+#[test]
+fn a_violation_that_follows_from_unfinished_writes_alone_is_found_without_a_step() {
+    let settings = Settings { servers: 2, manual: false, ..without("commits") };
+    let mut without_step = 0;
+    for timeline in before_violation(settings, 1) {
+        for plan in [Plan::Within(Bounds::default()), Plan::Rising] {
+            let script = found(search(&timeline, ANY, plan)).witness.script;
+            let mut run = Run::new(&script);
+            while run
+                .step(&script, Time::ms(999))
+                .is_some_and(|it| it.followed.violations.is_empty())
+            {}
+            // Every step is needed.
+            assert_eq!(Some(run.world().now()), script.acts.last().map(|it| it.at));
+            without_step += usize::from(script.acts.len() == 1);
+        }
+    }
+    assert!(0 < without_step);
+}
+
+#[test]
+fn the_recovery_may_elect_a_server_or_change_its_present_log() {
+    let mut alone = new(Settings { servers: 1, ..without("") });
+    alone.act(DiskAct::Becomes(id(1), DiskState::Stalled)).unwrap();
+    alone.act(ServerAct::ElectionTimeout(id(1))).unwrap();
+    let report = search(&alone, Goal::Election(id(1)), Plan::Within(Bounds::default()));
+    assert_eq!(found(report).witness.script.acts.len(), 3);
+
+    let mut settings = Settings { manual: false, ..without("") };
+    settings.batch_wait = sim::Span::ms(50);
+    let mut timeline = new(settings);
+    timeline.seek(Time::ms(600));
+    let goal = Goal::Election(timeline.world().leader().unwrap());
+    let again = Plan::Within(bounds(&[(Terms, 1), (Crashes, 1)]));
+    assert!(2 < found(search(&timeline, goal, again)).witness.script.acts.len());
+    timeline.act(ClientAct::Put("x".into(), "1".into(), Target::Leader)).unwrap();
+    timeline.seek(Time::ms(630));
+    let answer = search(&timeline, goal, again).answer;
+    assert!(matches!(answer, Answer::NoneWithin(..)), "the batch is appended first: {answer:?}");
+}

@@ -49,6 +49,8 @@ pub struct Model {
     first: State,
     goal: Goal,
     bounds: Bounds,
+    /// The logs at the moment of the question, which the recovery may have changed.
+    present_logs: Vec<Log>,
     /// The highest term at the start.
     known_term: Term,
 }
@@ -68,8 +70,18 @@ impl Model {
             insert(&mut first.messages, tables.add_message(message.clone()));
         }
         let (size, known_term) = (start.replicas.len(), start.term);
-        let mut model =
-            Self { tables, reductions, size, first: State::default(), goal, bounds, known_term };
+        let present_logs =
+            start.moment.servers().iter().map(|it| it.node().log().clone()).collect();
+        let mut model = Self {
+            tables,
+            reductions,
+            size,
+            first: State::default(),
+            goal,
+            bounds,
+            present_logs,
+            known_term,
+        };
         first.messages.retain(|it| !model.is_dead(&first.head, *it));
         model.first = first;
         model
@@ -243,11 +255,10 @@ impl Model {
                 outcome.writes && !all.any(|it| has(it.node.log()) || has(&it.disk().log))
             }
             Goal::Election(id) => {
-                let (old, first) =
-                    (&replicas[from].node, &replicas[self.first.head.servers[step.server]].node);
+                let old = &replicas[from].node;
                 let was_leader = self.tables.server_info[from as usize].is_leader;
                 let wins = !was_leader && self.info(head, step.server).is_leader;
-                wins && old.id() == id && old.log() == first.log()
+                wins && old.id() == id && *old.log() == self.present_logs[step.server]
             }
         }
     }

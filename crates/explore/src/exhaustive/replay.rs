@@ -83,7 +83,7 @@ fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>
     match goal {
         Goal::Violation(property) => {
             let mut all =
-                world.broken().iter().map(|(_, it)| *it).skip(start.paused.world.broken().len());
+                world.broken().iter().map(|(_, it)| *it).skip(start.moment.broken().len());
             let counts = |it: Property| {
                 property.map_or(Monitor::PROPERTIES.contains(&it), |wanted| wanted == it)
             };
@@ -94,6 +94,12 @@ fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>
                 world.servers().iter().flat_map(|it| [it.node().log(), &it.disk().durable().log]);
             (!logs.any(|log| log.holds(entry.index, entry.term))).then_some(None)
         }
-        Goal::Election(id) => (world.server(id)?.standing() == Standing::Leader).then_some(None),
+        Goal::Election(id) => {
+            let led = |world: &World| {
+                let server = world.server(id).filter(|it| it.standing() == Standing::Leader)?;
+                Some(server.node().current_term())
+            };
+            (led(&start.moment) < led(world)).then_some(None)
+        }
     }
 }

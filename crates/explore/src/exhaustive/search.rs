@@ -3,7 +3,7 @@
 use super::bounds::Bounds;
 use super::goal::Goal;
 use super::ladder::{raised, with_timeouts};
-use super::model::Model;
+use super::model::{Model, Step};
 use super::pass::{Pass, Status};
 use super::reductions::Reductions;
 use super::replay::{Example, replay};
@@ -122,14 +122,29 @@ impl Exhaustive {
             Plan::RisingFrom(bounds) => (false, bounds),
             Plan::Within(bounds) => (true, with_timeouts(bounds, &start.settings)),
         };
-        Ok(Self {
+        let mut search = Self {
             pass: pass(&start, goal, bounds),
             report: Report { bounds, states: 1, ..Report::default() },
             most_bytes: most_bytes.min(MOST_BYTES),
             start,
             goal,
             is_fixed,
-        })
+        };
+        // Unfinished writes and the recovery may reach the goal before the first step.
+        search.show(&[]);
+        Ok(search)
+    }
+
+    /// Makes a path the answer. True if the simulator reaches the goal with it.
+    fn show(&mut self, path: &[Step]) -> bool {
+        let Some(example) = replay(&self.start, (&self.pass.model, self.goal), path) else {
+            return false;
+        };
+        let known = self.start.paused.witness.script.acts.len();
+        let actions = example.witness.script.acts.len() - known;
+        self.report.depth = Some(path.len()).filter(|it| *it < actions);
+        self.report.answer = Answer::Found(example);
+        true
     }
 
     /// The state of the search.
@@ -149,17 +164,7 @@ impl Exhaustive {
             Status::Open => {
                 report.halt = (self.most_bytes < self.pass.bytes()).then_some(Halt::Memory)
             }
-            Status::Reached(path) => {
-                match replay(&self.start, (&self.pass.model, self.goal), &path) {
-                    Some(example) => {
-                        let known = self.start.paused.witness.script.acts.len();
-                        let actions = example.witness.script.acts.len() - known;
-                        report.depth = Some(path.len()).filter(|it| *it < actions);
-                        report.answer = Answer::Found(example);
-                    }
-                    None => report.halt = Some(Halt::Replay),
-                }
-            }
+            Status::Reached(path) => self.report.halt = (!self.show(&path)).then_some(Halt::Replay),
             Status::Exhausted => {
                 report.answer = Answer::NoneWithin(report.bounds, report.states);
                 let next = raised(report.bounds, &self.start.settings);

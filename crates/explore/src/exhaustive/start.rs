@@ -6,7 +6,7 @@ use super::replica::Replica;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, Rule, Term};
 use sim::internal::{Driver, Monitor, Question, Unsupported, impossible_start, monitor};
-use sim::{Act, Property, Settings, Timeline};
+use sim::{Act, Property, Settings, Timeline, World};
 
 /// The most servers of a search.
 pub(super) const MOST_SERVERS: usize = 9;
@@ -45,7 +45,9 @@ pub enum Obstacle {
 /// A moment of a run in manual mode, after every server has restarted and the network has healed.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// The run before the recovery.
+    /// The world about which the question is asked. Its disks may have unfinished writes.
+    pub(super) moment: World,
+    /// The run in manual mode, before the recovery.
     pub(super) paused: Driver,
     /// The actions of the recovery.
     pub(super) recovery: Vec<Act>,
@@ -81,6 +83,7 @@ impl Start {
             monitor: monitor(world),
             term: terms.chain(messages.iter().map(|it| it.term)).max().unwrap_or_default(),
             messages,
+            moment: timeline.world().clone(),
             paused,
         })
     }

@@ -73,6 +73,11 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
     let (script, at) = match (script, asked.at) {
         (Some(script), Some(at)) => (script, at),
         (given, _) => {
+            if given.as_ref().is_some_and(|it| !it.acts.is_empty()) {
+                note!(
+                    "The search uses only this run's settings and initial logs. Add --at to start after its actions."
+                );
+            }
             let settings =
                 given.map_or_else(|| small_cluster(off), |_| Settings { manual: true, ..settings });
             return Ok(Timeline::new(Script { settings, ..Script::default() }));

@@ -391,6 +391,14 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
 }
 
 #[test]
+fn an_exhaustive_search_says_when_it_leaves_out_the_actions_of_a_run() {
+    let run = "raft-scenario 1\nservers 3\nat 5ms crash S1\n";
+    let words = ["find", "--exhaustive", "-", "--bounds", "terms=1", "--at", "9ms"];
+    assert!(lab(&words[..5], run).2.contains("Add --at"));
+    assert!(!lab(&words, run).2.contains("Add --at"));
+}
+
+#[test]
 fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
     let logs = "raft-scenario 1\nservers 3\nmanual on\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n";
     let ask = |entry: &str, rules: &str| {

@@ -2,7 +2,7 @@
 
 use raft::NodeSet;
 use serde::{Deserialize, Serialize};
-use sim::{Act, Timeline};
+use sim::{Act, BranchId, Time, Timeline};
 
 /// The acts that a person can undo.
 #[derive(Clone, Debug, Default)]
@@ -10,7 +10,12 @@ pub struct Deeds {
     count: usize,
     /// The acts that were done together, each with its record.
     together: Vec<Vec<(u64, Act)>>,
+    /// The moments from which the run of an answer was opened, which counts as an act.
+    questions: Vec<Question>,
 }
+
+/// The count of acts with the opening of an answer, and the branch, time and record of its question.
+pub(crate) type Question = (usize, usize, u64, u64);
 
 impl Deeds {
     /// For the browser's history.
@@ -18,7 +23,8 @@ impl Deeds {
         let written = |acts: &Vec<(u64, Act)>| {
             acts.iter().map(|(record, act)| (*record, scenario::written(act))).collect()
         };
-        KeptDeeds { count: self.count, together: self.together.iter().map(written).collect() }
+        let together = self.together.iter().map(written).collect();
+        KeptDeeds { count: self.count, together, questions: self.questions.clone() }
     }
 
     /// The acts that a visit kept, for a cluster with these servers.
@@ -27,7 +33,8 @@ impl Deeds {
             let act = |text: &str| scenario::act(text, servers).ok();
             acts.iter().map(|(record, text)| Some((*record, act(text)?))).collect()
         };
-        Self { count: kept.count, together: kept.together.iter().filter_map(read).collect() }
+        let together = kept.together.iter().filter_map(read).collect();
+        Self { count: kept.count, together, questions: kept.questions.clone() }
     }
 
     /// Records acts that were done together, and are undone together.
@@ -38,15 +45,29 @@ impl Deeds {
         }
     }
 
+    /// Records that the run of an answer was opened from this moment.
+    pub(crate) fn asked(&mut self, (branch, time, record): (BranchId, Time, u64)) {
+        self.count += 1;
+        self.questions.push((self.count, branch.0, time.0, record));
+    }
+
+    /// The moment of a question, if opening its answer was the last act.
+    pub(crate) fn question(&self) -> Option<(BranchId, Time, u64)> {
+        let &(_, branch, time, record) = self.questions.last().filter(|it| it.0 == self.count)?;
+        Some((BranchId(branch), Time(time), record))
+    }
+
     /// One is taken back.
     pub(crate) fn undone(&mut self) {
+        self.questions.pop_if(|it| it.0 == self.count);
         self.count = self.count.saturating_sub(1);
     }
 
     /// The acts to undo, in order: the last one before this moment, and those done together with
     /// it. Returned with the record of the first.
     pub(crate) fn last(&self, timeline: &Timeline) -> Option<(u64, Vec<Act>)> {
-        let (act, last, _) = timeline.last_act().filter(|_| 0 < self.count)?;
+        let (act, last, _) =
+            timeline.last_act().filter(|_| 0 < self.count && self.question().is_none())?;
         let is_in = |acts: &&Vec<(u64, Act)>| {
             acts.iter().any(|(record, other)| *record == last && other == act)
         };
@@ -65,6 +86,9 @@ impl Deeds {
 pub(crate) struct KeptDeeds {
     pub(crate) count: usize,
     pub(crate) together: Vec<Vec<(u64, String)>>,
+    /// Older visits have none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) questions: Vec<Question>,
 }
 
 impl PartialEq for KeptDeeds {

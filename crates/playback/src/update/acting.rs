@@ -48,15 +48,28 @@ impl Playback {
         self.own.last(&self.timeline).map(|(_, acts)| acts)
     }
 
+    /// True if [`Playback::take_back`] would return from the run of an answer to its question.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn returns_to_question(&self) -> bool {
+        self.own.question().is_some()
+    }
+
     /// Undoes the last acts of a person. True if there were any.
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.
     pub fn take_back(&mut self) -> Result<bool, NotActed> {
         self.leave_passage();
-        let Some((from, acts)) = self.own.last(&self.timeline) else { return Ok(false) };
-        self.timeline.take_back(from)?;
-        self.take_back_in_both(acts.len());
+        if let Some((branch, time, record)) = self.own.question() {
+            self.switch(branch);
+            self.timeline.seek_moment(time, record);
+        } else if let Some((from, acts)) = self.own.last(&self.timeline) {
+            self.timeline.take_back(from)?;
+            self.take_back_in_both(acts.len());
+        } else {
+            return Ok(false);
+        }
         self.own.undone();
         Ok(true)
     }

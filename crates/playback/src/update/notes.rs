@@ -92,10 +92,12 @@ impl Playback {
     /// keep their own notes, or none. True if that is possible: not during a comparison, or with too many branches.
     #[doc(hidden)]
     pub fn branch_to(&mut self, scenario: &Scenario) -> bool {
+        let question = (self.timeline.current(), self.timeline.now(), self.timeline.record());
         if self.pair.is_some() || branch_to(&mut self.timeline, scenario.script.clone()).is_err() {
             return false;
         }
         self.leave_passage();
+        self.own.asked(question);
         self.swap_notes(Lesson::of(scenario.clone(), 0));
         for other in (0..self.home.0).map(BranchId) {
             if self.shelved.get(&other).is_none() {

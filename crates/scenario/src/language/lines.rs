@@ -264,6 +264,7 @@ mod tests {
             "log-broken",
             "outage-elections",
             "log-warned",
+            "search-steps",
             "witness-appends",
         ];
         assert_eq!(others, direct, "these are asked for by their whole names only");

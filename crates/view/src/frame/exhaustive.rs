@@ -48,7 +48,7 @@ pub enum Offer {
 
 /// The title of a found run, its first note and its last.
 pub(crate) fn texts(goal: Goal, story: &Story, language: Language) -> [String; 3] {
-    let first = say!(language, "search-first-note", count = story.steps);
+    let first = say!(language, "search-first-note").to_owned();
     match goal {
         Goal::Violation(_) => {
             let violation = story.violation.map(|(_, it)| it);
@@ -162,10 +162,12 @@ impl SearchView {
         match &report.answer {
             Answer::Found(story) => {
                 let [.., last] = texts(goal, story, language);
-                view.verdict = Some((
-                    say!(language, "table-yes"),
-                    say!(language, "search-steps", count = story.steps),
-                ));
+                let steps = match story.steps {
+                    0 => say!(language, "search-steps.none").to_owned(),
+                    1 => say!(language, "search-steps.one").to_owned(),
+                    count => say!(language, "search-steps", count = count),
+                };
+                view.verdict = Some((say!(language, "table-yes"), steps));
                 (view.steps, view.offer) = (story.summary(MOST_STEPS, language), Some(Offer::Play));
                 view.sentences.extend(Some(last).filter(|it| !it.is_empty()));
                 view.rest = scope;

@@ -88,6 +88,9 @@ fn undo(store: &Store) -> Option<String> {
         let acts: Vec<_> = acts.iter().map(|act| scenario::mark(act, language)).collect();
         return Some(say!(language, "undo-act", act = acts.join(", ")));
     }
+    if store.play.returns_to_question() {
+        return Some(say!(language, "undo-answer").to_owned());
+    }
     (!store.past.replaced.is_empty()).then(|| say!(language, "undo-hint").to_owned())
 }
 

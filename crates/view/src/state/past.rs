@@ -3,7 +3,8 @@
 use crate::state::editor::Editor;
 use crate::state::window::Window;
 use playback::Playback;
-use sim::{Branch, BranchId, Time, Timeline};
+use raft::NodeId;
+use sim::{Branch, Timeline};
 
 /// The runs that others took the place of.
 #[derive(Clone, Debug, Default)]
@@ -15,8 +16,8 @@ pub(crate) struct Past {
     pub(crate) left: Option<Replaced>,
     /// Grows with everything that a person does to the run.
     pub(crate) deeds: u64,
-    /// The value of `deeds` when the run of an answer was opened, and the branch, time and record of the question.
-    pub(crate) question: Option<(u64, BranchId, Time, u64)>,
+    /// The selected entry and the word of the search whose answer was opened last.
+    pub(crate) question: Option<(Option<(NodeId, usize)>, Option<String>)>,
 }
 
 /// A run that another took the place of.

@@ -253,7 +253,7 @@ impl Store {
         }
     }
 
-    pub(crate) fn switch_branch(&mut self, id: BranchId) {
+    fn switch_branch(&mut self, id: BranchId) {
         self.past.deeds += u64::from(id != self.timeline().current());
         self.dialogs.open = None;
         self.player.pause();

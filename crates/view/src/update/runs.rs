@@ -8,7 +8,7 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
 use crate::update::tools::BEFORE_IT_BREAKS;
-use playback::{Destination, GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
+use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
 use scenario::Scenario;
@@ -29,14 +29,12 @@ impl Store {
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     #[inline(never)]
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
-        let (branch, time, record) =
-            (self.timeline().current(), self.play.now(), self.timeline().record());
+        self.past.question = Some((self.entry, self.search_word()));
         if !self.play.branch_to(&scenario) {
             return self.open_run(Opening::scenario(scenario));
         }
         (self.entry, self.searches.is_open) = (None, false);
         self.rename(self.timeline().current(), scenario.title.read(self.language));
-        self.past.question = Some((self.past.deeds, branch, time, record));
         self.player.pause();
         self.show_notes();
     }
@@ -132,20 +130,16 @@ impl Store {
         if let Some(editor) = &mut self.editor {
             return editor.undo();
         }
-        if let Some((_, branch, time, record)) =
-            self.past.question.filter(|it| it.0 == self.past.deeds)
-        {
-            self.switch_branch(branch);
-            self.play.go(Destination::Record(record));
-            if self.play.now() < time {
-                self.play.leap_to(time);
-            }
-            return;
-        }
+        let returns = self.play.returns_to_question();
         match self.play.take_back() {
             Ok(true) => {
                 self.player.pause();
                 self.past.deeds += 1;
+                if let Some((entry, search)) = self.past.question.take_if(|_| returns) {
+                    self.entry = entry;
+                    self.open_what_if();
+                    search.iter().for_each(|it| _ = self.start_named(it));
+                }
             }
             Ok(false) => self.restore(),
             Err(error) => self.notices.show(Notice::Run(Remark::NotActed(error))),

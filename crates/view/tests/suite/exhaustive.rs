@@ -271,14 +271,40 @@ fn a_no_points_out_the_writes_that_the_search_completes() {
 #[test]
 fn undo_returns_from_a_counterexample_to_its_question() {
     let mut store = open("raft-scenario 1\nservers 3\nrules off has-entries\n");
+    let crash = |number| Msg::Act(sim::ServerAct::Crash(server(number)).into());
     store.dispatch(Msg::Seek(Time::ms(400)));
-    let before = (store.timeline().record(), store.shared_link());
+    store.dispatch(crash(2));
+    let moment = |it: &Store| (it.timeline().record(), it.timeline().now(), it.scenario());
+    let before = moment(&store);
     search(&mut store, SearchMsg::Start(ANY), 1.0);
     store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
     store.dispatch(Msg::NextNote);
     (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
-    store.dispatch(Msg::Undo);
-    assert_eq!((store.timeline().current(), store.timeline().branches().len()), (BranchId(0), 2));
-    assert_eq!((store.timeline().record(), store.shared_link()), before);
-    assert_eq!(store.timeline().now(), Time::ms(400));
+    store.dispatch(crash(3));
+    let mut reloaded = open("raft-scenario 1\n");
+    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    for (mut store, searches_again) in [(store, true), (reloaded, false)] {
+        store.dispatch(Msg::Undo);
+        assert_ne!(store.timeline().current(), BranchId(0));
+        let effects = store.dispatch(Msg::Undo);
+        assert_eq!(store.timeline().current(), BranchId(0));
+        assert_eq!(moment(&store), before);
+        assert_eq!(
+            effects.iter().any(|it| matches!(it, Effect::Exhaustive(Some(_)))),
+            searches_again
+        );
+        store.dispatch(Msg::Undo);
+        assert!(store.timeline().branch().script().acts.is_empty());
+    }
+}
+
+#[test]
+fn a_violation_without_a_step_is_not_counted_in_steps() {
+    let mut store = open("servers=2&seed=1&rules.off=commits&at=192012us");
+    search(&mut store, SearchMsg::Start(ANY), 1.0);
+    let (word, rest) = safety(&mut store).verdict.expect("an answer");
+    assert!(word == "Yes" && rest.starts_with("once"), "{word} {rest}");
+    store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
+    (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
+    assert!(!store.timeline().world().broken().is_empty());
 }
