@@ -16,7 +16,7 @@ test('a link starts the search, and its counterexample plays', async (t) => {
     const page = await open(t, 'servers=3&manual=on&rules.off=up-to-date-log;search', viewport);
     await shows(page, 'in 12 steps');
     await click(page, 'Play it');
-    await shows(page, 'These 12 steps');
+    await shows(page, 'This is the shortest run');
   }
 });
 

@@ -1,12 +1,13 @@
 //! Labels that name several servers, such as `S2, S3`, `Servers 2 and 3` or `B-D`.
 
 use super::label::{NOUNS, Name, ROLES, is_among, is_number, tokens};
+use sim::InitialLogs;
 
 /// The servers that share a row.
 #[derive(Debug)]
 pub(super) struct Group {
     pub(super) names: Vec<Name>,
-    /// True if no number in the label can be a term, as the 3 in `S2, 3` can.
+    /// True if no number in the label can be a term, as in `S2, 3`, and no role another server, as in `Leader, A, B`.
     pub(super) is_clear: bool,
 }
 
@@ -21,7 +22,10 @@ enum Joint {
 impl Joint {
     fn of(text: &str) -> Option<Self> {
         let marks: String = text.chars().filter(|it| !" *`\"()".contains(*it)).collect();
-        let all = [(", / & + and ,and", Self::List), ("- – ~ .. ... … ,..., ,…, to", Self::Range)];
+        let all = [
+            (", / & + and ,and", Self::List),
+            ("- – ~ .. ... … ,..., ,…, to through", Self::Range),
+        ];
         let joint = all.into_iter().find(|it| is_among(&marks, it.0)).map(|it| it.1);
         // The second name in `S1 (S2)` is a remark.
         let is_balanced = text.matches('(').count() == text.matches(')').count();
@@ -33,7 +37,7 @@ impl Group {
     /// None unless the label names at least two servers, and has no other words than their roles.
     pub(super) fn of(text: &str) -> Option<Self> {
         let (all, mut rest) = (tokens(text), text);
-        let is_plural = is_among(all.first()?, "servers nodes peers replicas");
+        let is_plural = is_among(all.first()?, "servers nodes peers replicas followers");
         let (mut group, mut between) = (Self { names: Vec::new(), is_clear: true }, String::new());
         for (place, word) in all.iter().enumerate() {
             let gap;
@@ -46,6 +50,7 @@ impl Group {
                 [letter] if !precedes_number => Name::Letter(letter.to_ascii_lowercase()),
                 _ => {
                     let is_known = [NOUNS, ROLES].iter().any(|it| is_among(word, it));
+                    group.is_clear &= !is_among(word, ROLES) || between.ends_with('(');
                     between += if is_known || is_plural && place == 0 { "" } else { word };
                     continue;
                 }
@@ -70,7 +75,10 @@ impl Group {
             (None | Some(_), _) => return None,
         };
         match Joint::of(before)? {
-            Joint::Range if last < next => self.names.extend((last + 1..=next).map(of)),
+            Joint::Range if last < next => {
+                // A longer range is too large as well.
+                self.names.extend((last + 1..=next).take(InitialLogs::MOST_SERVERS).map(of));
+            }
             Joint::Space if !is_bare => self.names.push(name),
             Joint::List => self.names.push(name),
             Joint::Range | Joint::Space => return None,

@@ -20,6 +20,8 @@ pub(super) struct Line<'a> {
     pub(super) is_heading: bool,
     /// True if a colon follows its label.
     pub(super) has_colon: bool,
+    /// True if its list ends in a comma, or within a bracket.
+    pub(super) is_open: bool,
     pub(super) spacing: Option<Spacing>,
 }
 
@@ -42,11 +44,16 @@ fn count_numbers(text: &str) -> usize {
     words(text).filter(|it| is_number(it)).count()
 }
 
-/// True if a line is no Markdown rule, code fence or comment.
+/// True if a line is no Markdown rule, code fence, comment, or bracket around other lines.
 pub(super) fn has_contents(text: &str) -> bool {
     let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
     let is_rule = text.chars().all(|it| "-=:|+ \t`{}".contains(it)) && text.trim() != "-";
-    !(is_rule || text.starts_with("```") || text.starts_with("# ") && !text.contains('|'))
+    let is_all = |marks: &str| text.trim().chars().all(|it| marks.contains(it));
+    let is_bracket = is_all("[({ ") || text.contains([']', ')', '}']) && is_all("])},; ");
+    !(is_rule
+        || is_bracket
+        || text.starts_with("```")
+        || text.starts_with("# ") && !text.contains('|'))
 }
 
 /// A list, and the remark after its last term, such as `(crashed)` or `<- leader`. A remark has no number.
@@ -106,6 +113,13 @@ fn is_regular(list: &str) -> bool {
         && gaps.all(|it| it == first)
 }
 
+/// True if a list ends in a comma after its last term, or does not close its bracket.
+fn is_open(list: &str) -> bool {
+    let (terms, end) = list.split_at(list.trim_end_matches(|it: char| !it.is_ascii_digit()).len());
+    let is_closed = end.contains([']', ')', '}']);
+    !terms.is_empty() && !is_closed && (end.contains(',') || terms.contains(['[', '(', '{']))
+}
+
 impl<'a> Line<'a> {
     /// A line whose label and lists of terms are known.
     pub(super) fn new(number: usize, title: &'a str, lists: &[&'a str]) -> Self {
@@ -130,6 +144,7 @@ impl<'a> Line<'a> {
             is_clear: !is_hidden && lists.iter().all(|it| is_regular(it)),
             is_heading: false,
             has_colon: false,
+            is_open: false,
             spacing: None,
         }
     }
@@ -147,6 +162,7 @@ impl<'a> Line<'a> {
         let spacing = Spacing::of(number, whole.trim_end_matches(' '), list, terms);
         let mut line = Self { is_heading, spacing, ..Self::new(number, title.trim(), &[terms]) };
         line.has_colon = text[title.len()..].starts_with(':');
+        line.is_open = is_open(terms);
         line.is_clear &= !has_loose_mark(list);
         line.is_clear &= remark.is_empty() || Label::of(remark).name == Name::Role;
         line

@@ -41,9 +41,10 @@ pub(crate) fn read(text: &str) -> Pasted {
     if text.trim_start().starts_with(['[', '{']) && !text.trim().contains('\n') {
         text = text.replace("],", "]\n");
     }
-    let lines: Vec<_> = (1..).zip(text.lines()).filter(|it| has_contents(it.1)).collect();
+    let (lines, skipped): (Vec<_>, Vec<_>) =
+        (1..).zip(text.lines()).partition(|it| has_contents(it.1));
     let named = columns::rows(&lines).map(|it| Ok(vec![Reading { lines: it?, doubt: None }]));
-    match named.unwrap_or_else(|| unnamed(&lines)) {
+    match named.unwrap_or_else(|| unnamed(&lines, &skipped)) {
         Ok(readings) => choose(readings.into_iter().flat_map(Reading::ordered).flatten()),
         Err(error) => Pasted::Refused(error),
     }

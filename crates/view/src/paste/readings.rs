@@ -14,14 +14,22 @@ pub(super) struct Reading<'a> {
     pub(super) doubt: Option<usize>,
 }
 
-/// The readings of a table without named columns.
-pub(super) fn unnamed<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<Reading<'a>>, NoTable> {
-    let lines: Vec<Line<'_>> =
+/// The readings of a table without named columns. `skipped` are the lines without contents.
+pub(super) fn unnamed<'a>(
+    lines: &[(usize, &'a str)],
+    skipped: &[(usize, &str)],
+) -> Result<Vec<Reading<'a>>, NoTable> {
+    // A spreadsheet fills each row up with commas.
+    let commas = |text: &str| text.matches(',').count();
+    let is_filled = lines.iter().all(|it| 0 < commas(it.1) && commas(it.1) == commas(lines[0].1));
+    let mut lines: Vec<Line<'_>> =
         lines.iter().flat_map(|(number, text)| Line::of(*number, text).ungrouped()).collect();
+    lines.iter_mut().for_each(|it| it.is_open &= !is_filled);
     let first = lines.first().filter(|it| it.is_heading && it.label.name != Name::Missing);
     let stray = first.or(lines.iter().find(|it| is_variable(it.title)));
     stray.map_or(Ok(()), |it| Err(NoTable::Row(it.number)))?;
     let doubt = first_gap(&lines.iter().filter_map(|it| it.spacing).collect::<Vec<_>>());
+    let doubt = doubt.or(empty_row(&lines, skipped));
     // A title or a caption is no server.
     let is_title = |it: &&Line<'_>| it.label.name == Name::Unknown && !is_index_title(it.title);
     let untitled = Reading {
@@ -35,6 +43,17 @@ pub(super) fn unnamed<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<Reading<'a>>
     let with_variants =
         |it: Reading<'a>| [it.joined(), Some(it.clone()), it.numbered(), it.by_digits()];
     Ok(all.into_iter().flat_map(with_variants).flatten().collect())
+}
+
+/// The first skipped line that may be an empty log, in a table without labels.
+fn empty_row(lines: &[Line<'_>], skipped: &[(usize, &str)]) -> Option<usize> {
+    let (first, last) = (lines.first()?.number, lines.last()?.number);
+    let may_be_row = |(number, text): &&(usize, &str)| {
+        let is_border = text.contains("---") || text.contains("===");
+        let has_cells = text.contains(['|', '\t', '-']) || text.contains("{}");
+        !is_border && (has_cells || (first..last).contains(number))
+    };
+    skipped.iter().find(may_be_row).filter(|_| lines.iter().all(is_unlabelled)).map(|it| it.0)
 }
 
 fn is_index_title(title: &str) -> bool {
@@ -79,16 +98,21 @@ impl Reading<'_> {
         }
     }
 
-    /// The reading in which a line without a label continues the one before.
+    /// The reading in which a line without a label continues the one before, if that is open or labels are used.
     fn joined(&self) -> Option<Self> {
-        let mut lines = vec![self.lines.first().filter(|it| !is_unlabelled(it))?.clone()];
-        for line in &self.lines[1..] {
-            match lines.last_mut().filter(|_| is_unlabelled(line)) {
-                Some(last) => last.words.extend(&line.words),
+        let are_labelled = !is_unlabelled(self.lines.first()?);
+        let (mut lines, mut doubt) = (Vec::<Line<'_>>::new(), None);
+        for line in &self.lines {
+            match lines.last_mut().filter(|it| is_unlabelled(line) && (are_labelled || it.is_open))
+            {
+                Some(last) => {
+                    last.words.extend(&line.words);
+                    (last.is_open, doubt) = (line.is_open, doubt.or(Some(line.number)));
+                }
                 None => lines.push(line.clone()),
             }
         }
-        Some(Self { lines, doubt: Some(self.lines.iter().find(|it| is_unlabelled(it))?.number) })
+        doubt.map(|_| Self { lines, doubt })
     }
 
     /// The reading in which the first numbers count the servers, as in `Follower 2 1 1`.

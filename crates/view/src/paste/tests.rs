@@ -33,6 +33,8 @@ fn usual_spellings_give_the_same_table() {
         "raft-scenario 1\nservers 3\nlog S2 1 1\nlog S1 1 1 4",
         "S3:\nS1: 1 1 4\nS2: 1 1",
         "[[1, 1, 4], [1, 1], []]",
+        "[\n\t[1, 1, 4],\n\t[1, 1],\n\t[],\n];",
+        "[[1, 1, 4],\n [1, 1],\n []]",
         "0 1 2\n1 1 4\n1 1\n-",
         "S1：１，1，4\nS2：1、1\nS3：",
         "S1: T1 T1 T4 <- leader\nS2: t1 t1 (crashed)\nS3:",
@@ -278,6 +280,8 @@ fn servers_can_share_a_row() {
     for text in ["S1: 1 2\nS2-3: 1", "S1: 1 2\nS2,3: 1"] {
         assert_eq!(uncertain(text)[0], table(&[&[1, 2], &[1], &[1]]), "{text}");
     }
+    uncertain("Leader, A, B: 1 1\nC: 1");
+    assert_eq!(read("S1-S200: 1"), Pasted::Refused(NoTable::TooLarge));
     assert_eq!(uncertain("S1: 1\nS2, S3 (down)")[0], table(&[&[1], &[], &[]]));
     assert_eq!(read("S1 S2 S3\n1 1 1\n2 2"), Pasted::Refused(NoTable::Row(1)));
 }
@@ -294,5 +298,33 @@ fn a_ditto_mark_or_a_wrapped_label_is_no_empty_log() {
         "S1: 1\nS2\nS3: 1 1 2",
     ] {
         assert!(matches!(read(text), Pasted::Uncertain(_, Some(2))), "{text}");
+    }
+}
+
+#[test]
+fn an_open_bracket_or_a_last_comma_may_continue_on_the_next_line() {
+    for text in [
+        "[\n [\n  1,\n  1,\n  2\n ],\n [\n  1\n ]\n]",
+        "[1, 1,\n 2]\n[1]",
+        "[1 1\n2]\n[1]",
+        "1, 1,\n2\n1",
+        "(1 1\n2)\n(1)",
+    ] {
+        assert_eq!(uncertain(text)[0], table(&[&[1, 1, 2], &[1]]), "{text}");
+    }
+    for text in
+        ["1,1,2\n1,1,\n1,,", "[\n[1, 1, 2],\n[1, 1],\n[1]\n]", "A: 1, 1, 2,\nB: 1, 1,\nC: 1"]
+    {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1, 2], &[1, 1], &[1]])), "{text}");
+    }
+}
+
+#[test]
+fn a_line_without_terms_among_unlabelled_rows_may_be_an_empty_log() {
+    for text in ["1 1\n\n1", "{1,1}\n{}\n{1}", "1\t1\n\t\n1", "1 1\n--\n1", "| 1 | 1 |\n| | |"] {
+        assert!(matches!(read(text), Pasted::Uncertain(_, Some(2))), "{text}");
+    }
+    for text in ["\n```\n1 1\n1\n```\n\n", "+---+\n|1|1|\n+---+\n|1|\n+---+", "A: 1 1\n\nB: 1"] {
+        assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1], &[1]])), "{text}");
     }
 }
