@@ -4,6 +4,7 @@ use crate::{Outcome, interrupt};
 use explore::internal::{Answer, Bound, Bounds, Exhaustive, Report};
 use scenario::Language;
 use serde::Serialize;
+use sim::World;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
@@ -24,6 +25,8 @@ pub(crate) struct Summary {
     /// The bounds that were begun and have no answer.
     unfinished: Option<BTreeMap<&'static str, u8>>,
     assumptions: &'static str,
+    /// True if a disk had writes that the search completed first.
+    unfinished_writes: bool,
     seconds: f64,
 }
 
@@ -36,7 +39,7 @@ pub(crate) fn advance(search: &mut Exhaustive, seconds: u64) -> Outcome<Duration
 }
 
 impl Summary {
-    pub(crate) fn of(result: &Report, took: Duration) -> Self {
+    pub(crate) fn of(result: &Report, took: Duration, world: &World) -> Self {
         let named =
             |bounds: Bounds| Bound::ALL.into_iter().map(|it| (it.id(), bounds[it])).collect();
         let (answer, within) = match result.answer {
@@ -51,6 +54,7 @@ impl Summary {
             states: within.map(|it| it.1),
             unfinished: within.is_none_or(|it| it.0 != result.bounds).then(|| named(result.bounds)),
             assumptions: scenario::say!(Language::ENGLISH, "search-assumes"),
+            unfinished_writes: view::internal::exhaustive::is_writing(world),
             seconds: took.as_secs_f64(),
         }
     }

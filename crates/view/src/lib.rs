@@ -57,7 +57,9 @@ pub mod internal {
     pub use crate::state::exhaustive::SearchMsg;
     /// The answers of an exhaustive search, in words.
     pub mod exhaustive {
-        pub use crate::exhaustive::sentences::{bounds, grouped, hints, obstacle, rest, scope};
+        pub use crate::exhaustive::sentences::{
+            bounds, grouped, hints, is_writing, obstacle, rest, scope,
+        };
     }
     pub use crate::frame::manual_keys::manual_key;
     pub use crate::frame::pending::{Pending, PendingMessage};

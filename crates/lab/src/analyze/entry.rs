@@ -102,7 +102,7 @@ impl Search {
         let first = [view.question].into_iter().chain(verdict).chain(view.steps);
         Ok(Self {
             goal: if matches!(goal, Goal::Loss(_)) { "loss" } else { "election" },
-            summary: Summary::of(search.report(), took),
+            summary: Summary::of(search.report(), took, timeline.world()),
             sentences: first.chain(view.sentences).chain(view.rest).chain(assumes).collect(),
             link: run.and_then(|it| Playback::open(Opening::scenario(it)).playback.link().ok()),
         })

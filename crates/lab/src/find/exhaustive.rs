@@ -57,7 +57,7 @@ pub(super) fn find(
         })?;
     }
     if asked.json {
-        say(&report::json(&Summary::of(result, took)))?;
+        say(&report::json(&Summary::of(result, took, timeline.world())))?;
     }
     note!("{}", tally(result, timeline.world()));
     Ok(if matches!(result.answer, Answer::Found(_)) {

@@ -399,6 +399,16 @@ fn an_exhaustive_search_says_when_it_leaves_out_the_actions_of_a_run() {
 }
 
 #[test]
+fn the_json_of_an_exhaustive_search_points_out_unfinished_writes() {
+    let run = "raft-scenario 1\nservers 3\nmanual on\nstep disk S1 stalled\nstep timeout S1\n";
+    for (at, is_writing) in [("1ms", false), ("2ms", true)] {
+        let words = ["find", "--exhaustive", "-", "--json", "--bounds", "terms=0", "--at", at];
+        let told: serde_json::Value = serde_json::from_str(&lab(&words, run).1).expect("JSON");
+        assert_eq!(told["unfinished_writes"], is_writing);
+    }
+}
+
+#[test]
 fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
     let logs = "raft-scenario 1\nservers 3\nmanual on\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n";
     let ask = |entry: &str, rules: &str| {

@@ -63,13 +63,18 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
     Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
 }
 
+/// True if a disk has unfinished writes, which a search completes first.
+#[must_use]
+pub fn is_writing(world: &World) -> bool {
+    world.servers().iter().any(|it| 0 < it.disk().waiting())
+}
+
 /// The remarks on a "No": unfinished writes, the behaviour of servers without each disabled rule, and the setting
 /// that hides its effect.
 #[must_use]
 pub fn hints(world: &World, language: Language) -> Vec<String> {
     let settings = world.settings();
-    let is_writing = world.servers().iter().any(|it| 0 < it.disk().waiting());
-    let writes = is_writing.then(|| say!(language, "search-unfinished-writes").to_owned());
+    let writes = is_writing(world).then(|| say!(language, "search-unfinished-writes").to_owned());
     let hint = |rule: raft::Rule| {
         let instead = language.part("off", rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));

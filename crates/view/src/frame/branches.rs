@@ -38,7 +38,10 @@ impl BranchView {
                     let act = scenario::mark(act, language);
                     say!(language, "branch", number = number, clock = clock, act = act)
                 }
-                (None, None, _) | (None, _, None) => say!(language, "main-branch").to_owned(),
+                (None, Some((_, at, _)), None) => {
+                    say!(language, "branch-without-act", number = place + 1, clock = clock(at))
+                }
+                (None, None, _) => say!(language, "main-branch").to_owned(),
             },
             name: store.play.name_of(BranchId(place)).cloned().unwrap_or_default(),
             depth: depth(branch),

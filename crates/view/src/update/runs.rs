@@ -135,7 +135,8 @@ impl Store {
             Ok(true) => {
                 self.player.pause();
                 self.past.deeds += 1;
-                if let Some((entry, search)) = self.past.question.take_if(|_| returns) {
+                if returns {
+                    let (entry, search) = self.past.question.take().unwrap_or_default();
                     self.entry = entry;
                     self.open_what_if();
                     search.iter().for_each(|it| _ = self.start_named(it));

@@ -289,12 +289,15 @@ fn undo_returns_from_a_counterexample_to_its_question() {
         let effects = store.dispatch(Msg::Undo);
         assert_eq!(store.timeline().current(), BranchId(0));
         assert_eq!(moment(&store), before);
+        assert_eq!(safety(&mut store).goal, ANY);
         assert_eq!(
             effects.iter().any(|it| matches!(it, Effect::Exhaustive(Some(_)))),
             searches_again
         );
         store.dispatch(Msg::Undo);
         assert!(store.timeline().branch().script().acts.is_empty());
+        let branches = view::frame::Frame::of(&mut store).timeline.branches;
+        assert_eq!(branches.iter().filter(|it| it.label == "Original run").count(), 1);
     }
 }
 
