@@ -16,8 +16,17 @@ pub(crate) struct Past {
     pub(crate) left: Option<Replaced>,
     /// Grows with everything that a person does to the run.
     pub(crate) deeds: u64,
-    /// The selected entry and the word of the search whose answer was opened last.
-    pub(crate) question: Option<(Option<(NodeId, usize)>, Option<String>)>,
+    /// The question whose answer was opened last.
+    pub(crate) question: Question,
+}
+
+/// The contents of the What if panel.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Question {
+    /// The selected entry.
+    pub(crate) entry: Option<(NodeId, usize)>,
+    /// The word that starts its search.
+    pub(crate) search: Option<String>,
 }
 
 /// A run that another took the place of.

@@ -3,7 +3,7 @@
 use crate::state::choice::{Tab, Tool};
 use crate::state::editor::Editor;
 use crate::state::notice::Notice;
-use crate::state::past::{Past, Replaced};
+use crate::state::past::{Past, Question, Replaced};
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
@@ -29,7 +29,7 @@ impl Store {
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     #[inline(never)]
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
-        self.past.question = Some((self.entry, self.search_word()));
+        self.past.question = Question { entry: self.entry, search: self.search_word() };
         if !self.play.branch_to(&scenario) {
             return self.open_run(Opening::scenario(scenario));
         }
@@ -136,7 +136,7 @@ impl Store {
                 self.player.pause();
                 self.past.deeds += 1;
                 if returns {
-                    let (entry, search) = self.past.question.take().unwrap_or_default();
+                    let Question { entry, search } = core::mem::take(&mut self.past.question);
                     self.entry = entry;
                     self.open_what_if();
                     search.iter().for_each(|it| _ = self.start_named(it));

@@ -296,7 +296,7 @@ fn undo_returns_from_a_counterexample_to_its_question() {
         );
         store.dispatch(Msg::Undo);
         assert!(store.timeline().branch().script().acts.is_empty());
-        let branches = view::frame::Frame::of(&mut store).timeline.branches;
+        let branches = view::frame::Frame::of(&store).timeline.branches;
         assert_eq!(branches.iter().filter(|it| it.label == "Original run").count(), 1);
     }
 }
