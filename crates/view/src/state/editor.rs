@@ -11,7 +11,7 @@ pub enum Edit {
     Open,
     /// Open it with the run's initial logs.
     OpenInitial,
-    /// Close it, or the answer about an entry.
+    /// Close the field for pasting, or else the editor or the answer about an entry.
     Close,
     /// A key, by its name in the browser.
     Key(String),

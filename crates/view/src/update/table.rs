@@ -21,6 +21,9 @@ impl Store {
                 self.seek(sim::Time::ZERO);
                 self.open_editor();
             }
+            (Edit::Close, Some(editor)) if editor.text.is_some() => {
+                (editor.text, editor.pasted) = (None, None)
+            }
             (Edit::Close, _) => {
                 (self.editor, self.entry, self.searches.is_open) = (None, None, false);
                 self.searches.running = None;

@@ -175,3 +175,14 @@ fn the_ring_shows_the_election_that_makes_a_table_impossible() {
         assert_eq!(shown(logs), (None, Default::default()), "{logs}");
     }
 }
+
+#[test]
+fn cancel_in_the_field_for_pasting_returns_to_the_table() {
+    let mut store = open("servers=3;edit");
+    for it in [Edit::Key("4".into()), Edit::Type(Some("S1".into())), Edit::Close] {
+        edit(&mut store, it);
+    }
+    assert_eq!((editor(&mut store).text, logs(&mut store)), (None, vec![vec![4], vec![], vec![]]));
+    edit(&mut store, Edit::Close);
+    assert!(Page::of(&mut store, false).editor.is_none());
+}
