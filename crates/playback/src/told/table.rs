@@ -94,7 +94,7 @@ pub fn failed_election(
     let (all, voters) = (logs.servers(), before.voters(candidate));
     let is_copy = |id: &NodeId| *id != candidate && logs.of(*id) != before.of(*id);
     let copies: NodeSet = all.iter().filter(is_copy).collect();
-    let copied = (true, names(copies, " "), say!(language, "elect-copy"));
+    let copied = (true, copies.to_string(), say!(language, "elect-copy"));
     let others = votes_of(all.without(copies), &before, candidate, language);
     Some(FailedElection {
         candidate,
@@ -106,14 +106,10 @@ pub fn failed_election(
             server = candidate,
             count = voters.len(),
             all = all.len(),
-            servers = names(all.without(voters), ", ")
+            servers = all.without(voters).to_string().replace(' ', ", ")
         ),
         votes: Some(copied).filter(|_| !copies.is_empty()).into_iter().chain(others).collect(),
     })
-}
-
-fn names(servers: NodeSet, separator: &str) -> String {
-    servers.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(separator)
 }
 
 /// The reason why the logs alone do not answer.
@@ -172,7 +168,7 @@ fn votes_of(
             Vote::Longer => (false, key!("elect-longer")),
             Vote::HigherTerm => (false, key!("elect-higher")),
         };
-        (!voters.is_empty()).then(|| (is_granted, names(voters, " "), language.say(line)))
+        (!voters.is_empty()).then(|| (is_granted, voters.to_string(), language.say(line)))
     };
     Vote::ALL.into_iter().filter_map(group).collect()
 }

@@ -19,12 +19,14 @@ pub(super) fn unnamed<'a>(
     lines: &[(usize, &'a str)],
     skipped: &[(usize, &str)],
 ) -> Result<Vec<Reading<'a>>, NoTable> {
-    // A spreadsheet fills each row up with commas.
+    // A spreadsheet pads its rows with commas, and writes neither brackets nor spaces.
     let commas = |text: &str| text.matches(',').count();
-    let is_filled = lines.iter().all(|it| 0 < commas(it.1) && commas(it.1) == commas(lines[0].1));
+    let is_csv = lines.iter().all(|(_, text)| {
+        commas(text) == commas(lines[0].1) && !text.trim().contains([' ', '[', '(', '{'])
+    });
     let mut lines: Vec<Line<'_>> =
         lines.iter().flat_map(|(number, text)| Line::of(*number, text).ungrouped()).collect();
-    lines.iter_mut().for_each(|it| it.is_open &= !is_filled);
+    lines.iter_mut().for_each(|it| it.is_open &= !is_csv);
     let first = lines.first().filter(|it| it.is_heading && it.label.name != Name::Missing);
     let stray = first.or(lines.iter().find(|it| is_variable(it.title)));
     stray.map_or(Ok(()), |it| Err(NoTable::Row(it.number)))?;

@@ -312,6 +312,10 @@ fn an_open_bracket_or_a_last_comma_may_continue_on_the_next_line() {
     ] {
         assert_eq!(uncertain(text)[0], table(&[&[1, 1, 2], &[1]]), "{text}");
     }
+    // Each line has as many commas as the others, as in a spreadsheet.
+    for text in ["[1,1,\n2,2,3]\n[1,1,2]", "1, 1,\n2, 2, 3\n1, 1, 2"] {
+        assert_eq!(uncertain(text)[0], table(&[&[1, 1, 2, 2, 3], &[1, 1, 2]]), "{text}");
+    }
     for text in
         ["1,1,2\n1,1,\n1,,", "[\n[1, 1, 2],\n[1, 1],\n[1]\n]", "A: 1, 1, 2,\nB: 1, 1,\nC: 1"]
     {
