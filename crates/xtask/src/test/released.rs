@@ -56,11 +56,21 @@ fn unpacked(commit: &str, folder: &Path) -> Outcome<Tree> {
 fn compile(mut tests: Tree, mut today: Tree, folder: &Path) -> Outcome {
     let is_test =
         |place: &Path| place.components().nth(2).is_some_and(|it| it.as_os_str() == "tests");
-    // One test includes the release's English texts.
-    tests.keep(|place| is_test(place) || place.ends_with("languages/en.txt"));
+    tests.keep(is_test);
+    omit_internal(&mut tests);
     today.keep(|place| !is_test(place) || place.starts_with("web"));
     today.take_over(tests);
     run::succeed(&mut cargo_in_copy(&today, folder, &["check", "--test", "*"])?)
+}
+
+/// Empties the test files that use `internal` items, which may change, and the files that import those.
+fn omit_internal(tests: &mut Tree) {
+    let mut marks = vec!["::internal".to_owned()];
+    while let Some(mark) = marks.pop() {
+        let emptied = tests.empty_sources_with(&mark);
+        let modules = emptied.iter().filter_map(|place| place.file_stem()?.to_str());
+        marks.extend(modules.map(|module| format!("crate::{module}::")));
+    }
 }
 
 /// Writes rustdoc's JSON for each library into `output`.
