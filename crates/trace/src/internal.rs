@@ -104,7 +104,12 @@ impl Details for Trace {
         };
         let first = text.trim_start_matches(['[', ' ']).split([' ', ']']).next();
         let leading = first.filter(|_| Written::at_start(text).is_some());
-        let is_plain = !date.is_empty() && !date.contains(['"', '{', '=']);
+        // In JSON, the word that has the time may begin with the last word of a message.
+        if let Some(field) = text.contains("{\"").then(field).flatten() {
+            return Some(field);
+        }
+        let is_plain =
+            date.contains(|it: char| it.is_ascii_digit()) && !date.contains(['"', '{', '=']);
         // glog puts the number of a thread behind the time.
         let has_thread = date.starts_with(['I', 'W', 'E', 'D'])
             && date[1..].starts_with(|it: char| it.is_ascii_digit());

@@ -284,7 +284,7 @@ impl Growing {
         growing
     }
 
-    /// Appends an event, unless it names a new server, is out of order or has a falling term.
+    /// Appends an event, unless it names a new server, is out of order or may start another run.
     fn append(&mut self, trace: &mut Trace, context: Context<'_>, event: Event) -> Option<()> {
         let report = &context.reader.reports[event.place as usize];
         let roster = &self.builder.roster;
@@ -297,7 +297,9 @@ impl Growing {
         let (time, end) = (event.time - ahead - self.start, trace.end().0 as i64);
         let is_new = report.server.is_some() && id.is_none()
             || report.vote.flatten().is_some_and(|it| !roster.knows(it));
-        if !is_known || is_new || id.is_some() && falls || time < end - LAG {
+        let may_start_run = runs::is_election(&report)
+            && report.own_term().is_some_and(|term| term <= runs::first_term(&report));
+        if !is_known || is_new || may_start_run || id.is_some() && falls || time < end - LAG {
             return None;
         }
         let event = Event { time: time.max(end), server: report.server, ..event };

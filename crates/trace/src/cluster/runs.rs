@@ -3,11 +3,14 @@
 //! A new run and a server that lost its disk look alike: a term starts again. It is a new run only if no
 //! server continues with its old term. Where the evidence is weak, the log is not split, and a violation
 //! across that place becomes a warning.
+//!
+//! A run that ended in its first term has no term that could fall. It is over once all its servers have restarted and
+//! that term is won again.
 
 use crate::cluster::event::Event;
 use crate::format::symptom::Symptom;
 use crate::line::names::Slot;
-use crate::line::report::{Origin, Report};
+use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
 use sim::{Sorted, Standing};
@@ -33,6 +36,34 @@ struct Run {
     leaders: Vec<(Term, Slot)>,
     /// True if a truncation or a deletion came after the last line with a term.
     is_reset: bool,
+    /// The servers that may have restarted since their last line with a term.
+    restarts: Sorted<Slot, Restart>,
+}
+
+/// The evidence that a server has restarted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Restart {
+    /// A line that makes it a follower, without a term.
+    Possible,
+    /// A line that reports the start.
+    Stated,
+}
+
+impl Restart {
+    fn of(report: &Report) -> Option<Self> {
+        let is_stated = report.starts || report.symptom == Some(Symptom::Start);
+        let is_possible =
+            report.standing == Some(Standing::Follower) && report.own_term().is_none();
+        is_stated.then_some(Self::Stated).or(is_possible.then_some(Self::Possible))
+    }
+
+    /// Notes the evidence in a line of this server.
+    fn note(all: &mut Sorted<Slot, Self>, server: Slot, report: &Report) {
+        if let Some(new) = Self::of(report) {
+            let known = all.entry(server, || new);
+            *known = new.max(*known);
+        }
+    }
 }
 
 /// The events after a possible boundary.
@@ -46,6 +77,8 @@ struct Future {
     leads_again: bool,
     /// True if that term had another leader.
     has_rival: bool,
+    /// The servers that may have restarted before their next line with a term.
+    restarts: Sorted<Slot, Restart>,
 }
 
 /// Marks the weak boundaries, and returns the position at which each run after the first starts.
@@ -55,19 +88,34 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
     for place in 0..events.len() {
         let report = &reports[events[place].place as usize];
         run.is_reset |= report.follows_reset || report.symptom == Some(Symptom::Deleted);
-        let Some((server, term)) = events[place].server.zip(report.own_term()) else { continue };
+        let Some(server) = events[place].server else { continue };
+        if Term(0) < run.top {
+            Restart::note(&mut run.restarts, server, report);
+        }
+        let Some(term) = report.own_term() else { continue };
         let is_reset = core::mem::take(&mut run.is_reset);
         let is_lower = term < run.top && run.last.get(&server) != Some(&term);
-        if term <= first_term(report) && Term(0) < run.top && (is_lower || is_reset) {
+        let follows_restart = run.restarts.values().next().is_some() && is_election(report);
+        if term <= first_term(report)
+            && Term(0) < run.top
+            && (is_lower || is_reset || follows_restart)
+        {
             let ahead = &events[place..events.len().min(place + AHEAD.min(budget))];
             if let Some(future) = run.future(ahead, reports, &mut budget) {
                 let start =
                     start_of(events, place, reports).max(starts.last().map_or(1, |it| it + 1));
                 let pause = events[start].time - events[start - 1].time;
-                if run.ends(&future, term, pause, is_reset) {
+                let (all, stated) =
+                    (run.last.values().count(), run.restarted(&future, Restart::Stated));
+                let is_rerun = future.leads_again && stated == all;
+                if is_rerun || (is_lower || is_reset) && run.ends(&future, term, pause, is_reset) {
                     starts.push(start);
                     run = Run::default();
-                } else {
+                } else if 2 <= stated && all < 2 * stated
+                    || PAUSE <= pause && run.restarted(&future, Restart::Possible) == all
+                {
+                    events[place].is_boundary = true;
+                } else if is_lower || is_reset {
                     // One server that goes back at once, without starting an election, is a fault.
                     let is_fault = term != Term(0) && pause < PAUSE && !future.leads_again;
                     events[place].is_boundary = !is_fault;
@@ -79,15 +127,26 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
     starts
 }
 
-/// Returns the first event of a run whose first term is at `place`: the one after the longest pause among
-/// the preceding events without a term.
+/// True if the line is about a candidacy, a vote or a victory.
+pub(crate) fn is_election(report: &Report) -> bool {
+    let campaigns = matches!(report.standing, Some(Standing::Candidate | Standing::Leader));
+    report.basis == Basis::Asks
+        || report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some())
+}
+
+/// Returns the first event of a run whose first term is at `place`. Among the preceding events without a term, it is
+/// the first of the servers' last starts, or else the one after the longest pause.
 fn start_of(events: &[Event], place: usize, reports: &[Report]) -> usize {
     let has_no_term = |at: &usize| reports[events[*at].place as usize].own_term().is_none();
     let first =
         (place.saturating_sub(AHEAD / 10).max(1)..place).rev().take_while(has_no_term).last();
-    (first.unwrap_or(place)..=place)
-        .max_by_key(|at| events[*at].time - events[at - 1].time)
-        .unwrap_or(place)
+    let (range, mut seen) = (first.unwrap_or(place)..=place, Sorted::default());
+    let is_start =
+        |at: &usize| Restart::of(&reports[events[*at].place as usize]) == Some(Restart::Stated);
+    let starts = range.clone().rev().filter(is_start);
+    let start = starts.take_while(|at| seen.insert(events[*at].server, ()).is_none()).last();
+    let paused = range.max_by_key(|at| events[*at].time - events[at - 1].time);
+    start.into_iter().chain(paused).min().unwrap_or(place)
 }
 
 impl Run {
@@ -97,6 +156,9 @@ impl Run {
         let last = self.last.entry(server, || term);
         *last = if term == Term(0) { *last } else { term };
         self.top = self.top.max(term);
+        if Term(0) < term && Restart::of(report).is_none() {
+            self.restarts.remove(&server);
+        }
         let is_new = self.leaders.len() < MOST_LEADERS && !self.leaders.contains(&(term, server));
         if report.standing == Some(Standing::Leader) && is_new {
             self.leaders.push((term, server));
@@ -105,12 +167,16 @@ impl Run {
 
     /// Examines the next events. Returns none if a server continues this run.
     fn future(&self, events: &[Event], reports: &[Report], budget: &mut usize) -> Option<Future> {
-        let mut future = Future::default();
+        let mut future = Future { restarts: self.restarts.clone(), ..Future::default() };
         let (mut seen, mut blank): (Sorted<Slot, ()>, Sorted<Slot, ()>) = Default::default();
         for event in events {
             *budget -= 1;
             let report = &reports[event.place as usize];
-            let Some((server, term)) = event.server.zip(report.own_term()) else { continue };
+            let Some(server) = event.server else { continue };
+            if seen.get(&server).is_none() && !future.leads_again {
+                Restart::note(&mut future.restarts, server, report);
+            }
+            let Some(term) = report.own_term() else { continue };
             if term == Term(0) {
                 future.blank += usize::from(blank.insert(server, ()).is_none());
                 continue;
@@ -122,13 +188,21 @@ impl Run {
             if let Some(last) = self.last.get(&server).filter(|_| seen.insert(server, ()).is_none())
             {
                 // A server that was silent in the first terms of a new run may appear with a high one.
-                if *last <= term && first_term(report) < term && future.fallen < 2 {
+                let is_new =
+                    self.top <= first_term(report) && future.restarts.get(&server).is_some();
+                if *last <= term && first_term(report) < term && future.fallen < 2 && !is_new {
                     return None;
                 }
                 future.fallen += usize::from(term < *last);
             }
         }
         Some(future)
+    }
+
+    /// The number of this run's servers with at least this evidence of a restart.
+    fn restarted(&self, future: &Future, least: Restart) -> usize {
+        let all = self.last.iter().filter_map(|(server, _)| future.restarts.get(server));
+        all.filter(|it| least <= **it).count()
     }
 
     /// True if the evidence suffices to start a new run with this term.

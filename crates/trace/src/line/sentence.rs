@@ -195,9 +195,12 @@ impl Reader {
         let fields = values.clone();
         (values.origin, values.is_loose) = (Origin::General, event.is_loose);
         let own_term = values.get(Field::Term).filter(|_| values.is_structured);
-        values.symptom = event.stops.then_some(Symptom::Stop);
+        values.symptom =
+            event.stops.then_some(Symptom::Stop).or(event.starts.then_some(Symptom::Start));
         let basis = match event {
-            Event { stops: true, .. } => Basis::Mention,
+            Event { stops: true, .. } | Event { starts: true, standing: None, .. } => {
+                Basis::Mention
+            }
             Event { asks: true, .. } => Basis::Asks,
             Event { begins: true, .. } => Basis::Begins,
             Event { is_state: true, .. } => Basis::Description,
@@ -218,11 +221,13 @@ impl Reader {
         }
         let says = values.says(&OF_SENTENCES) || values.leader.is_some();
         let begins = matches!(basis, Basis::Asks | Basis::Begins) && values.says(&[Field::Term]);
-        // Anything can crash, so only a server that has reported its state counts.
-        let stopped = event.subject.filter(|_| event.stops).map(|name| self.names.slot(name));
-        let stops = stopped
-            .is_some_and(|it| self.last.get(it.place()).is_some_and(|(role, _)| role.is_some()));
-        if !says && !begins && !stops {
+        // Anything can crash or start, so only a server that has reported its state counts.
+        let process =
+            event.subject.filter(|_| values.symptom.is_some()).map(|it| self.names.slot(it));
+        let known = process.and_then(|it| self.last.get(it.place()));
+        let is_known = known
+            .is_some_and(|(role, term)| role.is_some() || event.starts && term.term().is_some());
+        if !says && !begins && !is_known {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut values, &fields);

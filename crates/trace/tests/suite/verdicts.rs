@@ -662,3 +662,64 @@ fn a_leader_that_stays_in_office_was_missed_by_one_server_only() {
     let trace = merged(&["12:00:00 a1 became leader at term 3\n", follower]);
     assert!(trace.outages().last().is_some_and(|it| it.is_partial && it.end.is_some()));
 }
+
+/// Three servers that start with these lines, and an election in term 1.
+fn first_election(second: u8, start: &str, leader: u8) -> String {
+    let line = |second: u8, text: &str| format!("2031-07-07 15:00:{second:02},100 {text}\n");
+    let starts: String =
+        (0..3).map(|it| line(second, &start.replace('#', &it.to_string()))).collect();
+    starts
+        + &line(second + 2, &format!("[INFO] Node-{leader}: Starting election for term 1"))
+        + &line(second + 2, &format!("[INFO] Node-2: Voted for Node-{leader} in term 1"))
+        + &line(second + 2, &format!("[INFO] Node-{leader}: Became the leader for term 1"))
+}
+
+#[test]
+fn a_cluster_that_is_started_again_in_its_first_term_is_another_run() {
+    for start in [
+        "[INFO] Node-#: Server started as Follower",
+        "[INFO] Node-#: initialized as follower in term 0",
+        "[INFO] Starting Node-# on port 800#",
+        "[INFO] Node-#: listening on 127.0.0.1:800#",
+    ] {
+        for leader in [0, 1] {
+            let log = first_election(0, start, 0) + &first_election(3, start, leader);
+            assert_eq!(verdicts(&[("a.log", &log)], &[]), ["", ""], "{log}");
+            let as_one = verdicts(&[("a.log", &log)], &[Assumption::OneRun]).concat();
+            assert!(leader == 0 || as_one.contains("election-safety"), "{log}");
+        }
+    }
+}
+
+#[test]
+fn a_second_leader_is_a_violation_unless_most_servers_may_have_restarted() {
+    for (between, expected) in [
+        ("[INFO] Node-#: started heartbeat timer", ""),
+        ("[INFO] Node-#: cache initialized", ""),
+        ("[INFO] Node-2: Server started as Follower", ""),
+        ("[INFO] Node-#: became follower", " if one-run"),
+    ] {
+        let log = first_election(0, "[INFO] Node-#: Server started as Follower", 0)
+            + &first_election(9, between, 1);
+        let all = verdicts(&[("a.log", &log)], &[]);
+        let last = all.concat().rsplit_once("election-safety").map(|it| it.1.to_owned());
+        assert!(
+            all.len() == 1 && last.is_some_and(|it| it.ends_with(&format!("]{expected}"))),
+            "{between}: {all:?}"
+        );
+    }
+}
+
+#[test]
+fn the_time_of_a_json_line_is_its_field_and_no_word_of_its_message() {
+    for message in
+        ["election won", "entering leader state", "election won at 09:00:00", "election won 2"]
+    {
+        let log = format!(
+            r#"{{"@level":"info","@message":"{message}","@module":"raft","@timestamp":"2031-05-06T08:10:01.768350Z","term":7}}"#
+        );
+        let trace = merged(&[&log]);
+        let line = trace.moment(1).expect("a record").line;
+        assert_eq!(trace.timestamp(line), Some("2031-05-06T08:10:01.768350Z"), "{message}");
+    }
+}

@@ -3,6 +3,7 @@
 //! Formats of known programs stand in [`crate::format`]. This reader is for all others. It accepts only
 //! sentences that say that something happened, and tells a server's own words from those about others.
 
+mod lifecycle;
 mod names;
 mod vocabulary;
 
@@ -43,6 +44,8 @@ pub(crate) struct Event<'a> {
     pub(crate) begins: bool,
     /// True if the server crashed or was killed.
     pub(crate) stops: bool,
+    /// True if the server's process has started.
+    pub(crate) starts: bool,
 }
 
 impl<'a> Event<'a> {
@@ -89,8 +92,19 @@ const TELLING: [&[u8]; 30] = [
     b"c][",
     b"f][",
 ];
-/// The same for a server that is down.
-const DOWN: [&[u8]; 6] = [b"closing etcd", b"down", b"died", b"crash", b"kill", b"stop"];
+/// The same for a server that stops or starts.
+const LIFECYCLE: [&[u8]; 10] = [
+    b"closing etcd",
+    b"down",
+    b"died",
+    b"crash",
+    b"kill",
+    b"stop",
+    b"start",
+    b"initiali",
+    b"boot",
+    b"listening",
+];
 
 /// True if a line can tell an event, for a quick look.
 pub(crate) fn may_tell(line: &str) -> bool {
@@ -106,9 +120,9 @@ pub(crate) fn may_tell(line: &str) -> bool {
     };
     (0..bytes.len()).any(|at| match bytes[at] | 0x20 {
         b'l' | b'f' | b'c' | b'v' | b'e' | b'p' | b'g' | b't' | b'd' | b'k' | b's' | b'y'
-        | b'n' | b'[' | b'{' => {
+        | b'n' | b'i' | b'b' | b'[' | b'{' => {
             (TELLING.iter().any(|word| begins(at, word))
-                || DOWN.iter().any(|word| begins(at, word)))
+                || LIFECYCLE.iter().any(|word| begins(at, word)))
                 && is_word(at)
         }
         _ => false,
@@ -205,6 +219,9 @@ impl<'a> Print<'a> {
         }
         if let Some(name) = self.stopped() {
             return Some(Event { subject: Some(self.text(name)), stops: true, ..Event::default() });
+        }
+        if let Some(event) = self.start() {
+            return Some(event);
         }
         let is_before_vote = self.words.iter().any(|word| is_of_prevote(word.text));
         let roles: Vec<Told> = (0..self.words.len()).filter_map(|place| self.role(place)).collect();
@@ -430,26 +447,6 @@ impl<'a> Print<'a> {
         };
         let verb = (vote.saturating_sub(6)..vote).find(verb)?;
         (!self.is_denied(verb)).then_some(verb)
-    }
-
-    /// The place of the only server in a line that ends with `S1 crashed`, `S1 was killed` or `killing S1`.
-    fn stopped(&self) -> Option<usize> {
-        let last = self.words.len().checked_sub(1)?;
-        let name = (0..=last).rev().find(|place| self.is_name(*place))?;
-        // The sentence starts before `node 1` and `leader S1`.
-        let is_noun = |place: &usize| self.is(*place, SERVERS) || self.is(*place, "leader");
-        let before = (0..name).rev().find(|place| !is_noun(place));
-        let is_said = if name == last {
-            before.is_some_and(|verb| self.is(verb, "killing killed crashing"))
-        } else {
-            self.is(last, "crashed crashes died killed stopped")
-                && (name + 1..last).all(|place| self.is(place, "has was been"))
-                && before.is_none_or(|word| {
-                    !self.gap(word + 1).trim().is_empty() || self.is(word, vocabulary::LEVELS)
-                })
-        };
-        let is_only = !(0..name).any(|it| self.is_name(it) && self.text(it) != self.text(name));
-        (is_said && is_only && !self.is_denied(name)).then_some(name)
     }
 
     /// The place at which an election begins.

@@ -1,0 +1,69 @@
+//! Sentences about a server's process: `S1 crashed`, `node 2 started as follower`.
+
+use super::vocabulary::{LEVELS, SERVERS};
+use super::{Event, Print};
+use sim::Standing;
+
+/// The verbs of a start.
+const STARTS: &str =
+    "started starting initialized initialised initializing initialising booted booting listening";
+/// The words that may follow such a verb and its server.
+const AFTER_START: &str = "as in on at with up successfully state role";
+/// The other things that a server starts.
+const NOT_PROCESS: &str = "election elections leader candidate timer timeout heartbeat heartbeats index entry entries \
+    command snapshot replication vote votes";
+
+impl<'a> Print<'a> {
+    /// The place of the only server in a line that ends with `S1 crashed`, `S1 was killed` or `killing S1`.
+    pub(super) fn stopped(&self) -> Option<usize> {
+        let last = self.words.len().checked_sub(1)?;
+        let name = (0..=last).rev().find(|place| self.is_name(*place))?;
+        // The sentence starts before `node 1` and `leader S1`.
+        let is_noun = |place: &usize| self.is(*place, SERVERS) || self.is(*place, "leader");
+        let before = (0..name).rev().find(|place| !is_noun(place));
+        let is_said = if name == last {
+            before.is_some_and(|verb| self.is(verb, "killing killed crashing"))
+        } else {
+            self.is(last, "crashed crashes died killed stopped")
+                && (name + 1..last).all(|place| self.is(place, "has was been"))
+                && before.is_none_or(|word| {
+                    !self.gap(word + 1).trim().is_empty() || self.is(word, LEVELS)
+                })
+        };
+        let is_only = !(0..name).any(|it| self.is_name(it) && self.text(it) != self.text(name));
+        (is_said && is_only && !self.is_denied(name)).then_some(name)
+    }
+
+    /// The event of `S1 started as follower`, `starting node 1 on port 8001` or `[S1] server initialized`.
+    pub(super) fn start(&self) -> Option<Event<'a>> {
+        let count = self.words.len();
+        let verb = (0..count).find(|place| self.is(*place, STARTS))?;
+        let is_server = |place: usize| {
+            self.is_name(place) || self.is(place, SERVERS) || self.is_number_of(place)
+        };
+        // `cache initialized` and `starting compaction` are about a part of the server.
+        let has_subject = verb == 0
+            || !self.gap(verb).trim().is_empty()
+            || is_server(verb - 1)
+            || self.is(verb - 1, LEVELS);
+        let rest = (verb + 1..count).find(|place| !is_server(*place));
+        let is_whole =
+            rest.is_none_or(|it| self.is(it, AFTER_START) || !self.gap(it).trim().is_empty());
+        if !has_subject || !is_whole || self.is_denied(verb) || self.has(0..count, NOT_PROCESS) {
+            return None;
+        }
+        let object = (verb + 1..rest.unwrap_or(count)).find(|it| !self.is(*it, SERVERS));
+        let mut event = self.about(verb, verb);
+        if let Some(name) = object.filter(|_| event.subject.is_none() || event.is_word) {
+            (event.subject, event.is_word) = (Some(self.text(name)), false);
+        }
+        // Only with its role is the term certain to be the server's own.
+        let is_follower = self.has(verb..count, "follower");
+        (is_follower || event.subject.is_some()).then_some(Event {
+            starts: true,
+            standing: is_follower.then_some(Standing::Follower),
+            term: event.term.filter(|_| is_follower),
+            ..event
+        })
+    }
+}
