@@ -9,18 +9,35 @@ permissions:
   contents: write
 
 jobs:
-  release:
+  build:
     runs-on: ubuntu-latest
+    # A program linked on the runner itself needs glibc 2.39, which Debian 12 and RHEL 9 lack.
+    container: rust:1-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           # The compatibility check needs the previous release.
           fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - run: cargo install --locked cargo-deny && cargo fetch
+      - run: cargo install --locked cargo-deny --version 0.22.3 && cargo fetch
       - run: .ci/run --strict
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag target/package/*.tgz target/package/*.tar.gz
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: |
+            target/package/*.tgz
+            target/package/*.tar.gz
+
+  release:
+    needs: build
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: packages
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag ./*.tgz ./*.tar.gz
         env:
           GH_TOKEN: ${{ github.token }}

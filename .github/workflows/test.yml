@@ -19,5 +19,5 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - run: cargo install --locked cargo-deny && cargo fetch
+      - run: cargo install --locked cargo-deny --version 0.22.3 && cargo fetch
       - run: .ci/run --strict

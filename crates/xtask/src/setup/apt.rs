@@ -8,10 +8,19 @@ use std::process::Command;
 
 /// Installs these packages, which make up `what`.
 pub(super) fn install(what: &str, packages: &[&str]) -> Outcome {
+    install_if(what, packages, || Ok(()))
+}
+
+/// Installs these packages if `check` accepts the updated package lists.
+pub(super) fn install_if(
+    what: &str,
+    packages: &[&str],
+    check: impl FnOnce() -> Outcome,
+) -> Outcome {
     if path::find_any(&["apt-get"]).is_none() {
         return Err(format!("{what} was not installed: there is no apt-get here"));
     }
-    if !is_root() && run::answer(run::program("sudo").args(["-n", "true"])).is_err() {
+    if !is_available() {
         return Err(format!(
             "{what} was not installed: apt-get needs root or a sudo that asks not"
         ));
@@ -19,6 +28,7 @@ pub(super) fn install(what: &str, packages: &[&str]) -> Outcome {
     may_fetch(what, &format!("apt-get install {}", packages.join(" ")))?;
     // A list that is out of date names packages that are no longer there.
     run::answer(apt_get().args(["-qq", "update"]))?;
+    check()?;
     run::answer(
         apt_get().args(["-qq", "install", "-y", "--no-install-recommends"]).args(packages),
     )?;
@@ -45,6 +55,12 @@ pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
     let archive = archive.ok_or(format!("apt-get downloaded no {package}"))?;
     run::answer(run::program("dpkg-deb").arg("-x").args([archive.as_path(), into]))?;
     fs::remove_file(&archive).map_err(|why| format!("{}: {why}", archive.display()))
+}
+
+/// True if packages can be installed without a password.
+pub(super) fn is_available() -> bool {
+    path::find_any(&["apt-get"]).is_some()
+        && (is_root() || run::answer(run::program("sudo").args(["-n", "true"])).is_ok())
 }
 
 fn apt_get() -> Command {

@@ -47,10 +47,7 @@ pub(crate) fn trunk() -> Outcome<PathBuf> {
 
 /// The folder with `mdbook`, built without its server and search.
 pub(crate) fn mdbook() -> Outcome<PathBuf> {
-    let archive = platform().map(|(arch, portable, _)| {
-        let base = "https://github.com/rust-lang/mdBook/releases/download";
-        format!("{base}/v{MDBOOK}/mdbook-v{MDBOOK}-{arch}-{portable}.tar.gz")
-    });
+    let archive = platform().map(|(arch, portable, _)| mdbook_archive(arch, portable));
     CargoTool {
         program: "mdbook",
         package: "mdbook",
@@ -61,6 +58,12 @@ pub(crate) fn mdbook() -> Outcome<PathBuf> {
         conda: None,
     }
     .ensure()
+}
+
+/// The address of mdBook's archive. For arm64 Linux it publishes only a musl build.
+fn mdbook_archive(arch: &str, system: &str) -> String {
+    let base = "https://github.com/rust-lang/mdBook/releases/download";
+    format!("{base}/v{MDBOOK}/mdbook-v{MDBOOK}-{arch}-{}.tar.gz", system.replace("-gnu", "-musl"))
 }
 
 /// The folder with `wasm-bindgen`, which must be of the very version that the page links.

@@ -3,6 +3,7 @@
 use super::{apt, may_fetch, node, path};
 use crate::{Outcome, project, run, tell};
 use std::env;
+use std::fs;
 use std::path::{Path, PathBuf};
 
 const NAMES: [&str; 5] =
@@ -29,12 +30,15 @@ pub(crate) fn chromium() -> Outcome<PathBuf> {
     if let Some(fetched) = fetched_by_playwright() {
         return Ok(fetched);
     }
-    let by_apt = apt::install("Chromium", &["chromium", KOREAN_FONT]);
-    match (by_apt, on_this_system()) {
-        (Ok(()), Some(found)) => Ok(found),
-        (Ok(()), None) => Err("apt-get installed chromium, but it is not on PATH".into()),
-        (Err(by_apt), _) => fetch_by_playwright().map_err(|why| format!("{by_apt}; {why}")),
-    }
+    let by_apt = || {
+        apt::install("Chromium", &["chromium", KOREAN_FONT])?;
+        on_this_system().ok_or("apt-get installed chromium, but it does not start".to_owned())
+    };
+    // Ubuntu's package is only a launcher for a snap, which fails in containers and without snapd.
+    let is_ubuntu = fs::read_to_string("/etc/os-release").is_ok_and(|it| it.contains("ubuntu"));
+    let [first, second]: [&dyn Fn() -> Outcome<PathBuf>; 2] =
+        if is_ubuntu { [&fetch_by_playwright, &by_apt] } else { [&by_apt, &fetch_by_playwright] };
+    first().or_else(|one| second().map_err(|other| format!("{one}; {other}")))
 }
 
 /// The program for the tests before a commit: one without a window, if it can be had.
@@ -45,20 +49,28 @@ pub(crate) fn headless() -> Outcome<PathBuf> {
     let [package, _] = WITHOUT_WINDOW;
     let is_known = || run::answer(run::program("apt-cache").args(["show", package])).is_ok();
     // A Chromium with a window serves too, so a package that this system does not know is not looked for.
-    if path::find_any(&WITHOUT_WINDOW).is_none()
+    if on_path(&WITHOUT_WINDOW).is_none()
         && (on_this_system().is_none() || is_known())
         && let Err(why) = apt::install("Chromium without a window", &[package, KOREAN_FONT])
     {
         tell::note(&why);
     }
-    let Some(found) = path::find_any(&WITHOUT_WINDOW) else { return chromium() };
+    let Some(found) = on_path(&WITHOUT_WINDOW) else { return chromium() };
     korean_font();
     Ok(found)
 }
 
 fn on_this_system() -> Option<PathBuf> {
-    let usual = PLACES.iter().map(PathBuf::from).find(|place| place.is_file());
-    path::find_any(&NAMES).or(usual)
+    on_path(&NAMES).or_else(|| PLACES.iter().map(PathBuf::from).find(|place| starts(place)))
+}
+
+fn on_path(names: &[&str]) -> Option<PathBuf> {
+    names.iter().filter_map(|name| path::find_any(&[name])).find(|place| starts(place))
+}
+
+/// True if the browser prints its version. A file of the right name may be a launcher without a browser.
+fn starts(browser: &Path) -> bool {
+    run::answer(run::program(browser).arg("--version")).is_ok()
 }
 
 /// Installs a Korean font. Without it the tests run, but draw boxes.
@@ -76,8 +88,13 @@ fn fetch_by_playwright() -> Outcome<PathBuf> {
     may_fetch("Chromium", "playwright-core install chromium")?;
     let mut install = run::program("node");
     install.arg(playwright().join("cli.js")).args(["install", "chromium"]);
+    // The download has none of the system libraries that it links.
+    install.args(apt::is_available().then_some("--with-deps"));
     run::succeed(&mut install)?;
-    fetched_by_playwright().ok_or("playwright-core installed no chromium".into())
+    korean_font();
+    fetched_by_playwright().ok_or_else(|| {
+        "Playwright's Chromium does not start; run `npx playwright-core install-deps chromium` in web/tests".into()
+    })
 }
 
 fn fetched_by_playwright() -> Option<PathBuf> {
@@ -88,9 +105,21 @@ fn fetched_by_playwright() -> Option<PathBuf> {
     let ask = "console.log(require(process.argv[1]).chromium.executablePath())";
     let place = run::answer(run::program("node").args(["-e", ask]).arg(library)).ok()?;
     let place = Path::new(place.trim());
-    place.is_file().then(|| place.to_path_buf())
+    starts(place).then(|| place.to_path_buf())
 }
 
 fn playwright() -> PathBuf {
     project::browser_tests().join("node_modules/playwright-core")
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_launcher_that_fails_is_no_browser() {
+        assert!(starts(Path::new("true")));
+        assert!(!starts(Path::new("false")));
+        assert!(!starts(Path::new("/no/such/browser")));
+    }
 }

@@ -12,10 +12,24 @@ const OLDEST: (u32, u32) = (20, 19);
 /// The version of Node, which is installed if the system can.
 pub(crate) fn node() -> Outcome<String> {
     present().or_else(|why| {
-        let packages = ["nodejs", "npm"];
-        apt::install("Node", &packages).map_err(|apt| format!("{why}; {apt}"))?;
+        let mut policy = run::program("apt-cache");
+        policy.env("LC_ALL", "C").args(["policy", "nodejs"]);
+        let check = || check_candidate(&run::answer(&mut policy)?);
+        apt::install_if("Node", &["nodejs", "npm"], check)
+            .map_err(|apt| format!("{why}; {apt}. Install it from https://nodejs.org"))?;
         present()
     })
+}
+
+/// Checks the version that `apt-cache policy` offers, so that an old one is not installed in vain.
+fn check_candidate(policy: &str) -> Outcome {
+    let candidate = policy.lines().find_map(|it| it.trim().strip_prefix("Candidate: "));
+    let candidate = candidate.unwrap_or("(none)");
+    let version = candidate.split_once(':').map_or(candidate, |(_epoch, version)| version);
+    match release(version) {
+        Some(release) if OLDEST <= release => Ok(()),
+        Some(_) | None => Err(format!("apt-get offers only version {version}")),
+    }
 }
 
 /// The version of Node that is there already.
@@ -69,6 +83,15 @@ fn release(version: &str) -> Option<(u32, u32)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_recent_candidate_is_installed() {
+        let check =
+            |it| check_candidate(&format!("nodejs:\n  Installed: (none)\n  Candidate: {it}\n"));
+        assert_eq!(check("20.19.2+dfsg-1").and(check("1:22.1.0-1nodesource1")), Ok(()));
+        assert!(check("18.20.4+dfsg-1~deb12u1").is_err_and(|it| it.contains("18.20.4")));
+        assert!(check("(none)").is_err() && check_candidate("").is_err());
+    }
 
     #[test]
     fn a_release_is_compared_by_its_numbers() {
