@@ -139,7 +139,9 @@ try {
     if (files[code] && code !== spoken) fetchTexts(code).then(() => globalThis.loadTexts(code), () => {});
   }
   // Without a network next time. Where it is forbidden, or the host is no safe one, there is none.
-  if (window.parent === window && !run) navigator.serviceWorker?.register(address('worker.js')).catch(() => {});
+  // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so it needs an opt-in.
+  const worker = location.protocol === 'https:' ? 'worker.js' : globalThis.offlineWorker;
+  if (worker && window.parent === window && !run) navigator.serviceWorker?.register(address(worker)).catch(() => {});
 } catch (error) {
   fail(error);
 }

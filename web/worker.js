@@ -5,21 +5,30 @@
 // takes over when the only one is reloaded; a second tab shows the old build.
 //
 // VERSION and FILES (name: [length, sum]) stand before this text; the build writes them. Without
-// files it is the page being worked on, of which nothing may be kept.
+// files it is the page being worked on, of which nothing may be kept. Hosts inject code into HTML, so
+// an HTML file has { names } instead: the files that it refers to, whose hashes identify the build.
 
 const { scope } = registration;
 // A host may have several playgrounds, each in a folder of its own, and they share the caches.
 const OURS = `raft-playground ${scope} `;
 const CACHE = OURS + VERSION;
+// A loopback port serves other applications too. There this worker only removes its predecessor and itself,
+// unless it was registered as `worker.js?offline`.
+const IS_LOOPBACK = /(^|\.)localhost$|^127[\d.]+$|^\[::1]/.test(location.hostname);
+const IS_ENABLED = FILES && (!IS_LOOPBACK || location.search === '?offline');
+/** The number of failed installations after which the old build is no longer served. */
+const MAX_FAILURES = 3;
 
-addEventListener('install', (event) => event.waitUntil(FILES ? keep() : skipWaiting()));
-addEventListener('activate', (event) => event.waitUntil(forget()));
+addEventListener('install', (event) => event.waitUntil(IS_ENABLED ? keep() : skipWaiting()));
+addEventListener('activate', (event) => event.waitUntil(IS_ENABLED ? deleteCaches(CACHE) : uninstall()));
 addEventListener('message', ({ data }) => data === 'take over' && skipWaiting());
 
 addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
-  const name = method === 'GET' && FILES && nameOf(url);
-  if (name in (FILES ?? {})) event.respondWith(answer(name, mode === 'navigate', event.request));
+  const name = method === 'GET' && IS_ENABLED && nameOf(url);
+  if (!name || !(name in FILES)) return;
+  event.respondWith(answer(name, mode === 'navigate', event.request));
+  if (mode === 'navigate') event.waitUntil(uninstallIfRemoved());
 });
 
 /** The file that an address names; none that lies elsewhere. */
@@ -30,11 +39,15 @@ function nameOf(url) {
 
 async function keep() {
   const cache = await caches.open(CACHE);
+  let isMismatch = false;
   try {
-    await Promise.all(Object.entries(FILES).map(async ([name, [length, sum]]) => {
+    await Promise.all(Object.entries(FILES).map(async ([name, expected]) => {
       const answer = await fetch(new URL(name, scope), { cache: 'no-cache' });
       const bytes = new Uint8Array(await answer.arrayBuffer());
-      if (!answer.ok || bytes.length !== length || sumOf(bytes) !== sum) throw new Error(`${name} is of another build`);
+      if (!answer.ok || !matches(bytes, expected)) {
+        isMismatch ||= answer.status < 500;
+        throw new Error(`${name} is of another build`);
+      }
       // As it was received, it might say that it came by another address: a page may not be that.
       const headers = new Headers(answer.headers);
       for (const header of ['content-encoding', 'content-length']) headers.delete(header);
@@ -43,15 +56,44 @@ async function keep() {
   } catch (error) {
     // It is tried again with the next visit.
     await caches.delete(CACHE);
+    if (isMismatch) await countFailure();
     throw error;
   }
 }
 
-async function forget() {
-  const names = await caches.keys();
-  const ours = names.filter((name) => name.startsWith(OURS) && (!FILES || name !== CACHE));
-  await Promise.all(ours.map((name) => caches.delete(name)));
-  if (!FILES) await registration.unregister();
+/** True if a download is the file that the build describes. */
+function matches(bytes, expected) {
+  if (!expected.names) return bytes.length === expected[0] && sumOf(bytes) === expected[1];
+  const text = new TextDecoder().decode(bytes);
+  return expected.names.every((name) => text.includes(name));
+}
+
+const ourCaches = async () => (await caches.keys()).filter((name) => name.startsWith(OURS));
+
+/** Counts a failed installation in each older cache. Without its cache, the old worker uses the network. */
+async function countFailure() {
+  for (const name of await ourCaches()) {
+    const cache = await caches.open(name);
+    const count = 1 + Number(await (await cache.match('failures'))?.text() ?? 0);
+    await (count < MAX_FAILURES ? cache.put('failures', new Response(count)) : caches.delete(name));
+  }
+}
+
+async function deleteCaches(except) {
+  await Promise.all((await ourCaches()).map((name) => name === except || caches.delete(name)));
+}
+
+async function uninstall() {
+  await deleteCaches();
+  await registration.unregister();
+}
+
+/** Uninstalls if the host no longer has this script. A browser would keep the worker for ever. */
+async function uninstallIfRemoved() {
+  const response = await fetch(location.href, { cache: 'no-cache' }).catch(() => {});
+  // A single-page application answers every path with its page. A captive portal redirects instead.
+  const isPage = response?.ok && !response.redirected && response.headers.get('content-type')?.includes('html');
+  if (isPage || [404, 410].includes(response?.status)) await uninstall();
 }
 
 async function answer(name, isPage, request) {

@@ -10,13 +10,17 @@ import { DIST, becomes, serveDist, together } from './support/browser.mjs';
 
 const here = together();
 
+/** The tests run on a loopback address, where the page installs no worker by default. */
+const optIn = (context) => context.addInitScript(() => { globalThis.offlineWorker = 'worker.js?offline'; });
+
 /** A host of a copy of the build, which a test may change, and a browser that was never there. */
-async function host(t) {
+async function host(t, { optsIn = true } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-offline-'));
   await cp(DIST, folder, { recursive: true });
   const dist = await serveDist(folder);
   // Two pages that play leave a third, and its worker, little of two processors.
   const context = await here.browser.newContext({ viewport: { width: 1366, height: 650 }, locale: 'en-US', reducedMotion: 'reduce' });
+  if (optsIn) await optIn(context);
   t.after(async () => {
     await context.close();
     await dist.close();
@@ -76,6 +80,7 @@ test('a host that knows the page by its folder alone locks nobody out', async (t
   });
   await new Promise((listening) => host.listen(0, '127.0.0.1', listening));
   const context = await here.browser.newContext({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  await optIn(context);
   t.after(async () => {
     await context.close();
     host.closeAllConnections();
@@ -163,4 +168,84 @@ test('the page that is worked on forgets what was kept', async (t) => {
   await there(page);
   await becomes(() => page.evaluate(() => caches.keys()), (names) => names.length === 0, 20_000);
   await becomes(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), (count) => count === 0, 20_000);
+});
+
+const registrations = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+const cacheNames = (page) => page.evaluate(() => caches.keys());
+
+/** Waits until the page's origin has neither a worker nor a cache. */
+async function removed(page) {
+  await becomes(() => cacheNames(page), (names) => names.length === 0, 20_000);
+  await becomes(() => registrations(page), (count) => count === 0, 20_000);
+}
+
+test('on a loopback address the page installs no worker, and removes that of an earlier release', async (t) => {
+  const { dist, folder, context } = await host(t, { optsIn: false });
+  const page = await context.newPage();
+  await context.addInitScript(() => {
+    const { serviceWorker } = navigator;
+    const register = serviceWorker.register.bind(serviceWorker);
+    serviceWorker.register = (url) => { globalThis.hasRegistered = true; return register(url); };
+  });
+  await page.goto(dist.lab, { waitUntil: 'networkidle' });
+  await there(page);
+  assert.equal(await page.evaluate(() => globalThis.hasRegistered), undefined);
+  // Earlier releases cached on every host.
+  const worker = join(folder, 'worker.js');
+  const text = await readFile(worker, 'utf8');
+  await writeFile(worker, text.replace(/IS_LOOPBACK = .*/, 'IS_LOOPBACK = false;'));
+  await page.evaluate(() => navigator.serviceWorker.register('worker.js').then(() => {}));
+  assert.equal((await kept(page)).length, 1);
+  await writeFile(worker, text);
+  await page.reload();
+  await there(page);
+  await removed(page);
+});
+
+test('a site that removes the playground gets its address back', async (t) => {
+  const { dist, folder, context } = await host(t);
+  const page = await context.newPage();
+  await page.goto(dist.lab);
+  await there(page);
+  assert.equal((await kept(page)).length, 1);
+  await rm(join(folder, 'worker.js'));
+  await writeFile(join(folder, 'index.html'), '<!doctype html><title>Another site</title>');
+  await page.reload();
+  await removed(page);
+  await page.reload();
+  assert.equal(await page.title(), 'Another site');
+});
+
+test('a host may inject code into the HTML, but not serve that of another build', async (t) => {
+  for (const [change, state] of [[(html) => `${html}<!-- injected -->`, 'installed'], [(html) => html.replaceAll('_bg.wasm', '0_bg.wasm'), 'redundant']]) {
+    const { dist, folder, context } = await host(t);
+    const index = join(folder, 'index.html');
+    await writeFile(index, change(await readFile(index, 'utf8')));
+    const page = await context.newPage();
+    await page.goto(`${dist.url}licenses.txt`);
+    assert.equal(await install(page), state);
+  }
+});
+
+/** Installs or updates the worker, and returns its state after that. */
+const install = (page) => page.evaluate(async () => {
+  const registration = await navigator.serviceWorker.register('worker.js?offline');
+  if (!registration.installing) await registration.update();
+  const worker = registration.installing;
+  await new Promise((done) => worker.addEventListener('statechange', done));
+  return worker.state;
+});
+
+test('a new build that never installs does not leave visitors on the old one', async (t) => {
+  const { dist, folder, context } = await host(t);
+  const page = await context.newPage();
+  await page.goto(dist.lab);
+  await there(page);
+  assert.equal((await kept(page)).length, 1);
+  await publish(folder, 'second');
+  await writeFile(join(folder, 'embed.js'), '// Rewritten by the host.');
+  for (let visit = 0; visit < 3; visit++) assert.equal(await install(page), 'redundant');
+  await page.reload();
+  await there(page);
+  assert.equal(await page.evaluate(() => document.documentElement.dataset.build), 'second');
 });

@@ -40,15 +40,20 @@ fn list(folder: &Path, program: &str) -> Outcome<String> {
         let entry = entry.map_err(told)?;
         let name = entry.file_name().to_string_lossy().into_owned();
         if !NOT_KEPT.contains(&name.as_str()) {
-            let bytes = fs::read(entry.path()).map_err(told)?;
-            files.push((name, bytes.len(), sum(&bytes)));
+            files.push((name, fs::read(entry.path()).map_err(told)?));
         }
     }
     files.sort();
-    let lines: String = files
-        .iter()
-        .map(|(name, length, sum)| format!("  '{name}': [{length}, {sum}],\n"))
-        .collect();
+    let line = |(name, bytes): &(String, Vec<u8>)| {
+        if !name.ends_with(".html") {
+            return format!("  '{name}': [{}, {}],\n", bytes.len(), sum(bytes));
+        }
+        let text = String::from_utf8_lossy(bytes);
+        let names: Vec<_> = files.iter().map(|it| &it.0).filter(|it| text.contains(*it)).collect();
+        // The checksum only makes the version change with the file.
+        format!("  '{name}': {{ names: {names:?}, sum: {} }},\n", sum(bytes))
+    };
+    let lines: String = files.iter().map(line).collect();
     // Another worker is another version, though it keeps the same files.
     let version = sum((lines.clone() + program).as_bytes());
     Ok(format!("const VERSION = '{version:08x}';\nconst FILES = {{\n{lines}}};\n"))
