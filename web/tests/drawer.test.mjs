@@ -341,7 +341,7 @@ test('what could come next is offered, from the rows', async (t) => {
   const { page } = watched;
   await tool(page, 'Scenario').click();
   await editor(page).focus();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End');
   await page.keyboard.type('at 1s pa');
   const offered = page.locator('.completions code');
   await page.waitForFunction(() => document.querySelectorAll('.completions code').length === 2);

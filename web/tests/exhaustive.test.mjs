@@ -46,3 +46,13 @@ test('the lesson on Figure 8 ends with questions at (c) and (e), and Back return
   await click(page, 'Ask at Figure 8 (e)');
   await shows(page, 'Can entry 2, from term 1, still be lost?');
 });
+
+test('a reload answers the question again', async (t) => {
+  const page = await open(t, 'servers=3&seed=7&at=1s&rules.off=keeps-vote');
+  await click(page, 'What if');
+  await click(page, 'Search all orders');
+  await shows(page, 'Play it');
+  await page.waitForFunction(() => JSON.stringify(window.history.state).includes('search'));
+  await page.reload();
+  await shows(page, 'Play it');
+});

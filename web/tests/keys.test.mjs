@@ -112,7 +112,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
   const menu = page.locator('.menu');
   await page.locator('[data-name=server-S3]').click({ button: 'right' });
   await menu.waitFor();
-  await page.keyboard.press('d');
+  await page.keyboard.press('H');
   await page.locator('.menu .is-on', { hasText: 'slow' }).waitFor();
   await page.keyboard.press('Escape');
   await menu.waitFor({ state: 'detached' });
@@ -127,7 +127,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
   const box = await link.boundingBox();
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await menu.waitFor();
-  await page.keyboard.press('3');
+  await page.keyboard.press('(');
   await page.locator('.menu .is-on.danger').waitFor();
   await watched.assertClean();
 });

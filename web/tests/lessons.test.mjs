@@ -117,7 +117,7 @@ for (const [width, height] of [[1280, 585], [1366, 650]]) {
     await button('Scenario').click();
     const editor = page.locator('.drawer textarea');
     await editor.fill(`${await editor.inputValue()}\nat noon crash S1`);
-    await editor.press('Control+End');
+    await editor.press(process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End');
     await becomes(() => page.locator('.mistake .link').first().evaluate(isInSight), Boolean);
     await noErrors();
   });

@@ -211,7 +211,7 @@ test('the leader is removed by its menu, steps down and is no member', async (t)
   const leader = page.locator('.stage .is-leader').first();
   const name = await leader.getAttribute('data-name');
   await leader.click({ button: 'right' });
-  await page.keyboard.press('m');
+  await page.keyboard.press('R');
   await page.keyboard.press('Escape');
   await page.locator('.speed input').fill('30');
   const was = page.locator(`[data-name=${name}]`);

@@ -44,7 +44,7 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
   await press('Teach S3 to say no');
   await page.keyboard.type('if (this.votedFor) return { voteGranted: false }\nthis.votedFor = candidate');
   assert.match(await editor.code(), /\n {4}if \(this.*\n {4}this/);
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await says('S1 leads, and your code elected it!');
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await press('Now break it');
@@ -206,7 +206,7 @@ test('typing, buttons and a pasted file share one undo history', async (t) => {
   }
   assert.equal(new Set(versions).size, 4);
   for (const code of versions) {
-    await editor.field.press('Control+z');
+    await editor.field.press('ControlOrMeta+z');
     assert.equal(await editor.code(), code);
   }
 });
@@ -214,10 +214,10 @@ test('typing, buttons and a pasted file share one undo history', async (t) => {
 test('typing over a selection replaces closed sections too, without a console error', async (t) => {
   for (const address of ['#own', '#own/all']) {
     const { page, editor, clean } = await open(t, address);
-    await editor.field.press('Control+a');
+    await editor.field.press('ControlOrMeta+a');
     await page.keyboard.insertText('x');
     assert.equal(await editor.code(), 'x');
-    await editor.field.press('Control+a');
+    await editor.field.press('ControlOrMeta+a');
     await editor.field.press('(');
     assert.equal(await editor.code(), '(x)');
     clean();
@@ -227,7 +227,7 @@ test('typing over a selection replaces closed sections too, without a console er
 test('Tab indents a selection, the server API is completed, and an apostrophe stays', async (t) => {
   const { page, editor, clean } = await open(t, '#own/all');
   await editor.fill('a\nb');
-  for (const key of ['Control+a', 'Tab', 'Control+End', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['ControlOrMeta+a', 'Tab', 'ControlOrMeta+End', 'Enter']) await page.keyboard.press(key);
   await page.keyboard.type('this.voted');
   await page.getByRole('option', { name: /^votedFor/ }).click();
   await page.keyboard.type(" = 'it’s'");
@@ -243,7 +243,7 @@ test('code survives a second tab, Start over and a reload, and full storage give
   const mine = `// mine\n${await editor.code()}`;
   await editor.fill(mine);
   await other.getByText('// mine').waitFor();
-  await editorOf(other).field.press('Control+End');
+  await editorOf(other).field.press('ControlOrMeta+End');
   await other.keyboard.type('// more');
   await page.getByText('// more').waitFor();
   await other.close();

@@ -126,7 +126,7 @@ test('the leader is crashed by keyboard alone, and another one appears', async (
   await page.keyboard.press('/');
   // On a busy machine what is typed at once may come before the focus.
   await page.locator('[data-name=console]:focus').waitFor();
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type('put k v');
   await page.keyboard.press('Enter');
   await page.locator('.requests .is-acknowledged').waitFor();

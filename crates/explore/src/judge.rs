@@ -3,6 +3,7 @@
 use crate::liveness::{Liveness, LivenessWatch};
 use crate::mix::Mix;
 use raft::RuleSet;
+use sim::internal::is_disk_blocked;
 use sim::{
     Act, Amount, Cue, LinkAct, Property, Run, Script, Server, SettingAct, Settings, Span, Standing,
     Time, Violation, World,
@@ -214,21 +215,29 @@ pub(crate) fn must_agree(script: &Script) -> bool {
 }
 
 /// True if every server is up and connected, and still there is no leader, or a member lacks what the
-/// leader has committed.
+/// leader has committed. False while a fault or manual mode holds the cluster back.
 pub(crate) fn is_stuck(world: &World) -> bool {
     let is_whole = world.allows(&LinkAct::Heal().into()).is_err();
-    let is_down = |server: &Server| server.standing() == Standing::Down;
-    if !is_whole || world.servers().iter().any(is_down) {
+    let is_held =
+        |it: &Server| it.standing() == Standing::Down || it.is_frozen() || is_disk_blocked(it);
+    let is_left_alone = !world.settings().manual && world.trouble().0.is_none();
+    if !is_whole
+        || !is_left_alone
+        || !world.settings().is_timely()
+        || world.servers().iter().any(is_held)
+    {
         return false;
     }
     let Some(leader) = world.leader().and_then(|id| world.server(id)) else { return true };
     let members = leader.node().configuration().0.members();
     let mut members = world.servers().iter().filter(|it| members.contains(it.node().id()));
-    // The leader of another program may learn later than its followers what is committed.
-    let is_own = world.settings().own.is_some();
+    // A leader without an entry of its own term cannot commit, so its followers may know more (§5.4.2). The leader of
+    // another program may learn later than they do.
+    let has_no_entry = leader.node().log().last_position().term < leader.node().current_term();
+    let may_lag = has_no_entry || world.settings().own.is_some();
     members.any(|server| {
         let (theirs, leaders) = (server.node().commit_index(), leader.node().commit_index());
-        if is_own { theirs < leaders } else { theirs != leaders }
+        if may_lag { theirs < leaders } else { theirs != leaders }
     })
 }
 

@@ -145,13 +145,15 @@ pub(crate) fn is_idle(world: &World) -> bool {
     leader(world).is_some_and(|it| has_committed(it, world))
 }
 
-/// True if a majority is up, healthy and connected, under the timing requirement of §5.6.
+/// True if a majority is up, healthy and connected, under the timing requirement of §5.6. In manual mode nothing
+/// happens by itself, so no progress is due.
 fn is_calm(script: &Script, world: &World) -> bool {
     let is_lasting = |act: &Act| {
         matches!(act, Act::Member(_) | Act::Trouble(_) | Act::Server(ServerAct::Wipe(_)))
             || matches!(act, Act::Disk(disk) if !matches!(disk, DiskAct::Becomes(..)))
     };
     world.settings().is_timely()
+        && !world.settings().manual
         && world.allows(&LinkAct::Heal().into()).is_err()
         && world.all().majority() <= running(world).count()
         && running(world).all(sim::internal::is_healthy)

@@ -44,7 +44,9 @@ pub enum Phase {
 impl Search {
     /// A search that has done nothing yet.
     #[must_use]
-    pub const fn new(wanted: Wanted, seed: u64) -> Self {
+    pub const fn new(mut wanted: Wanted, seed: u64) -> Self {
+        // The search needs messages and timers that happen by themselves.
+        wanted.settings.manual = false;
         let worlds = Worlds::new(wanted, seed);
         let played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
         Self { worlds, shrinker: None, shortest: None, played }

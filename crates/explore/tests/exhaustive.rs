@@ -10,10 +10,10 @@ use explore::internal::{
     Reductions, Report, Start, Status, small_cluster,
 };
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
-use sim::internal::Driver;
+use sim::internal::{Driver, Origin};
 use sim::{
     Act, ClientAct, DiskAct, DiskState, MessageAct, MessageId, Property, Run, Script, ServerAct,
-    Settings, Target, Time, Timeline, World,
+    Settings, SpanRange, Target, Time, Timeline, World,
 };
 use std::collections::BTreeSet;
 
@@ -242,8 +242,10 @@ fn walks(timeline: &Timeline, within: Bounds, count: usize, dice: &mut u64) -> B
     let terms = |it: &Driver| -> Vec<u64> {
         it.world.servers().iter().map(|it| it.node().current_term().0).collect()
     };
-    let (mut start, mut seen) = (Driver::at(timeline).unwrap(), BTreeSet::new());
-    start.recover();
+    let writing = timeline.world().servers().iter().filter(|it| 0 < it.disk().waiting());
+    let stalled = writing.map(|it| it.node().id()).collect();
+    let (mut start, mut seen) = (Origin::of(timeline).drive(stalled).unwrap(), BTreeSet::new());
+    start.recover_except(stalled);
     let last_term = terms(&start).into_iter().max().unwrap() + u64::from(within[Terms]);
     for _ in 0..count {
         let (mut driver, mut left) = (start.clone(), within);
@@ -472,6 +474,89 @@ fn the_recovery_may_elect_a_server_or_change_its_present_log() {
     assert!(2 < found(search(&timeline, goal, again)).witness.script.acts.len());
     timeline.act(ClientAct::Put("x".into(), "1".into(), Target::Leader)).unwrap();
     timeline.seek(Time::ms(630));
-    let answer = search(&timeline, goal, again).answer;
+    // Only a crash takes the batch out of its log again.
+    found(search(&timeline, goal, again));
+    let answer = search(&timeline, goal, Plan::Within(bounds(&[(Terms, 2)]))).answer;
     assert!(matches!(answer, Answer::NoneWithin(..)), "the batch is appended first: {answer:?}");
+}
+
+/// A cluster whose leader S1 gets a command at 400 ms. The followers receive it at 410 ms, and a write takes 20 ms.
+fn writing(mut settings: Settings, faults: &[Act], ms: u64) -> Timeline {
+    (settings.manual, settings.disk_sync) = (false, SpanRange::ms(20, 20));
+    settings.link.latency = SpanRange::ms(10, 10);
+    let mut timeline = new(settings);
+    timeline.act(ServerAct::ElectionTimeout(id(1))).unwrap();
+    timeline.seek(Time::ms(400));
+    faults.iter().for_each(|act| timeline.act(act.clone()).unwrap());
+    timeline.act(ClientAct::Put("x".into(), "1".into(), Target::Leader)).unwrap();
+    timeline.seek(Time::ms(ms));
+    timeline
+}
+
+/// The answer for the first bounds that have one.
+fn first_answer(timeline: &Timeline, goal: Goal) -> Report {
+    let mut search = Exhaustive::new(timeline, goal, Plan::Rising, 1 << 28).unwrap();
+    while search.advance(1_000).answer == Answer::NotFinished && !search.report().is_final() {}
+    search.report().clone()
+}
+
+#[test]
+fn an_entry_that_is_not_on_a_majority_of_disks_is_lost_within_the_first_bounds() {
+    let entry = Goal::Loss(LogPosition { index: Index(2), term: Term(1) });
+    let both = |act: fn(NodeId) -> Act| [act(id(2)), act(id(3))];
+    let stalled = both(|id| DiskAct::Becomes(id, DiskState::Stalled).into());
+    let full = both(|id| DiskAct::Becomes(id, DiskState::Full).into());
+    for (servers, faults, ms) in
+        [(3, &[][..], 425), (5, &[], 425), (3, &stalled, 460), (3, &full, 460)]
+    {
+        let report = first_answer(&writing(Settings { servers, ..without("") }, faults, ms), entry);
+        let crashes = report.bounds[Crashes];
+        assert!(!report.is_shortest);
+        let acts = found(report).witness.script.acts;
+        let count =
+            acts.iter().filter(|it| matches!(it.act, Act::Server(ServerAct::Crash(_)))).count();
+        assert!(0 < count && count <= crashes.into(), "{faults:?}: {acts:?}");
+    }
+    found(first_answer(&writing(without(""), &both(|id| ServerAct::Pause(id).into()), 460), entry));
+    let on_disk = first_answer(&writing(without(""), &[], 435), entry);
+    assert!(matches!(on_disk.answer, Answer::NoneWithin(..)), "{on_disk:?}");
+    // Explicit bounds count every crash.
+    let within = |crashes| {
+        let plan = Plan::Within(bounds(&[(Terms, 1), (Crashes, crashes)]));
+        matches!(search(&writing(without(""), &[], 425), entry, plan).answer, Answer::Found(_))
+    };
+    assert_eq!([within(1), within(2)], [false, true]);
+}
+
+#[test]
+fn a_message_may_arrive_before_an_unfinished_write_completes() {
+    let mut settings = without("entries-on-disk");
+    settings.leader_noop = false;
+    // The acknowledgements are in flight, and the followers' disks are still writing.
+    let timeline = writing(settings, &[], 415);
+    assert!(timeline.world().broken().is_empty());
+    let example = found(search(&timeline, ANY, Plan::Within(Bounds::default())));
+    assert_eq!(example.violation.unwrap().property, Property::CommittedIsKept);
+}
+
+#[test]
+fn the_reductions_keep_what_unfinished_writes_can_lead_to() {
+    let within = bounds(&[(Terms, 1), (Crashes, 1)]);
+    // At 10 ms the candidate writes its vote, and at 35 ms the voters do.
+    let electing = |ms| {
+        let mut timeline = writing(without(""), &[], 400);
+        timeline.seek(Time::ms(ms));
+        timeline
+    };
+    for timeline in
+        [electing(10), electing(35), writing(without(""), &[], 415), writing(without(""), &[], 425)]
+    {
+        assert!(timeline.world().servers().iter().any(|it| 0 < it.disk().waiting()));
+        let all = cumulative(Reductions::sound(timeline.world().settings(), within));
+        let (expected, reached) =
+            (pictures(&timeline, within, all[3]).0, pictures(&timeline, within, all[5]).0);
+        assert_eq!(reached.symmetric_difference(&expected).next(), None);
+        let seen = walks(&timeline, within, 100, &mut 1);
+        assert_eq!(seen.difference(&reached).next(), None);
+    }
 }

@@ -25,7 +25,7 @@ pub(crate) struct Summary {
     /// The bounds that were begun and have no answer.
     unfinished: Option<BTreeMap<&'static str, u8>>,
     assumptions: &'static str,
-    /// True if a disk had writes that the search completed first.
+    /// True if a disk had unfinished writes at the start.
     unfinished_writes: bool,
     seconds: f64,
 }

@@ -34,6 +34,13 @@ pub(crate) fn draw(pen: &mut Pen, pinned: &Pinned, width: f64) {
         let values = variable.values.iter().map(|(now, _)| now.clone());
         row(pen, &variable.name, values.collect(), palette.ink);
     }
+    if let Some(footnote) = pinned.footnote {
+        pen.part("pin footnote".to_owned());
+        for line in lines(footnote, width - 2.0 * Picture::MARGIN, 12.0) {
+            text(pen, Picture::MARGIN, &format!("fill=\"{}\"", palette.muted), &line);
+            pen.down(ROW);
+        }
+    }
     for (place, card) in pinned.cards.iter().enumerate() {
         pen.part(format!("pinned card {place}"));
         let mut left = Picture::MARGIN;

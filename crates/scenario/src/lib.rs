@@ -25,9 +25,10 @@ mod syntax;
 
 pub use explain::departure::{Departure, departures, setting};
 pub use explain::described;
+pub use explain::rules::{Explained, did, explain, explain_in};
 pub use explain::sentences::{
-    Explained, bounds, by_weight, did, explain, explain_in, explain_link_error, explain_violation,
-    headline, headline_of_program, mark, shown, verb, why_not,
+    bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,
+    shown, verb, why_not,
 };
 pub use format::complete::{Completion, complete};
 pub use format::parameters::{
@@ -67,6 +68,7 @@ pub use syntax::verb::{act, written};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::explain_named;
     pub use crate::format::parse::requirements;
     pub use crate::model::require::{HANDLERS, Requirement};

@@ -10,7 +10,7 @@ pub use crate::server::state::Summary;
 pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, impossible_start};
 pub use crate::table::logs::{Flaw, Logs, Vote};
 pub use crate::table::past::Reign;
-pub use crate::table::witness::{Driver, Witness};
+pub use crate::table::witness::{Driver, Origin, Witness, is_disk_blocked};
 
 use crate::NotActed;
 use crate::act::{Act, SettingAct};
@@ -116,6 +116,11 @@ pub fn monitor(world: &World) -> Monitor {
     world.cluster.checks.monitor()
 }
 
+/// The writes that a server's disk has not completed, oldest first.
+pub fn pending_writes(server: &Server) -> impl Iterator<Item = &(raft::WriteId, raft::Write)> {
+    server.disk.pending()
+}
+
 /// The last vote that a server sent.
 #[must_use]
 pub fn last_vote(world: &World, server: raft::NodeId) -> Option<SentVote> {
@@ -137,6 +142,11 @@ pub const fn acts_done(timeline: &Timeline) -> usize {
 #[must_use]
 pub fn script_so_far(timeline: &Timeline) -> Script {
     timeline.script_so_far()
+}
+
+/// The actions so far whose request number stands for different requests in two compared runs.
+pub fn renumbered(timeline: &Timeline) -> impl Iterator<Item = &crate::Cue> {
+    timeline.renumbered()
 }
 
 /// Switches to a new branch with this script, which must continue [`script_so_far`].

@@ -55,6 +55,8 @@ pub struct Page {
     pub has_initial_logs: bool,
     /// The text of the note that is being written, and the moment that it will be attached to.
     pub note: Option<(String, String)>,
+    /// True if the scenario editor can restore an earlier draft.
+    pub has_old_draft: bool,
     /// The choices in the Share dialog.
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
@@ -118,6 +120,7 @@ impl Page {
                 && store.play.lesson().is_some_and(|it| it.name == Some(FIGURE_8)),
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
+            has_old_draft: !store.past.drafts.is_empty(),
             sharing: Sharing {
                 in_lab: (frame.dialog.is_some() && store.fits_stage()).then(|| store.shares_lab()),
                 has_draft: store.drawer.draft.is_some(),

@@ -100,8 +100,8 @@ impl Component for App {
         ports::dress(&page.frame);
         ports::keep_place(page.screen == Screen::Lab);
         let (listeners, on_key) = listeners(&link.callback(|heard| heard));
-        let told = link.clone();
-        Self {
+        let (told, effect) = (link.clone(), store.initial_effect());
+        let mut app = Self {
             store,
             page,
             dispatch: Dispatch::new(move |intent| told.send_message(Heard::Told(intent))),
@@ -121,7 +121,9 @@ impl Component for App {
             search: None,
             follower: None,
             film: Drawn::default(),
-        }
+        };
+        effect.into_iter().for_each(|effect| app.carry_out(ctx, effect, None));
+        app
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {

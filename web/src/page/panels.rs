@@ -148,7 +148,20 @@ impl App {
         let (annex, report) = (Rc::clone(&self.page.annex), self.page.log.clone());
         let offered = if annex.is_foreign { view::foreign::TOOLS } else { Tool::ALL };
         let offered = if frame.embed.is_some() { &[] } else { offered };
-        drawn("drawer", Drawer { drawer, is_readonly, offered, language, dispatch, annex, report })
+        let has_old_draft = self.page.has_old_draft;
+        drawn(
+            "drawer",
+            Drawer {
+                drawer,
+                is_readonly,
+                has_old_draft,
+                offered,
+                language,
+                dispatch,
+                annex,
+                report,
+            },
+        )
     }
 
     pub(super) fn menu(&self) -> Html {

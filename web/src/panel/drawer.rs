@@ -95,6 +95,8 @@ pub(crate) struct Drawer {
     pub(crate) drawer: Part<Option<DrawerView>>,
     /// True if the contents can only be read.
     pub(crate) is_readonly: bool,
+    /// True if the scenario editor can restore an earlier draft.
+    pub(crate) has_old_draft: bool,
     /// The tools that can be opened.
     pub(crate) offered: &'static [Tool],
     pub(crate) language: Language,
@@ -131,7 +133,7 @@ impl Drawer {
                     Content::Settings(view) => settings(view, *language, dispatch),
                     Content::Network(view) => network(view, *language, dispatch),
                     Content::Rules(view) => rules(view, *language, dispatch),
-                    Content::Text(view) => text(view, *language, dispatch),
+                    Content::Text(view) => text(view, self.has_old_draft, *language, dispatch),
                     Content::Status(Some(view)) => status(view, *language, dispatch),
                     Content::Status(None) => Html::default(),
                     Content::Find(view) => find(view, *language, dispatch),

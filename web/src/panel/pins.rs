@@ -57,7 +57,14 @@ pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispa
             </li>
         }
     };
-    html! { if !pinned.cards.is_empty() { <ul class="pin-cards">{ for pinned.cards.iter().map(card) }</ul> } }
+    html! {
+        if !pinned.cards.is_empty() || pinned.footnote.is_some() {
+            <ul class="pin-cards">
+                { for pinned.cards.iter().map(card) }
+                { for pinned.footnote.map(|it| html! { <li key={it} class="hint">{ it }</li> }) }
+            </ul>
+        }
+    }
 }
 
 /// The menu of the values that can be pinned.

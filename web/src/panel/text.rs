@@ -7,6 +7,7 @@ use crate::markup::html;
 use crate::ports;
 use scenario::{Completion, say};
 use view::frame::{Mistake, State, TextView, VerdictView};
+use view::intent::Intent;
 use view::msg::{Ask, Copied, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
@@ -14,7 +15,12 @@ use web_sys::{DragEvent, Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The scenario tool: the expectations, the editor, the mistakes, and the actions.
-pub(crate) fn text(view: &TextView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn text(
+    view: &TextView,
+    has_old_draft: bool,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let write = dispatch.reform(|area: HtmlTextAreaElement| written(&area));
     let oninput = {
         let write = write.clone();
@@ -45,6 +51,9 @@ pub(crate) fn text(view: &TextView, language: Language, dispatch: &Dispatch) -> 
     html! {
         <>
             <div class="drawer-body text">
+                if has_old_draft {
+                    <p>{ button("small", say!(language, "draft-restore"), Intent::RestoreDraft, dispatch) }</p>
+                }
                 if !view.mistakes.is_empty() {
                     <ul class="mistakes" aria-label={say!(language, "mistakes")}>
                         { for view.mistakes.iter().zip(0..).map(|(it, place)| mistake(it, place, language, dispatch)) }

@@ -18,13 +18,13 @@ export function editorOf(page) {
     },
     /** Pastes a file over the code. @param {string} code */
     async fill(code) {
-      await field.press('Control+a');
+      await field.press('ControlOrMeta+a');
       await field.evaluate((it, text) => {
         const clipboardData = new DataTransfer();
         clipboardData.setData('text/plain', text);
         it.dispatchEvent(new window.ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
       }, code);
-      await field.press('Control+Home');
+      await field.press('ControlOrMeta+Home');
     },
   };
 }

@@ -8,10 +8,11 @@ import { DIST, servePages } from './server.mjs';
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const TYPES = { html: 'text/html; charset=utf-8', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
 
-/** Bits per second, the time of a round trip in ms, and how many times slower the processor is. */
+/** Bits per second, the time of a round trip in ms, and how many times slower the processor is. The default is the first screen. */
 const READERS = [
   { name: '1.6 Mbit/s, 150 ms', bits: 1.6e6, latency: 150, slower: 1 },
   { name: '1.6 Mbit/s, 150 ms, processor four times slower', bits: 1.6e6, latency: 150, slower: 4 },
+  { name: '1.6 Mbit/s, 150 ms, share link', bits: 1.6e6, latency: 150, slower: 1, fragment: '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8' },
   { name: '9 Mbit/s, 60 ms', bits: 9e6, latency: 60, slower: 1 },
   { name: 'no limit', bits: -8, latency: 0, slower: 1 },
 ];
@@ -40,7 +41,7 @@ function watch() {
   requestAnimationFrame(look);
 }
 
-async function load(browser, url, { bits, latency, slower }) {
+async function load(browser, url, { bits, latency, slower, fragment = '' }) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 650 }, serviceWorkers: 'block' });
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
@@ -51,7 +52,7 @@ async function load(browser, url, { bits, latency, slower }) {
   });
   await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
   await page.addInitScript(watch);
-  await page.goto(url);
+  await page.goto(url + fragment);
   await page.waitForFunction(() => window.readyAt, undefined, { timeout: 60_000 });
   const times = await page.evaluate(() => {
     const [paint] = performance.getEntriesByName('first-contentful-paint');

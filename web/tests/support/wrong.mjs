@@ -26,7 +26,7 @@ export async function wrong(browser, url) {
   const rows = [];
   for (const code of servers) {
     await editor.fill(code);
-    await editor.field.press('Control+Enter');
+    await editor.field.press('ControlOrMeta+Enter');
     const begin = Date.now();
     const until = (text) => page.waitForFunction((it) => !new RegExp(it).test(document.querySelector('h1').textContent), text, { timeout: LONGEST_MS, polling: 20 })
       .then(() => Date.now() - begin, () => undefined);

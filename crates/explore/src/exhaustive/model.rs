@@ -3,7 +3,7 @@
 use super::bounds::{Bound, Bounds};
 use super::goal::Goal;
 use super::ladder::repeats_timeouts;
-use super::reductions::Reductions;
+use super::reductions::{Reductions, waits_for_disk};
 use super::replica::Event;
 use super::start::{MOST_SERVERS, Start};
 use super::tables::{Aging, Outcome, Properties, ServerInfo, Tables, bit};
@@ -53,13 +53,17 @@ pub struct Model {
     present_logs: Vec<Log>,
     /// The highest term at the start.
     known_term: Term,
+    /// True if a disk is stalled at the start.
+    starts_stalled: bool,
 }
 
 impl Model {
     /// The model of a start. The reductions must be among those of [`Reductions::sound`].
     #[must_use]
     pub fn new(start: &Start, goal: Goal, bounds: Bounds, mut reductions: Reductions) -> Self {
-        reductions.is_symmetric &= !matches!(goal, Goal::Election(_));
+        let starts_stalled = !start.stalled.is_empty();
+        reductions.orders &= !starts_stalled || waits_for_disk(&start.settings);
+        reductions.is_symmetric &= reductions.orders && !matches!(goal, Goal::Election(_));
         let mut tables = Tables::new(start.settings, start.clocks.clone(), reductions.forgets);
         let mut first = State { left: bounds, ..State::default() };
         for (number, replica) in first.head.servers.iter_mut().zip(&start.replicas) {
@@ -71,7 +75,7 @@ impl Model {
         }
         let (size, known_term) = (start.replicas.len(), start.term);
         let present_logs =
-            start.moment.servers().iter().map(|it| it.node().log().clone()).collect();
+            start.origin.world.servers().iter().map(|it| it.node().log().clone()).collect();
         let mut model = Self {
             tables,
             reductions,
@@ -81,6 +85,7 @@ impl Model {
             bounds,
             present_logs,
             known_term,
+            starts_stalled,
         };
         first.messages.retain(|it| !model.is_dead(&first.head, *it));
         model.first = first;
@@ -126,7 +131,7 @@ impl Model {
                 (it.has_election_timer, Event::ElectionTimeout),
                 (it.has_heartbeat_timer && may(Bound::Heartbeats), Event::HeartbeatTimeout),
                 (it.is_leader && may(Bound::Commands), Event::Command(command.wrapping_add(1))),
-                (may(Bound::Crashes), Event::Crash),
+                (may(Bound::Crashes) || it.has_free_crash, Event::Crash),
                 (!it.is_stalled && may(Bound::Stalls), Event::Stall),
                 (it.is_stalled, Event::Sync),
             ];
@@ -170,8 +175,10 @@ impl Model {
     pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
         let (from, before) = (old.head.servers[step.server], *self.info(&old.head, step.server));
         let outcome = self.tables.outcome(from, step.event);
-        let term = self.tables.server_info[outcome.to as usize].term;
-        let last_term = self.known_term.0 + u64::from(self.bounds[Bound::Terms]);
+        let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
+        let is_postponed = self.postpones_order(&old.head);
+        let new_terms = if is_postponed { 0 } else { self.bounds[Bound::Terms] };
+        let last_term = self.known_term.0 + u64::from(new_terms);
         let is_idle = outcome.to == from && outcome.sent.0 == outcome.sent.1;
         if last_term < term.0 || term.0 < old.head.phase.into() || is_idle && self.reductions.covers
         {
@@ -179,19 +186,21 @@ impl Model {
         }
         (new.head, new.left) = (old.head, old.left);
         let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
-        if let Some(bound) = cost(step, may_repeat) {
+        let is_free = step.event == Event::Crash && before.has_free_crash;
+        if let Some(bound) = cost(step, may_repeat).filter(|_| !is_free) {
             new.left[bound] = old.left[bound].checked_sub(1)?;
         }
         new.messages.clone_from(&old.messages);
         if let (Event::Receive(message), false) = (step.event, step.duplicates) {
             new.messages.remove(old.messages.binary_search(&message).ok()?);
         }
-        let begins_phase = self.reductions.orders && u64::from(old.head.phase) < term.0;
+        let begins_phase =
+            self.reductions.orders && !is_postponed && u64::from(old.head.phase) < term.0;
         if begins_phase {
             self.begin_phase(&mut new.head, term);
         }
         new.head.servers[step.server] = outcome.to;
-        if begins_phase || term != before.term || before.is_candidate {
+        if begins_phase || durable_term != before.durable_term || before.is_candidate {
             new.messages.retain(|it| !self.is_dead(&new.head, *it));
         }
         for message in &self.tables.sent[outcome.sent.0 as usize..outcome.sent.1 as usize] {
@@ -202,17 +211,24 @@ impl Model {
         Some(self.reaches_goal(&mut new.head, (from, step), outcome))
     }
 
+    /// True if steps are not ordered by term yet, and no new term begins, because a disk is still stalled.
+    #[inline]
+    fn postpones_order(&self, head: &Head) -> bool {
+        self.starts_stalled
+            && self.reductions.orders
+            && (0..self.size).any(|server| self.info(head, server).is_stalled)
+    }
+
     /// True if a message can no longer change anything.
     #[inline]
     fn is_dead(&self, head: &Head, message: u32) -> bool {
         let label = &self.tables.message_info[message as usize];
         let receiver = self.info(head, label.to);
-        let is_late =
-            |is_granted| label.term == receiver.term && !(is_granted && receiver.is_candidate);
+        let term = receiver.durable_term;
+        let is_late = |is_granted| label.term == term && !(is_granted && receiver.is_candidate);
         self.reductions.prunes
             && !label.outlives_term
-            && (label.term.0 < receiver.term.0.max(head.phase.into())
-                || label.vote.is_some_and(is_late))
+            && (label.term.0 < term.0.max(head.phase.into()) || label.vote.is_some_and(is_late))
     }
 
     /// Makes the servers of earlier terms dormant, and forgets the history that only they could contradict.

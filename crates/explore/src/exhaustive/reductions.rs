@@ -17,6 +17,9 @@ pub struct Reductions {
     pub prunes: bool,
     /// True if steps come in the order of their resulting terms. Any run can be sorted so, because a server's term
     /// never falls and a message is sent in its own term. Servers left behind keep only log and commit index.
+    ///
+    /// Writes that are unfinished at the start complete or are lost before the first new term. A server with a stalled
+    /// disk neither votes nor acknowledges, so doing that earlier takes nothing from a run.
     pub orders: bool,
     /// True if only one of several interchangeable servers takes the next step.
     pub is_symmetric: bool,
@@ -36,4 +39,10 @@ impl Reductions {
             config.off.contains(Rule::Commits) || config.off.contains(Rule::KeepsVote);
         Self { forgets: true, covers: true, prunes, orders, is_symmetric: orders && !uses_numbers }
     }
+}
+
+/// True if votes, acknowledgements and the leader's own replica all wait for the disk.
+pub(super) fn waits_for_disk(settings: &Settings) -> bool {
+    let rules = [Rule::VoteOnDisk, Rule::EntriesOnDisk, Rule::CountsItself];
+    !rules.into_iter().any(|rule| settings.raft.off.contains(rule))
 }

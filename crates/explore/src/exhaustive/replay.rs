@@ -4,8 +4,8 @@ use super::goal::Goal;
 use super::model::{Model, Step};
 use super::replica::{Event, command};
 use super::start::Start;
-use raft::{Message, NodeId};
-use sim::internal::{Driver, Monitor, Witness};
+use raft::{Message, NodeId, NodeSet};
+use sim::internal::{Driver, Monitor, Witness, is_disk_blocked};
 use sim::{
     Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, Run, ServerAct,
     Standing, Target, Violation, World,
@@ -20,22 +20,34 @@ pub struct Example {
     pub violation: Option<Violation>,
 }
 
-/// The run of a path, with only those actions of the recovery that it needs; none if the simulator disagrees.
+/// The run of a path, with only those stalls and actions of the recovery that it needs; none if the simulator disagrees.
 pub(super) fn replay(
     start: &Start,
     (model, goal): (&Model, Goal),
     path: &[Step],
 ) -> Option<Example> {
-    let play = |recovery: &[Act]| {
-        let mut driver = start.paused.clone();
+    let play = |stalled: NodeSet, recovery: &[Act]| {
+        let mut driver = start.origin.clone().drive(stalled)?;
         recovery.iter().try_for_each(|act| driver.step(act.clone()))?;
-        path.iter().try_for_each(|step| take(&mut driver, model, *step))?;
+        for step in path {
+            // Without a stall, a violation can come before the end of the path.
+            if reached(start, goal, &driver.world).flatten().is_none() {
+                take(&mut driver, model, *step)?;
+            }
+        }
         reached(start, goal, &driver.world).map(|_| driver.witness)
     };
-    let (mut recovery, mut witness) = (start.recovery.clone(), play(&start.recovery)?);
+    let (mut stalled, mut recovery) = (start.stalled, start.recovery.clone());
+    let mut witness = play(stalled, &recovery)?;
+    for id in start.stalled.iter() {
+        let fewer = stalled.without([id].into_iter().collect());
+        if let Some(shorter) = play(fewer, &recovery) {
+            (stalled, witness) = (fewer, shorter);
+        }
+    }
     for place in (0..recovery.len()).rev() {
         let act = recovery.remove(place);
-        match play(&recovery) {
+        match play(stalled, &recovery) {
             Some(shorter) => witness = shorter,
             None => recovery.insert(place, act),
         }
@@ -56,6 +68,8 @@ fn take(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
             driver.step(ServerAct::Restart(id))
         }
         Event::Stall => driver.step(DiskAct::Becomes(id, DiskState::Stalled)),
+        // The stall at the start may have been left out.
+        Event::Sync if !is_disk_blocked(driver.world.server(id)?) => Some(()),
         Event::Sync => driver.step(DiskAct::Becomes(id, DiskState::Fine)),
         Event::Command(number) => driver.step(ClientAct::ask(Target::Server(id), command(number))),
         Event::Receive(number) => {
@@ -83,7 +97,7 @@ fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>
     match goal {
         Goal::Violation(property) => {
             let mut all =
-                world.broken().iter().map(|(_, it)| *it).skip(start.moment.broken().len());
+                world.broken().iter().map(|(_, it)| *it).skip(start.origin.world.broken().len());
             let counts = |it: Property| {
                 property.map_or(Monitor::PROPERTIES.contains(&it), |wanted| wanted == it)
             };
@@ -99,7 +113,7 @@ fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>
                 let server = world.server(id).filter(|it| it.standing() == Standing::Leader)?;
                 Some(server.node().current_term())
             };
-            (led(&start.moment) < led(world)).then_some(None)
+            (led(&start.origin.world) < led(world)).then_some(None)
         }
     }
 }

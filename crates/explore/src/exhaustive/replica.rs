@@ -8,8 +8,8 @@ use raft::{
     Effect, Index, Input, LocalTime, Log, Message, Node, Output, Persistent, Request, RequestId,
     Role, Term, Timer, Words, Write, WriteId,
 };
-use sim::internal::{Monitor, SentVote, Summary, configure, last_vote};
-use sim::{Command, Server, Settings, Violation, World};
+use sim::internal::{Monitor, SentVote, Summary, configure, last_vote, pending_writes};
+use sim::{Command, DiskState, Server, Settings, Violation, World};
 
 /// Something that happens to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -42,6 +42,8 @@ pub(super) struct Replica {
     /// The writes that a stalled disk has not completed.
     pub(super) writes: Vec<(WriteId, Write)>,
     pub(super) is_stalled: bool,
+    /// True if its next crash counts against no bound, because it loses writes that were unfinished at the start.
+    pub(super) has_free_crash: bool,
     pub(super) has_election_timer: bool,
     pub(super) has_heartbeat_timer: bool,
     vote: Option<SentVote>,
@@ -57,15 +59,16 @@ pub(super) struct Context<'a> {
 }
 
 impl Replica {
-    /// A server of a world whose disks have completed all writes; none if it is down.
+    /// A server of a world in which only stalled disks have unfinished writes; none if it is down.
     pub(super) fn of(world: &World, server: &Server) -> Option<Self> {
         let (running, mut node) = (server.running()?, server.node().clone());
         configure(&mut node, world.settings());
         let disk = server.disk().durable();
         Some(Self {
             disk: (disk != persistent(&node)).then(|| disk.clone()),
-            writes: Vec::new(),
-            is_stalled: false,
+            writes: pending_writes(server).cloned().collect(),
+            is_stalled: server.disk().state() == DiskState::Stalled,
+            has_free_crash: false,
             has_election_timer: running.runs(Timer::Election).is_some(),
             has_heartbeat_timer: running.runs(Timer::Heartbeat).is_some(),
             vote: last_vote(world, node.id()),
@@ -90,6 +93,7 @@ impl Replica {
             disk: None,
             writes: Vec::new(),
             is_stalled: false,
+            has_free_crash: false,
             has_election_timer: can_campaign,
             has_heartbeat_timer: false,
             vote: None,
@@ -138,6 +142,7 @@ impl Replica {
         // A dormant server gets its timer back when it learns of the new term.
         let is_follower = matches!(new.node.role(), Role::Follower(_));
         new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
+        new.has_free_crash &= !new.writes.is_empty();
         new.writes.shrink_to_fit();
         new.disk = (disk != *persistent(&new.node)).then_some(disk);
         new

@@ -1,12 +1,13 @@
 //! The search that raises its bounds step by step, and its three answers.
 
-use super::bounds::Bounds;
+use super::bounds::{Bound, Bounds};
 use super::goal::Goal;
 use super::ladder::{raised, with_timeouts};
 use super::model::{Model, Step};
 use super::pass::{Pass, Status};
 use super::reductions::Reductions;
 use super::replay::{Example, replay};
+use super::replica::Event;
 use super::start::{Obstacle, Start, obstacle};
 use sim::Timeline;
 
@@ -24,7 +25,7 @@ pub enum Plan {
 /// The answer so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer<T> {
-    /// Yes. No run within the current bounds has fewer steps.
+    /// Yes.
     Found(T),
     /// No, in this many states within these bounds.
     NoneWithin(Bounds, usize),
@@ -56,6 +57,9 @@ pub struct Report<T = Example> {
     pub halt: Option<Halt>,
     /// The number of steps of the path that was found, if its run has more actions than that.
     pub depth: Option<usize>,
+    /// True if no run within the bounds has fewer steps than the one that was found. With unfinished writes that is not
+    /// known: the search spends steps on them that a run may not need.
+    pub is_shortest: bool,
 }
 
 impl<T> Default for Report<T> {
@@ -66,6 +70,7 @@ impl<T> Default for Report<T> {
             states: 0,
             halt: None,
             depth: None,
+            is_shortest: false,
         }
     }
 }
@@ -73,13 +78,13 @@ impl<T> Default for Report<T> {
 impl<T> Report<T> {
     /// The same report with its example in another form.
     pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Report<U> {
-        let Self { answer, bounds, states, halt, depth } = self;
+        let Self { answer, bounds, states, halt, depth, is_shortest } = self;
         let answer = match answer {
             Answer::Found(it) => Answer::Found(convert(it)),
             Answer::NoneWithin(bounds, states) => Answer::NoneWithin(bounds, states),
             Answer::NotFinished => Answer::NotFinished,
         };
-        Report { answer, bounds, states, halt, depth }
+        Report { answer, bounds, states, halt, depth, is_shortest }
     }
 
     /// True if more work cannot change the answer.
@@ -116,12 +121,16 @@ impl Exhaustive {
         most_bytes: usize,
     ) -> Result<Self, Obstacle> {
         obstacle(timeline, goal).map_or(Ok(()), Err)?;
-        let start = Start::of(timeline)?;
+        let mut start = Start::of(timeline)?;
         let (is_fixed, bounds) = match plan {
             Plan::Rising => (false, raised(Bounds::default(), &start.settings)),
             Plan::RisingFrom(bounds) => (false, bounds),
             Plan::Within(bounds) => (true, with_timeouts(bounds, &start.settings)),
         };
+        // Otherwise the first bounds would give a "No" that the loss of those writes refutes.
+        if !is_fixed {
+            start.allow_lost_writes();
+        }
         let mut search = Self {
             pass: pass(&start, goal, bounds),
             report: Report { bounds, states: 1, ..Report::default() },
@@ -130,7 +139,7 @@ impl Exhaustive {
             goal,
             is_fixed,
         };
-        // Unfinished writes and the recovery may reach the goal before the first step.
+        // The recovery may reach the goal before the first step.
         search.show(&[]);
         Ok(search)
     }
@@ -140,9 +149,11 @@ impl Exhaustive {
         let Some(example) = replay(&self.start, (&self.pass.model, self.goal), path) else {
             return false;
         };
-        let known = self.start.paused.witness.script.acts.len();
-        let actions = example.witness.script.acts.len() - known;
+        let actions = example.witness.script.acts.len().saturating_sub(self.start.known_acts);
         self.report.depth = Some(path.len()).filter(|it| *it < actions);
+        self.report.is_shortest = self.start.stalled.is_empty();
+        let crashes = path.iter().filter(|it| it.event == Event::Crash).count() as u8;
+        self.report.bounds[Bound::Crashes] = self.report.bounds[Bound::Crashes].max(crashes);
         self.report.answer = Answer::Found(example);
         true
     }

@@ -4,9 +4,11 @@ use super::goal::Goal;
 use super::ladder::is_modelled;
 use super::replica::Replica;
 use alloc::vec::Vec;
-use raft::{LocalTime, Message, Rule, Term};
-use sim::internal::{Driver, Monitor, Question, Unsupported, impossible_start, monitor};
-use sim::{Act, Property, Settings, Timeline, World};
+use raft::{LocalTime, Message, NodeSet, Rule, Term};
+use sim::internal::{
+    Monitor, Origin, Question, Unsupported, impossible_start, is_disk_blocked, monitor,
+};
+use sim::{Act, Property, Settings, Timeline};
 
 /// The most servers of a search.
 pub(super) const MOST_SERVERS: usize = 9;
@@ -43,12 +45,16 @@ pub enum Obstacle {
 }
 
 /// A moment of a run in manual mode, after every server has restarted and the network has healed.
+///
+/// A disk with unfinished writes is stalled, so that a step of the search completes them or a crash loses them.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// The world about which the question is asked. Its disks may have unfinished writes.
-    pub(super) moment: World,
-    /// The run in manual mode, before the recovery.
-    pub(super) paused: Driver,
+    /// The moment about which the question is asked.
+    pub(super) origin: Origin,
+    /// The servers whose disks are stalled.
+    pub(super) stalled: NodeSet,
+    /// The number of actions before the recovery.
+    pub(super) known_acts: usize,
     /// The actions of the recovery.
     pub(super) recovery: Vec<Act>,
     pub(super) settings: Settings,
@@ -68,25 +74,43 @@ impl Start {
     /// The feature that the model does not have.
     pub fn of(timeline: &Timeline) -> Result<Self, Obstacle> {
         missing_feature(timeline).map_or(Ok(()), Err)?;
-        let paused = Driver::at(timeline).ok_or(Obstacle::TooLong)?;
-        let mut driver = paused.clone();
-        driver.recover();
-        let (world, known) = (&driver.world, paused.witness.script.acts.len());
+        let origin = Origin::of(timeline);
+        let stalled = busy_disks(&origin).ok_or(Obstacle::TooLong)?;
+        let mut driver = origin.clone().drive(stalled).ok_or(Obstacle::TooLong)?;
+        let known_acts = driver.witness.script.acts.len();
+        driver.recover_except(stalled);
+        let (world, recovery) = (&driver.world, &driver.witness.script.acts[known_acts..]);
         let replicas = world.servers().iter().map(|it| Replica::of(world, it));
         let messages: Vec<Message> = world.messages().map(|it| it.message.clone()).collect();
         let terms = world.servers().iter().map(|it| it.node().current_term());
         Ok(Self {
-            recovery: driver.witness.script.acts[known..].iter().map(|it| it.act.clone()).collect(),
+            recovery: recovery.iter().map(|it| it.act.clone()).collect(),
             settings: *world.settings(),
             replicas: replicas.collect::<Option<_>>().ok_or(Obstacle::TooLong)?,
             clocks: world.servers().iter().map(|it| it.clock().shows(world.now())).collect(),
             monitor: monitor(world),
             term: terms.chain(messages.iter().map(|it| it.term)).max().unwrap_or_default(),
             messages,
-            moment: timeline.world().clone(),
-            paused,
+            origin,
+            stalled,
+            known_acts,
         })
     }
+
+    /// Lets each server lose its unfinished writes in a crash that counts against no bound.
+    pub(super) fn allow_lost_writes(&mut self) {
+        self.replicas.iter_mut().for_each(|it| it.has_free_crash = !it.writes.is_empty());
+    }
+}
+
+/// The servers whose disks are blocked, or have unfinished writes once they have handled what they have received.
+fn busy_disks(origin: &Origin) -> Option<NodeSet> {
+    let all = origin.world.all();
+    let mut driver = origin.clone().drive(all)?;
+    driver.recover_except(all);
+    let blocked = origin.world.servers().iter().filter(|it| is_disk_blocked(it));
+    let writing = driver.world.servers().iter().filter(|it| 0 < it.disk().waiting());
+    Some(blocked.chain(writing).map(|it| it.node().id()).collect())
 }
 
 /// The reason why a search for this goal cannot start at the current moment.

@@ -23,6 +23,9 @@ pub(super) const fn bit(property: Property) -> Properties {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ServerInfo {
     pub(super) term: Term,
+    /// The term on disk, below which no crash can take it.
+    pub(super) durable_term: Term,
+    pub(super) has_free_crash: bool,
     pub(super) is_leader: bool,
     pub(super) is_candidate: bool,
     pub(super) is_stalled: bool,
@@ -131,6 +134,8 @@ impl Tables {
                 SymmetryKey { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
             self.server_info.push(ServerInfo {
                 term,
+                durable_term: it.disk().current_term,
+                has_free_crash: it.has_free_crash,
                 is_leader: matches!(it.node.role(), Role::Leader(_)),
                 is_candidate: matches!(it.node.role(), Role::Candidate(_)),
                 is_stalled: it.is_stalled,

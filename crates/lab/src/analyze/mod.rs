@@ -53,7 +53,7 @@ pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
     let about = |entry| Entry::of(playback.timeline(), entry, asked.seconds, language);
     analysis.entry = asked.entry.map(about).transpose()?;
     let json = || serde_json::to_string_pretty(&analysis).map_err(|why| why.to_string());
-    say(&(if asked.json { json()? } else { analysis.text() } + "\n"))?;
+    say(&(if asked.json { json()? } else { analysis.text(language) } + "\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -89,7 +89,7 @@ impl Analysis {
             Occurrence::Impossible(_) => (Some(false), Vec::new()),
             Occurrence::Unknown => (None, Vec::new()),
         };
-        let verdict = table::occurrence(logs, &occurrence, language);
+        let verdict = table::occurrence(question, &occurrence, language);
         let failed = table::failed_election(logs, &occurrence, language);
         let names = |set: NodeSet| set.iter().map(|id| id.to_string()).collect();
         let (safe, knows_votes) = (question.safe_lengths(), question.knows_votes());
@@ -138,13 +138,16 @@ impl Analysis {
         }
     }
 
-    fn text(&self) -> String {
+    fn text(&self, language: Language) -> String {
         if let Some(entry) = &self.entry {
             return entry.text();
         }
         let history = self.history.iter().map(|it| format!("  {it}"));
         let first: Vec<String> = [self.reason.clone()]
             .into_iter()
+            .chain(
+                self.history.first().map(|_| scenario::say!(language, "table-history").to_owned()),
+            )
             .chain(history)
             .chain(self.unsupported.map(str::to_owned))
             .filter(|it| !it.is_empty())

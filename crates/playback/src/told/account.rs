@@ -58,7 +58,7 @@ fn view(
 ) -> StepView {
     let told = step.told.as_ref().zip(step.server);
     let headline = match told {
-        Some((fired, server)) => scenario::did(server, fired, language),
+        Some((fired, server)) => scenario::internal::did_in(&step.record, server, fired, language),
         None if playback.timeline().world().settings().own.is_some() => {
             scenario::headline_of_program(&step.record, language)
         }

@@ -54,7 +54,8 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
 
 /// The answer to whether a table can occur.
 #[must_use]
-pub fn occurrence(logs: &Logs, answer: &Occurrence, language: Language) -> String {
+pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
+    let logs = &question.logs;
     match answer {
         Occurrence::Possible(witness)
             if witness.reigns.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
@@ -62,8 +63,17 @@ pub fn occurrence(logs: &Logs, answer: &Occurrence, language: Language) -> Strin
             say!(language, "table-possible-later", term = logs.highest())
         }
         Occurrence::Possible(_) => say!(language, "table-possible").to_owned(),
+        Occurrence::Impossible(why) if why.depends_on_size() => {
+            let verdict = say!(language, "table-impossible-with", count = logs.0.len());
+            let larger = question.larger_cluster();
+            let larger = larger.map(|count| say!(language, "table-possible-with", count = count));
+            let all = [verdict, flaw(logs, *why, language)].into_iter().chain(larger);
+            all.collect::<Vec<_>>().join(" ")
+        }
         Occurrence::Impossible(why) => {
-            format!("{} {}", say!(language, "table-impossible"), flaw(logs, *why, language))
+            let (verdict, size) =
+                (say!(language, "table-impossible"), say!(language, "table-any-size"));
+            format!("{verdict} {} {size}", flaw(logs, *why, language))
         }
         Occurrence::Unknown => say!(language, "table-unknown").to_owned(),
     }

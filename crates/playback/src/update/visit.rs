@@ -48,6 +48,10 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub draft: Option<String>,
+    /// The earlier texts that can be restored in that editor.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub old_drafts: Vec<String>,
     /// The text of a note that has not been saved.
     #[doc(hidden)]
     #[serde(default)]
@@ -117,6 +121,7 @@ impl Playback {
             table: None,
             entry: None,
             search: None,
+            old_drafts: Vec::new(),
         }
     }
 

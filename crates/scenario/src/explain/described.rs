@@ -1,6 +1,7 @@
 //! The plain description of a cluster and its records; see the crate [`report`].
 
-use crate::explain::sentences::{explain_in, explain_violation, headline};
+use crate::explain::rules::explain_in;
+use crate::explain::sentences::{explain_violation, headline};
 use crate::language::Language;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};

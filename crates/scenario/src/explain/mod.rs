@@ -2,4 +2,6 @@
 
 pub(crate) mod departure;
 pub mod described;
+pub(crate) mod rules;
 pub(crate) mod sentences;
+mod values;

@@ -1,149 +1,18 @@
-//! Records in words: for each rule that fired its reason and its consequence, and a headline for
-//! each record. The texts are lines of the language files.
+//! Records, actions, refusals and violations in words. The texts are lines of the language files.
 
+use super::rules::{did_in, one};
+use super::values::Values;
 use crate::language::{Language, fill, nth};
 use crate::link::{LINK_VERSION, LinkError};
 use crate::syntax::setting::Said;
-use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use core::fmt::Display;
-use raft::{Fired, Message, NodeId, Operand, Rule, Sum, Sums, Timer};
+use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
     Act, Action, Amount, Bounds, Consequences, Event, Kind, MessageKind, Outcome, ReadBy, Record,
     Refusal, Several, Target, Value, Verb, Violation, Ways, Wish,
 };
-
-/// The reason why a rule fired, and its consequence.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explained {
-    /// The reason: the values that the server compared.
-    pub reason: String,
-    /// The consequence.
-    pub consequence: String,
-    /// The section that states the rule: `§5.4.1`.
-    pub section: &'static str,
-}
-
-/// Values by their names.
-#[derive(Default)]
-struct Values(Vec<(Cow<'static, str>, String)>);
-
-impl Values {
-    fn with(mut self, name: &'static str, value: impl Display) -> Self {
-        self.add(name, value);
-        self
-    }
-
-    fn add(&mut self, name: impl Into<Cow<'static, str>>, value: impl Display) {
-        self.0.push((name.into(), value.to_string()));
-    }
-
-    /// Filled in with one value more.
-    fn fill_with(&self, name: &str, value: impl Display, template: &str) -> String {
-        self.fill(&fill(template, &[(name, &value)]))
-    }
-
-    fn fill(&self, template: &str) -> String {
-        let values: Vec<(&str, &dyn Display)> =
-            self.0.iter().map(|(name, value)| (name.as_ref(), value as &dyn Display)).collect();
-        fill(template, &values)
-    }
-}
-
-/// The reason why this rule fired, and its consequence, without a full stop.
-#[must_use]
-pub fn explain(fired: &Fired, language: Language) -> Explained {
-    let (line, values) = told(fired, language);
-    let (reason, rest) = line.split_once(" -> ").unwrap_or((line, ""));
-    let (consequence, _) = rest.split_once(" = ").unwrap_or((rest, ""));
-    Explained {
-        reason: values.fill(reason),
-        consequence: values.fill(consequence),
-        section: fired.rule().section(),
-    }
-}
-
-/// The same with what the record of the rule knows: two configurations decide together, or a server does
-/// not count itself.
-#[must_use]
-pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explained {
-    let rule = fired.rule();
-    let counted = record.followed.counted.iter().find(|(of, _)| *of == rule);
-    let Some((_, sums)) = counted else { return explain(fired, language) };
-    let Sums { old, new } = *sums;
-    let explained = explain(&with_count(*fired, new.agree), language);
-    let reason = match old {
-        Some(old) => {
-            let said = |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
-            let (line, values) = (language.part("both", rule.id(), 0), told(fired, language).1);
-            values.with("old", said(old)).with("new", said(new)).fill(line)
-        }
-        None => {
-            let server = record.followed.server.map(|server| server.to_string());
-            let (reason, server) = (&explained.reason, server.unwrap_or_default());
-            crate::say!(language, "not-itself", reason = reason, server = server)
-        }
-    };
-    Explained { reason, ..explained }
-}
-
-/// The same rule with the number of those that count.
-const fn with_count(fired: Fired, count: u32) -> Fired {
-    if let Fired::CountsVote { from, needed, .. } = fired {
-        return Fired::CountsVote { from, votes: count, needed };
-    }
-    if let Fired::CountsPreVote { from, needed, .. } = fired {
-        return Fired::CountsPreVote { from, votes: count, needed };
-    }
-    fired
-}
-
-/// The action of a server by this rule, in one sentence.
-#[must_use]
-pub fn did(server: NodeId, fired: &Fired, language: Language) -> String {
-    let (line, values) = told(fired, language);
-    let (_, sentence) = line.split_once(" = ").unwrap_or(("", line));
-    values.with("server", server).fill(sentence)
-}
-
-/// The line of a rule, and the values that it compared. A rule without a line says the paper's sentence.
-fn told(fired: &Fired, language: Language) -> (&'static str, Values) {
-    let mut values = Values::default();
-    let (mut is_missing, mut numbers) = (false, Vec::new());
-    fired.operands(&mut |name, operand| match operand {
-        Operand::Nothing => is_missing = true,
-        Operand::Number(number) => {
-            if RANGE.contains(&name) {
-                numbers.push(number);
-            }
-            values.add(name, number);
-        }
-        Operand::Server(server) => values.add(name, server),
-        Operand::Position(position) => {
-            values.add(format!("{name}.index"), position.index);
-            values.add(format!("{name}.term"), position.term);
-        }
-        Operand::Rule(rule) => {
-            values.add(name, rule);
-            let instead = language.find("off", rule, "");
-            values.add("instead", instead.unwrap_or(crate::say!(language, "does-not-apply")));
-        }
-        Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
-    });
-    let is_one = matches!(numbers.as_slice(), [first, last] if first == last);
-    let form = if is_missing { "none" } else { one(is_one) };
-    let line = language.find("rule", fired.rule().id(), form);
-    (line.unwrap_or_else(|| fired.rule().sentence()), values)
-}
-
-/// The names of the two ends of a range.
-const RANGE: [&str; 4] = ["first", "last", "index", "last_index"];
-
-const fn one(is_one: bool) -> &'static str {
-    if is_one { "one" } else { "" }
-}
 
 /// The rules that fired, with the one that the headline is about first.
 #[must_use]
@@ -219,7 +88,7 @@ pub fn headline(record: &Record, language: Language) -> String {
         ) => None,
     };
     said.filter(|said| !said.is_empty()).unwrap_or_else(|| match (server.zip(told), message) {
-        (Some((server, fired)), _) => did(server, fired, language),
+        (Some((server, fired)), _) => did_in(record, server, fired, language),
         (None, Some(message)) if server.is_none() => passed("unheard", message, language),
         (None, Some(message)) => passed("heard", message, language),
         (None, None) => language.part("event", "nothing", 0).into(),
@@ -326,7 +195,6 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
     let mut values = Values::default();
     let mut is_one = false;
     let mut id = Verb::id(verb);
-    let said = |values: &Values, name: &str| values.0.iter().any(|(known, _)| known == name);
     for (kind, value) in verb.takes.iter().zip(&given) {
         match value {
             Value::Server(server) | Value::Target(Target::Server(server)) => {
@@ -343,7 +211,7 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
             }
             Value::Text(text) => {
                 let is_key = *kind == Kind::Key;
-                let name = if said(&values, "value") { "new" } else { "value" };
+                let name = if values.has("value") { "new" } else { "value" };
                 values.add(if is_key { "key" } else { name }, text);
             }
             Value::Target(Target::Leader) => {}
@@ -360,7 +228,7 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
             Value::Span(span) => values.add("span", span),
             Value::Share(ppm) => values.add("share", Said(Amount::Share(*ppm))),
             Value::Index(index) => {
-                values.add(if said(&values, "index") { "last" } else { "index" }, index);
+                values.add(if values.has("index") { "last" } else { "index" }, index);
             }
             Value::Choices(bits, words) => {
                 let words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
@@ -499,7 +367,7 @@ pub fn explain_named(
     language: Language,
 ) -> String {
     let Violation { property, term, index, .. } = violation;
-    let form = if other.is_none() { "none" } else { "" };
+    let form = other.map_or("none", |other| if other == server { "same" } else { "" });
     let other = other.unwrap_or_else(|| language.part("property", "other", 0));
     let values = Values::default().with("server", server).with("other", other);
     let line = language.find("property", property.id(), form).map_or("", |line| nth(line, 2));

@@ -165,6 +165,7 @@ static KINDS: &[(&str, Line)] = &[
     ("assume", line("assume.one-run")),
     ("skipped", line("skipped.name")),
     ("both", line("both.counts-vote")),
+    ("without", line("without.up-to-date-log.grants-vote")),
     ("change", line("change.joint")),
     ("act", line("act.crash")),
     ("event", line("event.refused")),

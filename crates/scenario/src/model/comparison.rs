@@ -1,6 +1,7 @@
 //! The same run with one difference: `compare raft pre-vote on`.
 
-use crate::explain::sentences::{did, headline};
+use crate::explain::rules::did;
+use crate::explain::sentences::headline;
 use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::expect;

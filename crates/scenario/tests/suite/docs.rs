@@ -118,9 +118,11 @@ fn verbs() -> String {
 }
 
 fn facts() -> String {
-    let rows = Fact::examples().into_iter().map(|fact| {
-        let means = Language::ENGLISH.part("fact", fact.id(), 0).to_owned();
-        vec![code(&fact.to_string()), means]
+    let facts = Fact::examples();
+    let rows = facts.chunk_by(|one, other| one.id() == other.id()).map(|forms| {
+        let means = Language::ENGLISH.part("fact", forms[0].id(), 0).to_owned();
+        let forms: Vec<String> = forms.iter().map(|it| code(&it.to_string())).collect();
+        vec![forms.join(", "), means]
     });
     table(&["Fact", "Meaning"], rows)
 }

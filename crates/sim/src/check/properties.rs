@@ -476,7 +476,9 @@ impl Checks {
                 if self.is_paxos { self.has(log, index, known) } else { known.term == term };
             if !is_same {
                 let property = Property::StateMachineSafety;
-                let other = Some(known.by);
+                // A server that restored this index from a snapshot did not apply the entry in its log.
+                let is_restored = node.snapshot().is_some_and(|it| index <= it.last.index);
+                let other = (!is_restored).then_some(known.by);
                 broken.push(Violation { property, server: by, other, term: learned_in, index });
             }
             return;

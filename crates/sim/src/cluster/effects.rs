@@ -280,15 +280,11 @@ impl Cluster {
         if let (Outcome::Read { is_stale: true, .. }, Some(server)) =
             (&outcome, self.servers.get(place))
         {
+            // A server that has applied the write since it chose the read index names itself as the other one.
+            let has_write = known <= server.node.last_applied();
             let (server, term) = (server.node.id(), server.node.current_term());
-            let property = Property::ReadsAreCurrent;
-            followed.violations.push(Violation {
-                property,
-                server,
-                other: None,
-                term,
-                index: known,
-            });
+            let (property, other) = (Property::ReadsAreCurrent, has_write.then_some(server));
+            followed.violations.push(Violation { property, server, other, term, index: known });
         }
         outcome
     }

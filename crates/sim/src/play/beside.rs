@@ -3,7 +3,7 @@
 //! Both have the same seed and the same acts, and differ in settings. [`Timeline::turn`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{Act, SettingAct};
+use crate::act::{Act, CallerAct, SettingAct};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Beside, Branch, BranchId};
 use crate::play::run::{Cue, Run};
@@ -140,6 +140,25 @@ impl Timeline {
     /// Plays no run beside this one any more. Its branch stays.
     pub fn end_comparison(&mut self) {
         self.beside = None;
+    }
+
+    /// The actions so far that name a request by a number which stands for another request in the run beside this one.
+    /// A session's registration, for example, takes a number in only one of the runs.
+    pub(crate) fn renumbered(&self) -> impl Iterator<Item = &Cue> {
+        let request = |world: &World, id| {
+            let found = world.ended_from(0).chain(world.pending()).find(|it| it.id == id)?;
+            Some(found.wish.clone())
+        };
+        self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |cue| {
+            let (Act::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)), Some((_, other))) =
+                (&cue.act, self.beside())
+            else {
+                return false;
+            };
+            request(self.world(), *id)
+                .zip(request(other, *id))
+                .is_some_and(|(one, other)| one != other)
+        })
     }
 
     /// The branch beside this one, and its world.

@@ -210,6 +210,11 @@ impl Disk {
         self.syncs
     }
 
+    /// The writes that are not durable yet, oldest first.
+    pub(crate) fn pending(&self) -> impl Iterator<Item = &(WriteId, Write)> {
+        self.waiting.iter()
+    }
+
     /// The number of writes that are not durable yet.
     #[must_use]
     pub fn waiting(&self) -> usize {

@@ -2,9 +2,8 @@
 
 use super::logs::{Flaw, Logs, common};
 use super::past::Reign;
-use super::witness::{Driver, Witness};
+use super::witness::{Driver, Origin, Witness};
 use crate::act::{Act, DiskAct, MessageAct, ServerAct, SettingAct, Several};
-use crate::play::run::Script;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::mark::Mark;
@@ -15,7 +14,7 @@ use crate::settings::values::Settings;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
-use raft::{Index, NodeId};
+use raft::{Index, NodeId, NodeSet};
 
 /// The answer to "can these logs occur?".
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,8 +80,10 @@ fn history(
     logs: &Logs,
     settings: &Settings,
     term: impl Fn(NodeId) -> u64,
+    votes: &[(u64, NodeId)],
 ) -> Result<Option<Vec<Reign>>, Flaw> {
-    let (servers, highest, history) = (logs.servers(), logs.highest(), logs.history()?);
+    let history = logs.history_until(u64::MAX, &[], votes)?;
+    let (servers, highest) = (logs.servers(), logs.highest());
     if let Some(id) =
         servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| term(*id) < *last))
     {
@@ -100,7 +101,7 @@ fn history(
     if needs_later || !limits.is_empty() {
         let explain =
             |it| if let Flaw::NoWinner(_) = it { Flaw::NeedsLaterTerm(reached) } else { it };
-        return logs.history_until(reached, &limits).map_err(explain);
+        return logs.history_until(reached, &limits, votes).map_err(explain);
     }
     Ok(history)
 }
@@ -121,7 +122,7 @@ pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
     }
     let logs =
         Logs(all.iter().map(|id| start.log(id).iter().copied().map(u64::from).collect()).collect());
-    let flaw = history(&logs, settings, |id| start.current_term(id, all).into()).err()?;
+    let flaw = history(&logs, settings, |id| start.current_term(id, all).into(), &[]).err()?;
     Some((logs, flaw))
 }
 
@@ -189,27 +190,45 @@ impl<'a> Question<'a> {
     /// Answers whether a cluster that follows all rules can have these logs.
     #[must_use]
     pub fn occurrence(&self) -> Occurrence {
+        self.occurrence_of(&self.logs)
+    }
+
+    /// The size of the smallest larger cluster in which these logs can occur, if the other servers' logs are empty.
+    ///
+    /// Empty logs vote for anybody, so doubling the cluster gives every candidate a majority.
+    #[must_use]
+    pub fn larger_cluster(&self) -> Option<usize> {
+        let (mut logs, count) = (self.logs.clone(), self.logs.0.len());
+        (count + 1..=(2 * count + 1).min(NodeId::MAX.into())).find(|size| {
+            logs.0.resize(*size, Vec::new());
+            matches!(self.occurrence_of(&logs), Occurrence::Possible(_))
+        })
+    }
+
+    /// Answers that question for these logs, which may have more servers than the run. Those may have any term.
+    fn occurrence_of(&self, logs: &Logs) -> Occurrence {
         let world = self.timeline.world();
-        let term = |id| world.server(id).map_or(0, |it| it.node().current_term().0);
-        let history = match history(&self.logs, world.settings(), term) {
+        let term = |id| world.server(id).map_or(u64::MAX, |it| it.node().current_term().0);
+        let vote = |it: &Server| Some((it.node().current_term().0, it.node().voted_for()?));
+        let votes: Vec<_> = world.servers().iter().filter_map(vote).collect();
+        let history = match history(logs, world.settings(), term, &votes) {
             Ok(history) => history,
             Err(flaw) => return Occurrence::Impossible(flaw),
         };
         let replayed = history.and_then(|history| {
             let settings = Settings {
-                servers: self.logs.0.len() as u8,
+                servers: logs.0.len() as u8,
                 manual: true,
                 leader_noop: false,
                 ..Settings::default()
             };
-            let mut driver =
-                Driver::new(World::new(settings, 0), Script { settings, ..Script::default() }, 0)?;
-            driver.limits = limits(&self.logs, world.settings(), term);
+            let mut driver = Origin::new(settings).drive(NodeSet::EMPTY)?;
+            driver.limits = limits(logs, world.settings(), term);
             driver.play(&history)?;
             // Timeouts can raise any term afterwards.
             let mut terms = driver.world.servers().iter().zip(&driver.limits);
             let are_within = terms.all(|(it, limit)| it.node().current_term().0 <= *limit);
-            (are_within && logs_of(&driver.world) == self.logs && driver.world.broken().is_empty())
+            (are_within && logs_of(&driver.world) == *logs && driver.world.broken().is_empty())
                 .then_some(driver.witness)
         });
         replayed.map_or(Occurrence::Unknown, |it| Occurrence::Possible(Box::new(it)))

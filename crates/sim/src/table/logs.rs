@@ -63,6 +63,23 @@ pub enum Flaw {
     NeedsLaterTerm(u64),
 }
 
+impl Flaw {
+    /// True if it is a missing majority, which a larger cluster may have.
+    #[must_use]
+    pub const fn depends_on_size(self) -> bool {
+        match self {
+            Self::NoWinner(_)
+            | Self::TermsTooLow(_)
+            | Self::NoMajority(_)
+            | Self::NeedsLaterTerm(_) => true,
+            Self::Decreases(..)
+            | Self::Mismatch(..)
+            | Self::StartsTwice(..)
+            | Self::TermBelowLog(_) => false,
+        }
+    }
+}
+
 impl Logs {
     /// All servers.
     #[must_use]

@@ -38,6 +38,8 @@ enum Failure {
 struct Search<'a> {
     /// For each server, the last term in which it can vote or receive entries. Empty if there is no limit.
     limits: &'a [u64],
+    /// The servers' votes, each with its term. Among equal logs, that of the server voted for is the leader's.
+    votes: &'a [(u64, NodeId)],
     /// True if a leader may have won through an entry that was overwritten later. A history that is found so
     /// proves nothing, but a failure proves that there is none.
     is_lenient: bool,
@@ -52,7 +54,7 @@ impl Logs {
     /// # Errors
     /// The reason why there is none.
     pub fn history(&self) -> Result<Option<Vec<Reign>>, Flaw> {
-        self.history_until(u64::MAX, &[])
+        self.history_until(u64::MAX, &[], &[])
     }
 
     /// The same, with no leader after this term or that of the last entry, and with no server past its limit.
@@ -60,6 +62,7 @@ impl Logs {
         &self,
         term: u64,
         limits: &[u64],
+        votes: &[(u64, NodeId)],
     ) -> Result<Option<Vec<Reign>>, Flaw> {
         if let Some(flaw) = self.flaw() {
             return Err(flaw);
@@ -71,7 +74,7 @@ impl Logs {
         // Each leader after the last entry empties a log, so more of them than servers cannot help.
         let highest = self.highest();
         let last = term.clamp(highest, highest + self.0.len() as u64);
-        let mut search = Search { limits, ..Search::default() };
+        let mut search = Search { limits, votes, ..Search::default() };
         for term in highest..=last {
             match search.undo_from(self, term, false) {
                 Ok(history) => return Ok(Some(history)),
@@ -156,6 +159,8 @@ impl Search<'_> {
         let Some(last) = logs.most_up_to_date().filter(|_| 0 < highest) else {
             return Ok(Vec::new());
         };
+        let is_voted = |it: &&(u64, NodeId)| it.0 == highest && logs.of(it.1) == logs.of(last);
+        let last = self.votes.iter().find(is_voted).map_or(last, |it| it.1);
         let leaders =
             if highest < term { self.idle_leaders(logs, term, has_emptied) } else { Vec::new() };
         if leaders.is_empty() {

@@ -11,11 +11,13 @@ use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::server::disk::DiskState;
 use crate::server::standing::Standing;
+use crate::server::state::Server;
 use crate::settings::setting::Amount;
+use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::string::ToString;
 use alloc::vec::Vec;
-use raft::{Index, Log, NodeId};
+use raft::{Index, Log, NodeId, NodeSet};
 
 /// A run on the real core that shows a claim.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,32 +50,64 @@ const MOST_STEPS: usize = 10_000;
 /// The most timeouts that a candidate takes to reach its term.
 const MOST_TIMEOUTS: usize = 300;
 
-impl Driver {
-    /// Continues a run from its current moment.
+/// True if the server's disk begins no write.
+#[must_use]
+pub const fn is_disk_blocked(server: &Server) -> bool {
+    matches!(server.disk.state(), DiskState::Stalled | DiskState::Full)
+}
+
+/// A moment of a run, from which drivers start.
+#[derive(Clone, Debug)]
+pub struct Origin {
+    /// The world at that moment.
+    pub world: World,
+    /// The script up to that moment.
+    script: Script,
+    /// The number of events at exactly this time that have happened.
+    after: u32,
+}
+
+impl Origin {
+    /// The current moment of a run.
     #[must_use]
-    pub fn at(timeline: &Timeline) -> Option<Self> {
-        Self::new(timeline.world().clone(), timeline.script_so_far(), timeline.moment().1)
+    pub fn of(timeline: &Timeline) -> Self {
+        let (world, after) = (timeline.world().clone(), timeline.moment().1);
+        Self { world, script: timeline.script_so_far(), after }
     }
 
-    /// Continues a run, whose script ends at this world, in manual mode. `after` counts the events at this time.
-    pub(super) fn new(world: World, script: Script, after: u32) -> Option<Self> {
-        let begins = world.now();
-        let mut driver = Self {
-            world,
-            witness: Witness {
-                script,
-                begins,
-                reigns: Vec::new(),
-                skips_noop: false,
-                limits_batch: false,
-            },
-            limits: Vec::new(),
-        };
-        if !driver.world.settings().manual {
+    /// The start of a run with these settings.
+    pub(super) fn new(settings: Settings) -> Self {
+        let script = Script { settings, ..Script::default() };
+        Self { world: World::new(settings, script.seed), script, after: 0 }
+    }
+
+    /// Continues the run in manual mode. That mode completes writes at once, except on the disks of `stalled`, which
+    /// stall first.
+    #[must_use]
+    pub fn drive(self, stalled: NodeSet) -> Option<Driver> {
+        let Self { world, script, after } = self;
+        let (begins, is_manual) = (world.now(), world.settings().manual);
+        let witness =
+            Witness { script, begins, reigns: Vec::new(), skips_noop: false, limits_batch: false };
+        let mut driver = Driver { world, witness, limits: Vec::new() };
+        for id in stalled.iter() {
+            // A disk that is stalled already refuses the action.
+            let act = DiskAct::Becomes(id, DiskState::Stalled).into();
+            driver.perform(Cue { at: begins, after, act });
+        }
+        if !is_manual {
             driver.perform(Cue { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
         }
         driver.settle();
         Some(driver)
+    }
+}
+
+impl Driver {
+    /// Continues a run from its current moment.
+    #[must_use]
+    pub fn at(timeline: &Timeline) -> Option<Self> {
+        Origin::of(timeline).drive(NodeSet::EMPTY)
     }
 
     fn settle(&mut self) {
@@ -90,13 +124,14 @@ impl Driver {
         self.world.wait_until(cue.at);
         self.world.step(cue.act.clone());
         self.witness.script.acts.push(cue);
-        self.settle();
         Some(())
     }
 
     /// Takes a step; none, without a change, if it is not possible.
     pub fn step(&mut self, act: impl Into<Act>) -> Option<()> {
-        self.perform(Cue { at: self.world.now() + STEP, after: 0, act: act.into() })
+        self.perform(Cue { at: self.world.now() + STEP, after: 0, act: act.into() })?;
+        self.settle();
+        Some(())
     }
 
     fn log(&self, id: NodeId) -> Option<&Log> {
@@ -111,8 +146,13 @@ impl Driver {
         self.world.server(id).is_some_and(|it| it.standing() == Standing::Leader)
     }
 
-    /// Heals the network, and starts every server. Steps that change nothing are refused, and so left out.
+    /// Heals the network, starts every server and repairs every disk.
     pub fn recover(&mut self) {
+        self.recover_except(NodeSet::EMPTY);
+    }
+
+    /// Recovers everything but the disks of `stalled`. Steps that change nothing are refused, and so left out.
+    pub fn recover_except(&mut self, stalled: NodeSet) {
         self.step(LinkAct::Heal());
         if 0 < self.world.settings().link.loss_ppm {
             set::<Act>("network loss", Amount::Share(0)).and_then(|it| self.step(it));
@@ -120,11 +160,7 @@ impl Driver {
         for id in self.world.all().iter() {
             self.step(ServerAct::Restart(id));
             self.step(ServerAct::Resume(id));
-            if self
-                .world
-                .server(id)
-                .is_some_and(|it| matches!(it.disk().state(), DiskState::Stalled | DiskState::Full))
-            {
+            if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {
                 self.step(DiskAct::Becomes(id, DiskState::Fine));
             }
         }

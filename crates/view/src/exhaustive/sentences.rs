@@ -32,8 +32,11 @@ pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
     match report.answer {
         Answer::Found(_) => {
             let bounds = bounds(report.bounds, language);
-            let line =
-                report.depth.map_or(key!("search-shortest"), |_| key!("search-shortest-depth"));
+            let line = match report.depth {
+                _ if !report.is_shortest => key!("search-found-within"),
+                Some(_) => key!("search-shortest-depth"),
+                None => key!("search-shortest"),
+            };
             Some(
                 language
                     .say_of(line, &[("bounds", &bounds), ("count", &report.depth.unwrap_or(0))]),
@@ -63,18 +66,16 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
     Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
 }
 
-/// True if a disk has unfinished writes, which a search completes first.
+/// True if a disk has unfinished writes.
 #[must_use]
 pub fn is_writing(world: &World) -> bool {
     world.servers().iter().any(|it| 0 < it.disk().waiting())
 }
 
-/// The remarks on a "No": unfinished writes, the behaviour of servers without each disabled rule, and the setting
-/// that hides its effect.
+/// The remarks on a "No": the behaviour of servers without each disabled rule, and the setting that hides its effect.
 #[must_use]
 pub fn hints(world: &World, language: Language) -> Vec<String> {
     let settings = world.settings();
-    let writes = is_writing(world).then(|| say!(language, "search-unfinished-writes").to_owned());
     let hint = |rule: raft::Rule| {
         let instead = language.part("off", rule.id(), 0);
         let unmet = requirement(rule).filter(|it| !it.is_met(settings));
@@ -82,7 +83,7 @@ pub fn hints(world: &World, language: Language) -> Vec<String> {
             unmet.map(|it| say!(language, "search-hint", rule = rule.id(), line = it.line()));
         [say!(language, "found-rule", rule = rule.id(), instead = instead)].into_iter().chain(unmet)
     };
-    writes.into_iter().chain(settings.raft.off.iter().flat_map(hint)).collect()
+    settings.raft.off.iter().flat_map(hint).collect()
 }
 
 /// The reason why there is no search, and true if the random search can help.

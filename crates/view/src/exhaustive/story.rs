@@ -2,6 +2,7 @@
 
 use playback::internal::table::narrated;
 use raft::{Fired, NodeId, Rule};
+use scenario::internal::did_in;
 use scenario::{Claim, Expect, Language, Scenario, SourceLine};
 use sim::internal::{acts_done, switches_manual};
 use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
@@ -23,7 +24,7 @@ pub(crate) struct Story {
 enum Turn {
     /// A fault or a repair.
     Act(Box<Record>),
-    Rule(NodeId, Fired),
+    Rule(Box<Record>, NodeId, Fired),
 }
 
 impl Turn {
@@ -39,7 +40,7 @@ impl Turn {
         // A vote matters only as the cause of a violation.
         let rules = &RULES[..RULES.len() - usize::from(record.followed.violations.is_empty())];
         if let Some((server, fired)) = record.followed.server.zip(rules.iter().find_map(fired)) {
-            return Some(Self::Rule(server, *fired));
+            return Some(Self::Rule(Box::new(record.clone()), server, *fired));
         }
         let Action::Act(act) = &record.action else { return None };
         let is_fault =
@@ -50,7 +51,7 @@ impl Turn {
     fn say(&self, language: Language) -> String {
         match self {
             Self::Act(record) => scenario::headline(record, language),
-            Self::Rule(server, fired) => scenario::did(*server, fired, language),
+            Self::Rule(record, server, fired) => did_in(record, *server, fired, language),
         }
     }
 }

@@ -44,6 +44,7 @@ pub struct SearchProgress {
     /// The position in [`HALTS`].
     halt: Option<u8>,
     depth: Option<u32>,
+    is_shortest: bool,
 }
 
 impl SearchTask {
@@ -98,13 +99,14 @@ impl SearchProgress {
         let halt = HALTS.iter().position(|it| Some(*it) == report.halt).map(|it| it as u8);
         let (current, depth) =
             ((report.bounds.0, report.states as u32), report.depth.map(|it| it as u32));
-        Self { search, found, finished, current, halt, depth }
+        Self { search, found, finished, current, halt, depth, is_shortest: report.is_shortest }
     }
 
     /// Updates a report. An earlier answer stays until there is a new one.
     pub(crate) fn update<T>(&self, report: &mut Report<T>, found: impl FnOnce(Script) -> T) {
         (report.bounds, report.states) = (Bounds(self.current.0), self.current.1 as usize);
         report.depth = self.depth.map(|it| it as usize);
+        report.is_shortest = self.is_shortest;
         report.halt = self.halt.and_then(|it| HALTS.get(usize::from(it)).copied());
         if let Some((bounds, states)) = self.finished {
             report.answer = Answer::NoneWithin(Bounds(bounds), states as usize);

@@ -187,7 +187,7 @@ impl EditorView {
             columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MOST_ENTRIES),
             cursor: editor.cursor,
             is_possible,
-            verdict: table::occurrence(logs, &occurrence, language),
+            verdict: table::occurrence(&question, &occurrence, language),
             marked,
             ring,
             answers,

@@ -6,7 +6,10 @@ use crate::text::words::Language;
 use playback::Pair;
 use raft::Rule;
 use scenario::{Change, Profile, say, say_amount, told_apart, why_not, written};
-use sim::{Amount, Bounds, Difference, Figures, LeftOut, Section, Setting, Settings, Span};
+use sim::{
+    Amount, Bounds, Branch, Difference, Figures, LeftOut, Refusal, Section, Setting, Settings,
+    Span, World,
+};
 
 /// The compare tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -237,22 +240,8 @@ fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
 
 impl PairView {
     fn of(store: &Store, pair: &Pair) -> Option<Self> {
-        let (language, timeline) = (store.language, store.timeline());
-        let names = Names::of(store)?;
-        let (_, beside) = timeline.beside()?;
-        let worlds = match pair.is_changed {
-            true => [beside, timeline.world()],
-            false => [timeline.world(), beside],
-        };
-        let branches = pair.branches(timeline)?.map(|id| timeline.branches().get(id.0));
-        let [Some(own), Some(changed)] = branches else { return None };
-        let runs = [(own, worlds[0]), (changed, worlds[1])];
-        let left_out = runs.iter().zip(0..).flat_map(|((branch, world), side)| {
-            let past = branch.history().left_out().iter();
-            let past = past.take_while(|left_out| left_out.record <= world.record().number);
-            let name = names.whole(side);
-            past.map(move |it| not_done(&name, it, language))
-        });
+        let (language, names, runs) = (store.language, Names::of(store)?, runs(store)?);
+        let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
         let since = match pair.comparison.from {
             Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
             None => say!(language, "compare-start").to_owned(),
@@ -264,10 +253,53 @@ impl PairView {
                 runs.map(|(branch, world)| Figures::of(branch, world, &pair.since)),
                 language,
             ),
-            left_out: left_out.collect(),
+            left_out: left_out.chain(renumbered(store)).collect(),
             names,
         })
     }
+}
+
+/// The runs without and with the difference.
+fn runs(store: &Store) -> Option<[(&Branch, &World); 2]> {
+    let (pair, timeline) = (store.play.pair()?, store.timeline());
+    let (_, beside) = timeline.beside()?;
+    let worlds = match pair.is_changed {
+        true => [beside, timeline.world()],
+        false => [timeline.world(), beside],
+    };
+    let [own, changed] = pair.branches(timeline)?.map(|id| timeline.branches().get(id.0));
+    Some([(own?, worlds[0]), (changed?, worlds[1])])
+}
+
+/// The actions that were impossible so far, each with the side of its run.
+fn skipped<'a>(runs: [(&'a Branch, &'a World); 2]) -> impl Iterator<Item = (usize, &'a LeftOut)> {
+    runs.into_iter().enumerate().flat_map(|(side, (branch, world))| {
+        let all = branch.history().left_out().iter();
+        all.take_while(|it| it.record <= world.record().number).map(move |it| (side, it))
+    })
+}
+
+fn renumbered(store: &Store) -> impl Iterator<Item = String> {
+    sim::internal::renumbered(store.timeline()).map(|cue| {
+        let (act, clock) = (written(&cue.act), clock::clock(cue.at));
+        say!(store.language, "compare-renumbered", act = act, clock = clock)
+    })
+}
+
+/// The warning that the two runs have had different actions, so that their difference has more than one cause.
+pub(crate) fn warning(store: &Store) -> Option<String> {
+    let (names, runs) = (Names::of(store)?, runs(store)?);
+    // A setting that one run has already, and an action that neither can take, leave the comparison fair.
+    let is_unfair = |(side, it): &(usize, &LeftOut)| {
+        let is_same = |(of, other): (usize, &LeftOut)| {
+            of != *side && (other.time, &other.act) == (it.time, &it.act)
+        };
+        !matches!(it.refusal, Refusal::SameSetting(_)) && !skipped(runs).any(is_same)
+    };
+    let first = skipped(runs).find(is_unfair);
+    let first = first.map(|(side, it)| not_done(&names.whole(side), it, store.language) + ".");
+    let parts: Vec<String> = first.into_iter().chain(renumbered(store).take(1)).collect();
+    (!parts.is_empty()).then(|| parts.join(" "))
 }
 
 fn first(found: &Difference, language: Language) -> FirstView {

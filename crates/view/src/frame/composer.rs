@@ -30,7 +30,7 @@ const TO_SEVERAL: [(&str, &str, OfServer, bool); 5] = [
     ("r", "restart", ServerAct::Restart, false),
     ("z", "pause", ServerAct::Pause, false),
     ("Z", "resume", ServerAct::Resume, false),
-    ("w", "wipe", ServerAct::Wipe, true),
+    ("W", "wipe", ServerAct::Wipe, true),
 ];
 
 impl Composer {

@@ -181,7 +181,7 @@ fn row(
         id: node.id(),
         standing: server.standing(),
         term: node.current_term(),
-        snapshot: Some(node.log().compacted()).filter(|last| Index::ZERO < last.index),
+        snapshot: Some(compacted(node)).filter(|last| Index::ZERO < last.index),
         cells: cells.collect(),
         next_index: progress.map(|progress| progress.next_index),
         match_index: progress.map(|progress| progress.match_index),
@@ -192,6 +192,13 @@ fn row(
         }),
         concern: None,
     }
+}
+
+/// The last entry that a server's snapshot replaces. Without the rule `drops-log`, the log may record another term for
+/// it than the snapshot has.
+pub(crate) fn compacted(node: &Node) -> LogPosition {
+    let of_log = node.log().compacted();
+    node.snapshot().map(|it| it.last).filter(|it| it.index == of_log.index).unwrap_or(of_log)
 }
 
 /// The entries that a log tells of. Those before the first that it names are not known.

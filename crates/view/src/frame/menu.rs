@@ -55,7 +55,8 @@ pub struct Row {
 pub struct Item {
     /// The text.
     pub label: String,
-    /// The key that presses it while the menu is open.
+    /// The key that presses it while the menu is open. It has no other meaning elsewhere, so that a shortcut never
+    /// injects a fault by accident.
     pub key: &'static str,
     /// The message to send.
     pub message: Msg,
@@ -95,8 +96,8 @@ const JUMP: Span = Span::ms(100);
 /// The steps of a clock's rate, in millionths.
 const RATES: [u32; 8] =
     [100_000, 500_000, 800_000, Clock::USUAL, 1_200_000, 1_500_000, 2_000_000, 10_000_000];
-/// By how much a message can be put off, in milliseconds, and the keys for it.
-const DELAYS: [(u64, &str); 3] = [(10, "1"), (50, "2"), (200, "3")];
+/// The delays that a message can be given, in milliseconds, with their keys.
+const DELAYS: [(u64, &str); 3] = [(10, ""), (50, "P"), (200, "")];
 /// The percentages of messages that a link can be made to lose or duplicate.
 const SHARES: [u32; 3] = [0, 20, 50];
 /// The factors by which a link can be made slower.
@@ -158,7 +159,7 @@ impl Offer<'_> {
         let (id, standing) = (node.id(), server.standing());
         let is_down = standing == Standing::Down;
         let mut rows = if is_down {
-            vec![self.row("c", ServerAct::Restart(id))]
+            vec![self.row("r", ServerAct::Restart(id))]
         } else {
             vec![self.harm("c", ServerAct::Crash(id)), self.harm("C", ServerAct::CrashTorn(id))]
         };
@@ -168,7 +169,7 @@ impl Offer<'_> {
             self.row("z", ServerAct::Pause(id))
         });
         rows.push(self.isolate(id));
-        rows.push(self.harm("w", ServerAct::Wipe(id)));
+        rows.push(self.harm("W", ServerAct::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
         let state = self.part("standing", standing.id(), 0);
@@ -185,8 +186,8 @@ impl Offer<'_> {
                 self.section(
                     "raft",
                     vec![
-                        self.row("l", ServerAct::Transfer(id)),
-                        self.row("n", ServerAct::Compact(id)),
+                        self.row("T", ServerAct::Transfer(id)),
+                        self.row("S", ServerAct::Compact(id)),
                     ],
                 ),
                 self.section("members", self.members(id)),
@@ -213,25 +214,25 @@ impl Offer<'_> {
         };
         let out = Item {
             is_harm: true,
-            ..state(!votes && !listens, say!(language, "no-member"), "m", MemberAct::Remove(id))
+            ..state(!votes && !listens, say!(language, "no-member"), "R", MemberAct::Remove(id))
         };
         let now = vec![
-            state(votes, say!(language, "votes"), "v", MemberAct::Add(id)),
-            state(listens, say!(language, "listens"), "V", MemberAct::AddLearner(id)),
+            state(votes, say!(language, "votes"), "V", MemberAct::Add(id)),
+            state(listens, say!(language, "listens"), "O", MemberAct::AddLearner(id)),
             out,
         ];
         let joins = world.next_server().map(|next| {
             vec![
                 self.item(
                     format!("{next}: {}", say!(language, "votes")),
-                    "+",
+                    "*",
                     MemberAct::Add(next),
                 ),
                 self.item(say!(language, "listens").to_owned(), "", MemberAct::AddLearner(next)),
             ]
         });
         let hint = self.part("act", "members", 3);
-        let more = compose("M", say!(language, "members"), hint, Composed::Members);
+        let more = compose("a", say!(language, "members"), hint, Composed::Members);
         let joins = joins.map(|items| self.choice("new-server", String::new(), items));
         [self.choice("member", String::new(), now)].into_iter().chain(joins).chain([more]).collect()
     }
@@ -243,7 +244,7 @@ impl Offer<'_> {
         let cut = world.allows(&LinkAct::Cut(ways).into()).is_ok();
         let (act, label) =
             if cut { (LinkAct::Cut(ways), "isolate") } else { (LinkAct::Mend(ways), "rejoin") };
-        let item = self.item(self.part("menu", label, 0), "i", act);
+        let item = self.item(self.part("menu", label, 0), "I", act);
         Row { name: String::new(), hint: self.part("menu", label, 1), items: vec![item] }
     }
 
@@ -257,8 +258,8 @@ impl Offer<'_> {
             fire.hint = say!(self.store.language, "menu-in", span = Span(left.0 / 1_000 * 1_000));
         }
         let all = vec![
-            self.item(self.part("menu", "align", 0), "=", ClockAct::Align()),
-            self.item(self.part("menu", "spread", 0), "A", ClockAct::Spread()),
+            self.item(self.part("menu", "align", 0), "y", ClockAct::Align()),
+            self.item(self.part("menu", "spread", 0), "Y", ClockAct::Spread()),
         ];
         vec![fire, self.choice("all-timers", String::new(), all)]
     }
@@ -270,12 +271,12 @@ impl Offer<'_> {
         let state = |state: DiskState| Item {
             is_on: state == now,
             refusal: None,
-            key: if state == next { "d" } else { "" },
+            key: if state == next { "H" } else { "" },
             ..self.item(self.part("choice", state.id(), 0), "", DiskAct::Becomes(id, state))
         };
         let states = DiskState::ALL.into_iter().map(state).collect();
         let last = server.disk().durable().log.last_index().max(Index(1));
-        let mut corrupt = self.harm("k", DiskAct::Corrupt(id, last));
+        let mut corrupt = self.harm("X", DiskAct::Corrupt(id, last));
         corrupt.hint = say!(self.store.language, "menu-index", index = last);
         vec![self.choice("state", String::new(), states), corrupt]
     }
@@ -347,9 +348,9 @@ impl Offer<'_> {
                     "message",
                     vec![
                         self.harm("x", MessageAct::Drop(id)),
-                        self.row("u", MessageAct::Duplicate(id)),
+                        self.row("D", MessageAct::Duplicate(id)),
                         self.choice("delay", String::new(), DELAYS.map(delay).into()),
-                        self.row("v", MessageAct::Deliver(id)),
+                        self.row("G", MessageAct::Deliver(id)),
                     ],
                 ),
                 self.section(
@@ -383,13 +384,13 @@ impl Offer<'_> {
         let all = vec![
             Item {
                 is_harm: true,
-                ..self.item(self.part("menu", "cut", 0), "b", LinkAct::Cut(both))
+                ..self.item(self.part("menu", "cut", 0), "B", LinkAct::Cut(both))
             },
             self.item(self.part("act", "mend", 0), "h", LinkAct::Mend(both)),
         ];
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),
-            key: "m",
+            key: "",
             message: Msg::Drawer(Ask::Way(one, other)),
             refusal: None,
             is_harm: false,
@@ -406,8 +407,8 @@ impl Offer<'_> {
                 self.section(
                     "link",
                     vec![
-                        way(one, other, digit(one)),
-                        way(other, one, digit(other)),
+                        way(one, other, "("),
+                        way(other, one, ")"),
                         self.choice("both-ways", String::new(), all),
                     ],
                 ),
@@ -449,11 +450,4 @@ impl Offer<'_> {
         let rows = [row(4, slower.into()), row(5, shares.clone().into()), row(20, shares.into())];
         rows.into_iter().flatten().collect()
     }
-}
-
-/// The key of a server's number, where one digit says it.
-fn digit(id: NodeId) -> &'static str {
-    const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
-    let place = usize::from(id.number()).checked_sub(1);
-    place.and_then(|place| DIGITS.get(place)).copied().unwrap_or_default()
 }

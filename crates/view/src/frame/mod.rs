@@ -7,7 +7,7 @@ mod branches;
 mod client;
 mod clock;
 mod cluster;
-mod compare;
+pub(crate) mod compare;
 mod composer;
 mod course;
 mod dialog;
@@ -21,7 +21,7 @@ pub mod keys;
 mod lamps;
 mod lesson;
 mod log;
-mod logs;
+pub(crate) mod logs;
 pub(crate) mod manual_keys;
 mod marks;
 mod menu;
@@ -172,11 +172,10 @@ impl Frame {
                 .filter(has_place)
                 .map(|tool| seldom(|| DrawerView::of(store, tool))),
             dialog: store.dialogs.open.map(|opening| seldom(|| Dialog::of(store, opening))),
-            notice: store
-                .notices
-                .shown
-                .as_ref()
-                .map(|notice| seldom(|| NoticeView::of(notice, language))),
+            notice: match &store.notices.shown {
+                Some(notice) => Some(seldom(|| NoticeView::of(notice, language))),
+                None => store.play.pair().and_then(|_| seldom(|| NoticeView::of_comparison(store))),
+            },
             // While the run plays, a screen reader would be told more than it can say.
             announcement: if store.is_moving() { String::new() } else { announcement },
             why,

@@ -1,7 +1,9 @@
 //! The notice about something that did not work as asked.
 
+use crate::state::choice::Tool;
 use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
+use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
 use scenario::say;
@@ -17,6 +19,13 @@ pub struct NoticeView {
 }
 
 impl NoticeView {
+    /// The warning about an unfair comparison, unless it was dismissed or the Compare tool shows it.
+    pub(crate) fn of_comparison(store: &Store) -> Option<Self> {
+        let is_known = |text: &String| store.notices.dismissed_warning.as_ref() == Some(text);
+        let text = super::compare::warning(store).filter(|it| !is_known(it))?;
+        (store.drawer.tool != Some(Tool::Compare)).then_some(Self { is_error: false, text })
+    }
+
     pub(crate) fn of(notice: &Notice, language: Language) -> Self {
         let (is_error, text) = match notice {
             Notice::NotOpened(error) => {
@@ -37,6 +46,7 @@ impl NoticeView {
                     entries = InitialLogs::MOST_ENTRIES
                 ),
             ),
+            Notice::DraftKept => (false, say!(language, "draft-kept").to_owned()),
             Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
             Notice::Run(remark) => (true, remark.say(language)),

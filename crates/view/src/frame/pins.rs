@@ -21,6 +21,8 @@ pub struct Pinned {
     pub variables: Vec<PinnedVariable>,
     /// The messages and the client requests.
     pub cards: Vec<PinnedCard>,
+    /// The explanation of a value that differs from the paper's.
+    pub footnote: Option<&'static str>,
 }
 
 /// One variable of all servers.
@@ -78,7 +80,9 @@ impl Pinned {
                 pinned.cards.push(reply(store, number));
             }
         }
-        Self { pins, ..pinned }
+        let is_pipelined =
+            pins.contains(&Pin::Variable(Variable::NextIndex)) && world.settings().own.is_none();
+        Self { pins, footnote: is_pipelined.then(|| say!(language, "pin-pipelined")), ..pinned }
     }
 }
 

@@ -47,7 +47,7 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<Saved> {
         conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
         ..Saved::default()
     };
-    let (log, compacted) = (node.log(), node.log().compacted());
+    let (log, compacted) = (node.log(), crate::frame::logs::compacted(node));
     if plan.has_indexes {
         let first = first_index(world, plan);
         let covers = compacted.index.next().0.saturating_sub(first.0) as usize;

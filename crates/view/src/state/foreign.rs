@@ -59,7 +59,9 @@ impl Foreign {
 }
 
 /// True if only our algorithm reads this setting.
-pub(crate) fn is_ours(setting: &Setting) -> bool {
+#[doc(hidden)]
+#[must_use]
+pub fn is_ours(setting: &Setting) -> bool {
     setting.name.starts_with("raft ") || setting.name.starts_with("rules ")
 }
 

@@ -59,6 +59,9 @@ pub enum Intent {
     /// Save the note.
     #[doc(hidden)]
     SaveNote,
+    /// Show the scenario text that was replaced last.
+    #[doc(hidden)]
+    RestoreDraft,
     /// Share a link that opens in the lab, or on the stage.
     #[doc(hidden)]
     ShareInLab(bool),

@@ -36,6 +36,7 @@ impl Intent {
             Self::Msg(Msg::Drawer(
                 Ask::Write(..) | Ask::File(_) | Ask::Correct(_) | Ask::NewLesson | Ask::Reread
             )) | Self::TypeNote(_)
+                | Self::RestoreDraft
                 | Self::Pin(_)
                 | Self::PinSelected
                 | Self::Edit(_)
@@ -78,6 +79,7 @@ impl Intent {
             | Self::Preview(_)
             | Self::BeginNote
             | Self::TypeNote(_)
+            | Self::RestoreDraft
             | Self::ShareInLab(_) => Kind::Run,
             Self::Edit(Edit::Run | Edit::Show(_)) => Kind::Opens,
             Self::Exhaustive(SearchMsg::Play(_) | SearchMsg::FromFind | SearchMsg::Figure8(_)) => {

@@ -21,6 +21,8 @@ pub(crate) enum Notice {
     NoLink(LinkError),
     /// A note exceeds a limit of scenarios.
     NoteTooLong,
+    /// A draft has left the scenario editor, and can be restored.
+    DraftKept,
     /// The logs do not fit into the editor.
     NotCopied,
     /// Something about the run.
@@ -41,6 +43,8 @@ pub(crate) struct Notices {
     pub(crate) shown: Option<Notice>,
     /// The time for which the run has played since, in milliseconds.
     for_ms: f64,
+    /// The warning about a comparison that the reader has closed.
+    pub(crate) dismissed_warning: Option<String>,
 }
 
 impl Notices {
@@ -48,7 +52,7 @@ impl Notices {
     const LONGEST_MS: f64 = 5_000.0;
 
     pub(crate) fn show(&mut self, notice: Notice) {
-        *self = Self { shown: Some(notice), for_ms: 0.0 };
+        (self.shown, self.for_ms) = (Some(notice), 0.0);
     }
 
     /// Shows what there is to say about the run, if anything.

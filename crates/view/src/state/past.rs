@@ -18,6 +18,8 @@ pub(crate) struct Past {
     pub(crate) deeds: u64,
     /// The question whose answer was opened last.
     pub(crate) question: Question,
+    /// The texts that were replaced in the scenario editor before they were run, the latest last.
+    pub(crate) drafts: Vec<String>,
 }
 
 /// The contents of the What if panel.

@@ -61,6 +61,7 @@ impl Store {
         let (edits, asked) = (intent.edits(), self.entry);
         let wore = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
+        let draft = self.draft_at_risk(&intent);
         let is_stopped = intent.interrupts() && self.play.stop();
         // Play/Pause during a long seek cancels the seek.
         if is_stopped && intent == Msg::PlayOrPause.into() {
@@ -68,6 +69,7 @@ impl Store {
         } else {
             self.hear(intent, &mut requests);
         }
+        draft.into_iter().for_each(|it| self.keep_draft(it));
         // The browser has taken its step in the history already.
         let is_done = self.past.deeds != deeds && kind != Kind::Address;
         if self.play.log().is_none() {
@@ -150,6 +152,7 @@ impl Store {
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
+            Intent::RestoreDraft => self.restore_draft(),
             Intent::ShareInLab(is_so) => {
                 (self.dialogs.in_lab, self.dialogs.copied) = (Some(is_so), false)
             }
@@ -218,7 +221,7 @@ impl Store {
             Msg::ShareAs(shared) => self.dialogs.share_as(shared, &self.play),
             Msg::Film(film) => self.dialogs.film = Some(film),
             Msg::FocusConsole => self.show_console(),
-            Msg::Dismiss => self.notices.dismiss(),
+            Msg::Dismiss => self.dismiss_notice(),
             Msg::Speak(language) => self.language = language,
             Msg::Paint(theme) => self.theme = theme,
             Msg::Fragment(fragment) => self.open_here(&fragment),

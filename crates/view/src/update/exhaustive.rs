@@ -130,6 +130,14 @@ impl Store {
             .then(|| self.search_task())
     }
 
+    /// The effect that starts the search which a link or a reload has begun, for a page that has only now been created.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn initial_effect(&mut self) -> Option<Effect> {
+        self.searches.sent = None;
+        self.search_effect()
+    }
+
     #[inline(never)]
     fn search_task(&self) -> Effect {
         let task = |(number, it): (u32, &Search)| {

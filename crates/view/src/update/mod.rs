@@ -3,6 +3,7 @@
 mod compose;
 mod course;
 mod dispatch;
+mod drafts;
 mod embed;
 pub(crate) mod exhaustive;
 mod foreign;

@@ -70,6 +70,13 @@ impl Store {
         }
     }
 
+    /// Closes the notice, or else the warning about the comparison.
+    pub(crate) fn dismiss_notice(&mut self) {
+        if self.notices.shown.take().is_none() {
+            self.notices.dismissed_warning = crate::frame::compare::warning(self);
+        }
+    }
+
     /// Shows the other run.
     pub(crate) fn turn_pair(&mut self) {
         if self.play.pair().is_some() {

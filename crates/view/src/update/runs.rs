@@ -103,8 +103,8 @@ impl Store {
         let address = core::mem::take(&mut self.address);
         let fresh = Self::playing(play, address, self.language, self.theme);
         let old = core::mem::replace(self, fresh);
-        let Past { replaced, deeds, .. } = old.past;
-        self.past = Past { replaced, deeds: deeds + 1, ..Past::default() };
+        let Past { replaced, deeds, drafts, .. } = old.past;
+        self.past = Past { replaced, drafts, deeds: deeds + 1, ..Past::default() };
         self.player.pause();
         self.player.set_speed(old.player.speed());
         self.layout = old.layout.for_another_run();
@@ -179,6 +179,9 @@ impl Store {
             visit.fragment = self.shared_link().unwrap_or_default();
         }
         visit.draft = self.drawer.draft.as_ref().map(|it| it.text.clone());
+        // Browsers limit the size of a history entry, and the current draft matters more.
+        visit.old_drafts =
+            self.past.drafts.iter().filter(|it| it.len() <= 100_000).cloned().collect();
         visit.note.clone_from(&self.note);
         visit.table = self.editor.as_deref().and_then(|it| self.kept_table(it));
         visit.entry = self.entry.map(|(id, index)| (id.number(), index));
@@ -207,7 +210,11 @@ impl Store {
             self.start_named(word);
         }
         self.editor = visit.table.as_deref().and_then(Editor::restored);
+        if self.past.drafts.is_empty() {
+            self.past.drafts.clone_from(&visit.old_drafts);
+        }
         if let Some(text) = &visit.draft {
+            self.past.drafts.retain(|it| it != text);
             self.write(text.clone(), String::new());
         }
         self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);

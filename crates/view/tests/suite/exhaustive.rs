@@ -256,15 +256,15 @@ fn the_random_search_starts_from_the_moment_with_all_rules_on() {
 }
 
 #[test]
-fn a_no_points_out_the_writes_that_the_search_completes() {
+fn a_run_from_unfinished_writes_is_not_called_the_shortest() {
     let steps = "step disk S1 stalled\nstep timeout S1\n";
-    let mut store = open(&format!("raft-scenario 1\nservers 3\nmanual on\n{steps}"));
-    for (at, is_writing) in [(1, false), (2, true)] {
+    let mut store =
+        open(&format!("raft-scenario 1\nservers 3\nmanual on\nrules off keeps-vote\n{steps}"));
+    for (at, says) in [(0, "No run is shorter"), (2, "Found within")] {
         store.dispatch(Msg::Seek(Time::ms(at)));
-        search(&mut store, SearchMsg::Start(ANY), 1_500.0);
-        let view = safety(&mut store);
-        assert_eq!(view.verdict.map(|it| it.0), Some("No"));
-        assert_eq!(view.sentences.iter().any(|it| it.contains("unfinished writes")), is_writing);
+        search(&mut store, SearchMsg::Start(ANY), 1.0);
+        let rest = safety(&mut store).rest;
+        assert!(rest.as_ref().is_some_and(|it| it.starts_with(says)), "{rest:?}");
     }
 }
 
@@ -310,4 +310,15 @@ fn a_violation_without_a_step_is_not_counted_in_steps() {
     store.dispatch(Intent::Exhaustive(SearchMsg::Play(ANY)));
     (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
     assert!(!store.timeline().world().broken().is_empty());
+}
+
+#[test]
+fn a_page_that_is_created_from_a_reloaded_store_starts_its_search() {
+    let mut store = open("servers=3&rules.off=keeps-vote");
+    search(&mut store, SearchMsg::Start(ANY), 1.0);
+    assert!(store.initial_effect().is_none(), "the search is over");
+    let mut reloaded = open("");
+    // No page exists yet that could carry out these effects.
+    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    assert!(task(reloaded.initial_effect().into_iter().collect()).flatten().is_some());
 }

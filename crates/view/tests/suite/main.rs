@@ -1,5 +1,6 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
+mod drafts;
 mod exhaustive;
 mod find;
 mod lessons;
@@ -8,8 +9,10 @@ mod manual;
 mod painted;
 mod pair;
 mod pins;
+mod shortcuts;
 mod stage;
 mod start;
 mod store;
 mod tables;
+mod violations;
 mod written;

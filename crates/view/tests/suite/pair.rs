@@ -239,3 +239,26 @@ fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
     assert_eq!(store.timeline().current(), beside);
     assert!(Frame::of(&store).pair.unwrap().is_changed);
 }
+
+#[test]
+fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
+    let mut store = open(
+        "raft-scenario 1\nservers 3\nseed 1\nnetwork latency 10ms\ncompare client sessions 8\nat 10ms timeout S1\n\
+         at 100ms put x foo\nat 300ms append x bar\nat 315ms crash S1\nat 900ms retry 2\n",
+    );
+    tell(&mut store, [Msg::Seek(Time::ms(800))]);
+    assert_eq!(Frame::of(&store).notice, None);
+    tell(&mut store, [Msg::Seek(Time::ms(1_100))]);
+    let mut reader = open(&store.shared_link().unwrap());
+    tell(&mut reader, [Msg::Seek(Time::ms(1_100))]);
+    for store in [&store, &reader] {
+        let notice = Frame::of(store).notice.unwrap();
+        assert!(
+            notice.text.contains("skipped retry 2") && notice.text.contains("a different request"),
+            "{notice:?}"
+        );
+        assert!(!notice.is_error, "a picture and an embed still show the run");
+    }
+    tell(&mut store, [Msg::Dismiss]);
+    assert_eq!(Frame::of(&store).notice, None);
+}

@@ -166,3 +166,13 @@ fn every_lesson_can_be_presented() {
         assert!(page.presents_lab != (page.screen == Screen::Present), "{}", lesson.name);
     }
 }
+
+#[test]
+fn a_pinned_next_index_says_that_it_is_past_the_entries_in_flight() {
+    let mut store = open("servers=3&manual=on");
+    for (variable, is_explained) in [(Variable::MatchIndex, false), (Variable::NextIndex, true)] {
+        store.dispatch(Intent::Pin(Pin::Variable(variable)));
+        let footnote = Page::of(&mut store, false).pinned.expect("a pin").footnote;
+        assert_eq!(footnote.is_some_and(|it| it.contains("in flight")), is_explained);
+    }
+}

@@ -649,7 +649,7 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
     store.update(Msg::Menu(MenuOf::Server(server(2))));
     let (_, menu) = offered(&store);
     let items = || menu.sections.iter().flat_map(|part| &part.rows).flat_map(|row| &row.items);
-    let wipe = items().find(|item| item.key == "w").expect("it can be wiped, some time");
+    let wipe = items().find(|item| item.key == "W").expect("it can be wiped, some time");
     assert_eq!(wipe.refusal.as_deref(), Some("S2 is up"));
     let crash = keys::message("c", &Situation::of(&store)).expect("c crashes");
     store.update(crash);

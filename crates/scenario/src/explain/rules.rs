@@ -1,0 +1,145 @@
+//! A rule that fired, in words: `reason -> consequence = sentence`.
+//!
+//! The usual line of a rule can be false where a disabled rule let it fire. The record then selects the line
+//! `without.DISABLED.FIRED`.
+
+use super::values::Values;
+use crate::language::Language;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use raft::{Fired, NodeId, Operand, Rule, Sum, Sums};
+use sim::{ReadBy, Record, Wish};
+
+/// The reason why a rule fired, and its consequence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Explained {
+    /// The reason: the values that the server compared.
+    pub reason: String,
+    /// The consequence.
+    pub consequence: String,
+    /// The section that states the rule: `§5.4.1`.
+    pub section: &'static str,
+}
+
+/// The reason why this rule fired, and its consequence, without a full stop.
+#[must_use]
+pub fn explain(fired: &Fired, language: Language) -> Explained {
+    explain_with(None, fired, language)
+}
+
+fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> Explained {
+    let (line, values) = template(record, fired, language);
+    let (reason, rest) = line.split_once(" -> ").unwrap_or((line, ""));
+    let (consequence, _) = rest.split_once(" = ").unwrap_or((rest, ""));
+    Explained {
+        reason: values.fill(reason),
+        consequence: values.fill(consequence),
+        section: fired.rule().section(),
+    }
+}
+
+/// The same with what the record of the rule knows: a disabled rule was skipped, two configurations decide
+/// together, or a server does not count itself.
+#[must_use]
+pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explained {
+    let rule = fired.rule();
+    let counted = record.followed.counted.iter().find(|(of, _)| *of == rule);
+    let Some((_, sums)) = counted else { return explain_with(Some(record), fired, language) };
+    let Sums { old, new } = *sums;
+    let explained = explain_with(Some(record), &with_count(*fired, new.agree), language);
+    let reason = match old {
+        Some(old) => {
+            let said = |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
+            let (line, values) =
+                (language.part("both", rule.id(), 0), template(None, fired, language).1);
+            values.with("old", said(old)).with("new", said(new)).fill(line)
+        }
+        None => {
+            let server = record.followed.server.map(|server| server.to_string());
+            let (reason, server) = (&explained.reason, server.unwrap_or_default());
+            crate::say!(language, "not-itself", reason = reason, server = server)
+        }
+    };
+    Explained { reason, ..explained }
+}
+
+/// The same rule with the number of those that count.
+const fn with_count(fired: Fired, count: u32) -> Fired {
+    if let Fired::CountsVote { from, needed, .. } = fired {
+        return Fired::CountsVote { from, votes: count, needed };
+    }
+    if let Fired::CountsPreVote { from, needed, .. } = fired {
+        return Fired::CountsPreVote { from, votes: count, needed };
+    }
+    fired
+}
+
+/// The action of a server by this rule, in one sentence.
+#[must_use]
+pub fn did(server: NodeId, fired: &Fired, language: Language) -> String {
+    sentence(server, template(None, fired, language))
+}
+
+/// The same with what the record of the rule knows.
+#[must_use]
+pub fn did_in(record: &Record, server: NodeId, fired: &Fired, language: Language) -> String {
+    sentence(server, template(Some(record), fired, language))
+}
+
+fn sentence(server: NodeId, (line, values): (&str, Values)) -> String {
+    let (_, sentence) = line.split_once(" = ").unwrap_or(("", line));
+    values.with("server", server).fill(sentence)
+}
+
+/// The line of a rule, and the values that it compared. A rule without a line says the paper's sentence.
+fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'static str, Values) {
+    let mut values = Values::default();
+    let (mut is_missing, mut numbers) = (false, Vec::new());
+    fired.operands(&mut |name, operand| match operand {
+        Operand::Nothing => is_missing = true,
+        Operand::Number(number) => {
+            if RANGE.contains(&name) {
+                numbers.push(number);
+            }
+            values.add(name, number);
+        }
+        Operand::Server(server) => values.add(name, server),
+        Operand::Position(position) => {
+            values.add(format!("{name}.index"), position.index);
+            values.add(format!("{name}.term"), position.term);
+        }
+        Operand::Rule(rule) => {
+            values.add(name, rule);
+            let instead = language.find("off", rule, "");
+            values.add("instead", instead.unwrap_or(crate::say!(language, "does-not-apply")));
+        }
+        Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
+    });
+    let is_one = matches!(numbers.as_slice(), [first, last] if first == last);
+    let form = if is_missing { "none" } else { one(is_one) };
+    let line = record.and_then(|it| special_line(it, fired.rule(), language));
+    let line = line.or_else(|| language.find("rule", fired.rule().id(), form));
+    (line.unwrap_or_else(|| fired.rule().sentence()), values)
+}
+
+/// The line that replaces a rule's usual one in this record.
+fn special_line(record: &Record, rule: Rule, language: Language) -> Option<&'static str> {
+    let wish = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
+    if rule == Rule::ConfirmsLeadership && matches!(wish(), Some(Wish::Read(_, ReadBy::Lease))) {
+        return Some(crate::say!(language, "no-lease"));
+    }
+    let skipped = record.followed.rules.iter().filter_map(|it| {
+        let Fired::Disregards { rule } = it else { return None };
+        Some(*rule)
+    });
+    let mut disabled = skipped.chain(record.followed.passed_over.iter());
+    disabled.find_map(|off| language.find("without", off.id(), rule.id()))
+}
+
+/// The names of the two ends of a range.
+const RANGE: [&str; 4] = ["first", "last", "index", "last_index"];
+
+pub(super) const fn one(is_one: bool) -> &'static str {
+    if is_one { "one" } else { "" }
+}

@@ -1,0 +1,63 @@
+//! A scenario text that was not run is never lost.
+
+use crate::manual::open;
+use view::intent::Intent;
+use view::internal::Page;
+use view::msg::{Ask, Msg};
+use view::store::Store;
+
+fn write(store: &mut Store, text: &str) {
+    store.dispatch(Msg::Drawer(Ask::Write(text.into(), String::new())));
+}
+
+fn restore(store: &mut Store) -> Option<String> {
+    assert!(Page::of(store, false).has_old_draft);
+    store.dispatch(Intent::RestoreDraft);
+    store.visit().draft
+}
+
+#[test]
+fn a_draft_that_is_replaced_can_be_restored_even_after_a_reload() {
+    for replace in [
+        Msg::Drawer(Ask::NewLesson),
+        Msg::Drawer(Ask::File(b"raft-scenario 1\n".into())),
+        Msg::Drawer(Ask::File(vec![0xff, 0xfe, 0])),
+        Msg::Drawer(Ask::Reread),
+        Msg::Drawer(Ask::Start),
+        Msg::OpenLesson("figure-7"),
+        Msg::Fragment("servers=5".into()),
+    ] {
+        let mut store = open("servers=3");
+        write(&mut store, "my draft");
+        store.dispatch(replace.clone());
+        assert_ne!(store.visit().draft.as_deref(), Some("my draft"), "{replace:?}");
+        let mut reloaded = open("");
+        reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+        for mut store in [store, reloaded] {
+            assert_eq!(restore(&mut store).as_deref(), Some("my draft"), "{replace:?}");
+        }
+    }
+}
+
+#[test]
+fn restoring_cycles_through_the_drafts_and_loses_none() {
+    let mut store = open("servers=3");
+    for text in ["one", "two"] {
+        write(&mut store, text);
+        store.dispatch(Msg::Drawer(Ask::NewLesson));
+    }
+    write(&mut store, "three");
+    let seen = [(); 4].map(|()| restore(&mut store).unwrap_or_default());
+    assert_eq!(seen, ["two", "one", "three", "two"]);
+}
+
+#[test]
+fn typing_running_and_an_untouched_template_leave_nothing_to_restore() {
+    let mut store = open("servers=3");
+    store.dispatch(Msg::Drawer(Ask::NewLesson));
+    store.dispatch(Msg::Drawer(Ask::Reread));
+    write(&mut store, "raft-scenario");
+    write(&mut store, "raft-scenario 1\n");
+    store.dispatch(Msg::Drawer(Ask::Run));
+    assert!(!Page::of(&mut store, false).has_old_draft);
+}

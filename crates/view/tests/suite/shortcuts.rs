@@ -1,0 +1,50 @@
+//! A key that is meant for the page never injects a fault because a menu is open.
+
+use crate::manual::{open, server};
+use sim::Time;
+use view::choice::{Composed, MenuOf};
+use view::frame::Item;
+use view::keys::{Situation, TABLE};
+use view::msg::Msg;
+
+#[test]
+fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
+    let mut store =
+        open("raft-scenario 1\nservers 3\nseed 7\nat 1ms timeout S1\nat 2ms crash S3\n");
+    store.dispatch(Msg::Seek(Time::ms(8)));
+    let message = store.timeline().world().messages().next().expect("a request").id;
+    let mut items: Vec<Item> = Vec::new();
+    store.dispatch(Msg::SelectMessage(message));
+    for of in [
+        MenuOf::Shown,
+        MenuOf::Server(server(1)),
+        MenuOf::Server(server(3)),
+        MenuOf::Link(server(1), server(2)),
+    ] {
+        store.dispatch(Msg::Menu(of));
+        let sections = Situation::of(&store).menu.expect("a menu").sections;
+        items.extend(sections.into_iter().flat_map(|it| it.rows).flat_map(|it| it.items));
+    }
+    store.dispatch(Msg::Menu(MenuOf::Nothing));
+    store.dispatch(Msg::Compose(Composed::Several));
+    items.extend(Situation::of(&store).composing.expect("a composer").makes);
+
+    let same = [
+        ("c", "Crash"),
+        ("r", "Restart"),
+        ("z", "Freeze"),
+        ("t", "Time out"),
+        ("x", "Drop"),
+        ("D", "Duplicate"),
+        ("g", "Several"),
+        ("a", "Members"),
+        ("h", "Restore"),
+    ];
+    let shown: Vec<&str> = TABLE.iter().flat_map(|row| row.shown.split([' ', ','])).collect();
+    let is_global = |key: &str| shown.contains(&key) || "0123456789=_<>-,".contains(key);
+    assert!(30 < items.iter().filter(|it| !it.key.is_empty()).count());
+    for Item { key, label, .. } in items.iter().filter(|it| !it.key.is_empty() && is_global(it.key))
+    {
+        assert!(same.iter().any(|it| it.0 == *key && label.starts_with(it.1)), "{key}: {label}");
+    }
+}
