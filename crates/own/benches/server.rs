@@ -27,21 +27,41 @@ fn main() {
     for ((name, _), took) in kinds.iter().zip(medians) {
         println!("{name}: {took:.1} µs per event, {:.1} times ours", took / medians[0]);
     }
+    println!("commands: ms for the reference server, and for ours");
+    let mut previous = None;
+    for commands in [100, 1_000, 10_000] {
+        let median = |own| {
+            let mut times = [(); 3].map(|()| run(own, commands).0);
+            times.sort_by(f64::total_cmp);
+            times[1] * 1e3
+        };
+        let (theirs, ours) = (median(Some(compared)), median(None));
+        let growth =
+            previous.replace(theirs).map(|it| format!(" ({:.1} times the last)", theirs / it));
+        println!("{commands}: {theirs:.0}{}, {ours:.1}", growth.unwrap_or_default());
+    }
 }
 
-/// Microseconds per event of 20 s with three servers and 200 writes.
+/// Microseconds per event with 200 writes.
 fn time(own: Option<Own>) -> f64 {
+    let (seconds, events) = run(own, 200);
+    seconds * 1e6 / events as f64
+}
+
+/// The seconds and the events of a run with three servers and ten writes per second.
+fn run(own: Option<Own>, commands: u64) -> (f64, u64) {
+    let end = 500 + 100 * commands;
     let mut script = Script { seed: 7, ..Script::default() };
     script.settings.servers = 3;
     script.settings.own = own;
-    for at in (500..20_500).step_by(100) {
+    for at in (500..end).step_by(100) {
         let command = Command::Put { key: "x".into(), value: at.to_string() };
         let act = ClientAct::ask(Target::Leader, command).into();
         script.acts.push(Cue { at: Time::ms(at), after: 0, act });
     }
     let mut run = Run::new(&script);
     let start = Instant::now();
-    while run.step(&script, Time::ms(20_500)).is_some() {}
+    while run.step(&script, Time::ms(end)).is_some() {}
     assert!(run.world().broken().is_empty());
-    start.elapsed().as_secs_f64() * 1e6 / run.world().record().number as f64
+    (start.elapsed().as_secs_f64(), run.world().record().number)
 }

@@ -255,3 +255,103 @@ fn a_handler_that_leaves_the_commit_to_another_is_not_blamed() {
     let Judgement { outcome, blame, .. } = judged(&code, &run(""));
     assert_eq!((outcome, blame), (Outcome::Stalled(Stall::NotCommitted), None));
 }
+
+#[test]
+fn manual_mode_suspends_the_progress_check() {
+    for lines in [
+        "manual on",
+        "at 1s set manual on\nat 1.1s crash leader",
+        "at 1s set manual on\nat 1s put x 1",
+    ] {
+        assert!(passes(SERVER, &run(&format!("servers 3\n{lines}"))), "{lines}");
+    }
+    let resumed = run("manual on\nat 10ms set manual off");
+    assert_eq!(
+        judged("server({ electionTimeout() {} })", &resumed).outcome,
+        Outcome::Stalled(Stall::NoLeader)
+    );
+}
+
+#[test]
+fn an_omission_is_blamed_only_if_it_happens_every_time() {
+    for (code, rule, line) in [
+        (
+            "server({\nelectionTimeout() {} })".to_owned(),
+            "election-timeout",
+            "electionTimeout() {}",
+        ),
+        (
+            edited(
+                SERVER,
+                "for (const peer of this.others) send(peer, \"requestVote\", this.lastEntry())",
+                "",
+            ),
+            "votes-for-itself",
+            "restartElectionTimer()",
+        ),
+        ("server({\nheartbeat() {\nreturn\n} })".to_owned(), "heartbeat", "return"),
+    ] {
+        let judgement = judged(&code, &run("servers 3"));
+        let blame = blamed(&code, &judgement);
+        assert!(blame.0 == rule && blame.1.starts_with(line), "{blame:?}");
+    }
+    // The server skips every other timeout, which is harmless, and its bug leaves no difference to see.
+    let skips =
+        "if (this.skips = !this.skips) return restartElectionTimer()\nthis.role = \"candidate\"";
+    let code = edited(
+        &edited(SERVER, "this.role = \"candidate\"", skips),
+        "memory: {",
+        "memory: { skips: false,",
+    );
+    let code = edited(&code, "this.lead()", "{ this.lead(); this.role = \"follower\" }");
+    let code = edited(&code, "this.command() //", "//");
+    let Judgement { outcome, blame, .. } = judged(&code, &run("servers 3"));
+    assert_eq!((outcome, blame), (Outcome::Stalled(Stall::NoLeader), None));
+}
+
+/// A run whose logs grow beyond the length up to which the runtime compares every entry.
+fn long_run(more: &str) -> Scenario {
+    let puts: String = (0..200).map(|it| format!("at {}ms put x {it}\n", 400 + 5 * it)).collect();
+    run(&format!("servers 3\nseed 7\nat 1ms timeout S1\n{puts}{more}"))
+}
+
+#[test]
+fn correct_servers_replace_a_conflicting_end_of_a_long_log() {
+    let stale: String = (0..10).map(|it| format!("at 1.6s put y {it} to S1\n")).collect();
+    let more = format!(
+        "at 1.5s partition S1 | S2 S3\n{stale}at 2.5s put y new\nat 2.6s heal\nexpect at 3.5s all logs equal\nexpect at 3.5s S1 has y = new"
+    );
+    let names = [
+        "figure-2.js",
+        "immutable-log.js",
+        "private-fields.js",
+        "top-level-state.js",
+        "eager-truncation.js",
+    ];
+    for (name, code) in files("servers").iter().filter(|it| names.contains(&it.0.as_str())) {
+        assert!(passes(code, &long_run(&more)), "{name}");
+    }
+}
+
+#[test]
+fn a_change_anywhere_in_a_long_log_is_noticed_at_once() {
+    let forged = "{ term: this.currentTerm, command: 'x = 0' }";
+    for change in [
+        format!("this.log[50] = {forged}"),
+        format!("this.log.splice(50, 1, {forged})"),
+        format!("Object.defineProperty(this.log, 50, {{ value: {forged} }})"),
+        "this.log.copyWithin(50, 2, 3)".to_owned(),
+        format!("this.log = this.log.with(50, {forged})"),
+        "plain.length = 49".to_owned(),
+    ] {
+        let code = format!(
+            "let plain\nserver({{ command(command) {{ plain ??= this.log\nif (command === 'z = 1') {change}\n\
+             this.log.push({{ term: this.currentTerm, command }})\nif (command !== 'z = 1') this.heartbeat() }} }})"
+        );
+        let Judgement { outcome, at, .. } = judged(&code, &long_run("at 2s put z 1"));
+        assert!(
+            outcome != Outcome::Passed && at.0 == Time::ms(2_000),
+            "{change}: {outcome:?} {at:?}"
+        );
+    }
+}

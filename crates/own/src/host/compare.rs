@@ -44,7 +44,7 @@ impl Received {
         }
     }
 
-    fn matched(&self, peer: NodeId) -> Index {
+    pub(super) fn matched(&self, peer: NodeId) -> Index {
         self.acknowledged.get(&peer).copied().unwrap_or_default()
     }
 
@@ -92,6 +92,7 @@ impl Comparison<'_> {
     pub(crate) fn differences(&self) -> Vec<Difference> {
         let found = [
             self.term(),
+            self.unelected(),
             self.request(),
             self.vote(),
             self.election(),
@@ -128,7 +129,7 @@ impl Comparison<'_> {
         }
     }
 
-    fn omitted(&self, part: Part, rule: Rule) -> Difference {
+    pub(super) fn omitted(&self, part: Part, rule: Rule) -> Difference {
         Difference { is_unsafe: false, ..self.forbidden(part, rule) }
     }
 
@@ -335,6 +336,18 @@ impl Comparison<'_> {
             Some(Rule::OldTermNotCounted).filter(|_| !is_safe)?
         };
         Some(self.forbidden(Part::Commit, rule).affecting(before, after))
+    }
+
+    /// An AppendEntries request in a term that its sender does not lead.
+    fn unelected(&self) -> Option<Difference> {
+        let led = matches!(self.before.role(), Role::Leader(_));
+        let leads = self.report.role == report::Role::Leader;
+        let is_own =
+            |term| led && term == self.before.current_term() || leads && term == self.report.term;
+        let request =
+            self.report.requests.iter().find(|it| it.append.is_some() && !is_own(it.term))?;
+        let rule = if led { Rule::RevertsToFollower } else { Rule::WinsElection };
+        Some(Difference { term: request.term, ..self.forbidden(Part::Sender, rule) })
     }
 
     fn sent(&self) -> Option<Difference> {

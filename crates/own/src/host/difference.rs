@@ -27,6 +27,10 @@ pub enum Part {
     Timer,
     /// The fields of a request.
     Request,
+    /// The right to send AppendEntries, which only the leader of a term has.
+    Sender,
+    /// A request, or a part of one, that was not sent.
+    Omission,
     /// A field that is not in `disk`.
     Disk(&'static str),
 }
@@ -46,7 +50,7 @@ impl Part {
             Self::MatchIndex => "matchIndex",
             Self::Commit => "commitIndex",
             Self::Timer => "election timer",
-            Self::Request => "request",
+            Self::Request | Self::Sender | Self::Omission => "request",
             Self::Disk(_) => "disk",
         }
     }

@@ -5,6 +5,7 @@ pub(crate) mod difference;
 mod disk;
 mod event;
 mod memory;
+mod omissions;
 pub(crate) mod program;
 pub(crate) mod session;
 mod wire;

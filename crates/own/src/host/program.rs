@@ -258,7 +258,9 @@ impl OwnServer {
         };
         let differences = comparison.differences();
         if self.mode == Mode::Judged {
-            locked(&self.findings).differences.extend(differences);
+            locked(&self.findings)
+                .differences
+                .extend([differences, comparison.omissions()].concat());
         } else if let Some(&Difference { part, rule, fired, .. }) = differences.first() {
             let line = line_with(&locked(&self.code), &format!("{handler}(")).unwrap_or(0);
             out.deviate(Deviation {

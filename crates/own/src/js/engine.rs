@@ -13,12 +13,13 @@ use scenario::internal::HANDLERS;
 pub const SERVER: &str = include_str!("../server.js");
 
 /// The modules of the runtime, each after those that it imports.
-const RUNTIME: [&str; 6] = [
+const RUNTIME: [&str; 7] = [
     include_str!("../runtime/errors.js"),
     include_str!("../runtime/disk.js"),
     include_str!("../runtime/builtins.js"),
     include_str!("../runtime/definition.js"),
     include_str!("../runtime/trail.js"),
+    include_str!("../runtime/log.js"),
     include_str!("../runtime/events.js"),
 ];
 

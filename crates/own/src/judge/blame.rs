@@ -30,11 +30,15 @@ pub fn trail(code: &str, script: &Script, record: u64, field: &str) -> Option<(T
 impl Blame {
     /// The blame for a suspect; none if no line of the user's ran in its event.
     pub(super) fn of(mut suspect: Suspect, code: &str, script: &Script) -> Option<Self> {
-        let Difference { part, rule, entries, .. } = suspect.difference;
+        let Difference { part, rule, entries, handler, .. } = suspect.difference;
         // Stepping down and clearing the vote belong where the term is updated.
-        let is_step_down =
-            rule == Rule::RevertsToFollower || (part, rule) == (Part::Vote, Rule::NewerTerm);
-        let watched = if is_step_down {
+        let is_step_down = matches!(
+            (part, rule),
+            (Part::Role, Rule::RevertsToFollower) | (Part::Vote, Rule::NewerTerm)
+        );
+        let watched = if part == Part::Sender {
+            "appendEntries".to_owned()
+        } else if is_step_down {
             Part::Term.name().to_owned()
         } else if rule == Rule::HasEntries {
             // The line that deleted the entry, and not a later one that appended others.
@@ -48,6 +52,15 @@ impl Blame {
             lines.iter().copied().filter(|line| assigns(text(*line), part.name()));
         let line = if let Part::Disk(field) = part {
             declaration(code, field)?
+        } else if lines.is_empty() {
+            // The handler is empty, or it is the reference server's.
+            empty_function(code, handler)?
+        } else if part == Part::Omission {
+            lines
+                .iter()
+                .copied()
+                .rfind(|line| text(*line).contains("send("))
+                .or(lines.last().copied())?
         } else if is_step_down {
             let changed = changed?;
             assignments.find(|line| line.abs_diff(changed) <= 3).unwrap_or(changed)
@@ -66,7 +79,9 @@ impl Blame {
         } else if changed.is_none() && matches!(part, Part::Commit | Part::NextIndex) {
             // Code that never mentions the field leaves it to another handler.
             let mentions = |line: &u32| text(*line).contains(part.name());
-            assignments.next_back().or(lines.iter().copied().rfind(mentions))?
+            // No other handler gets `leaderCommit`.
+            let last = lines.last().copied().filter(|_| rule == Rule::LearnsCommit);
+            assignments.next_back().or(lines.iter().copied().rfind(mentions)).or(last)?
         } else if rule == Rule::AppendsCommand {
             *lines.first()?
         } else {
@@ -91,13 +106,29 @@ fn assigns(line: &str, field: &str) -> bool {
     })
 }
 
-/// The line that declares a field in `memory`.
-fn declaration(code: &str, field: &str) -> Option<u32> {
-    let without_comments = tokens(code).map(|(token, piece)| match token {
+/// The code with the same lines, and no comments.
+fn without_comments(code: &str) -> String {
+    let pieces = tokens(code).map(|(token, piece)| match token {
         Token::Comment => piece.matches('\n').collect(),
         Token::Word | Token::Value | Token::Space | Token::Sign => piece.to_owned(),
     });
-    let code: String = without_comments.collect();
+    pieces.collect()
+}
+
+/// The line that defines a method without a statement.
+fn empty_function(code: &str, name: &str) -> Option<u32> {
+    let code = without_comments(code);
+    let is_empty = |(at, _): &(usize, &str)| {
+        let body = code[*at..].split_once(')').and_then(|it| it.1.trim_start().strip_prefix('{'));
+        body.is_some_and(|it| it.trim_start().starts_with('}'))
+    };
+    let (at, _) = code.match_indices(&format!("{name}(")).find(is_empty)?;
+    Some(1 + code[..at].matches('\n').count() as u32)
+}
+
+/// The line that declares a field in `memory`.
+fn declaration(code: &str, field: &str) -> Option<u32> {
+    let code = without_comments(code);
     let first = line_with(&code, "memory")?;
     let rest: Vec<&str> = code.lines().skip(first as usize - 1).collect();
     Some(first + line_with(&rest.join("\n"), field).map_or(0, |line| line - 1))

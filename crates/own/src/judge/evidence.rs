@@ -4,9 +4,8 @@
 //! is of a kind that can violate the property, in the same term or at the same entry.
 
 use crate::host::difference::{Difference, Part};
-use explore::internal::Stall;
-use raft::{Body, Index, NodeId, Rule, Term};
-use sim::{MessageKind, Property, Record, Standing, Time, Violation};
+use raft::{Body, Index, NodeId, Rule, Term, Timer};
+use sim::{Action, Event, MessageKind, Property, Record, Standing, Time, Violation};
 
 /// A difference, with its record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +37,9 @@ pub struct Ballot {
 /// The events of a run that may explain a failure.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Evidence {
-    suspects: Vec<Suspect>,
+    pub(super) suspects: Vec<Suspect>,
+    /// The timers that have fired, each with its record.
+    pub(super) timeouts: Vec<(u64, NodeId, Timer)>,
     ballots: Vec<Ballot>,
     crashes: Vec<(u64, NodeId)>,
 }
@@ -49,6 +50,9 @@ fn affects(it: &Difference, index: Index) -> bool {
 
 impl Evidence {
     pub(super) fn add(&mut self, record: &Record, differences: Vec<Difference>) {
+        if let Action::Event(Event::Timeout(server, timer)) = record.action {
+            self.timeouts.push((record.number, server, timer));
+        }
         let Record { number: record, time, ref followed, .. } = *record;
         self.suspects.extend(differences.into_iter().map(|difference| Suspect {
             record,
@@ -231,8 +235,10 @@ impl Evidence {
                 && !(is_local && (it.server != violation.server || it.part == Part::Commit))
         };
         let Some(last) = self.forbidden(fits).next_back() else {
-            let misleads =
-                |it: &Difference| it.part == Part::Request && it.rule != Rule::LogNotUpToDate;
+            let misleads = |it: &Difference| {
+                it.part == Part::Sender
+                    || it.part == Part::Request && it.rule != Rule::LogNotUpToDate
+            };
             return self.forbidden(|it| misleads(it) && it.term == violation.term).next_back();
         };
         self.forbidden(fits).all(|it| it.difference.rule == last.difference.rule).then_some(last)
@@ -255,50 +261,12 @@ impl Evidence {
                     (Part::Log, Part::Request) => {
                         it.rule == Rule::RefusesEntries && Some(it.server) == effect.peer
                     }
+                    (Part::Log | Part::Commit | Part::Answer, Part::Sender) => {
+                        effect.handler == "appendEntries" && Some(it.server) == effect.peer
+                    }
                     _ => false,
                 }
         });
         earlier.find(|it| it.record <= suspect.record).unwrap_or(suspect)
-    }
-
-    /// The cause of a stall that was watched from the first of these records to the second. A mere delay
-    /// is harmless, so a difference must persist into the second half.
-    pub(super) fn of_stall(&self, stall: Stall, (first, last): (u64, u64)) -> Option<Suspect> {
-        let causes: &[(Part, Rule)] = match stall {
-            Stall::NoLeader => &[
-                (Part::Vote, Rule::NewerTerm),
-                (Part::Request, Rule::LogNotUpToDate),
-                (Part::Answer, Rule::GrantsVote),
-                (Part::Role, Rule::WinsElection),
-                (Part::Timer, Rule::ElectionTimeout),
-            ],
-            Stall::Unstable => &[(Part::Timer, Rule::FollowsLeader)],
-            Stall::NotCommitted => &[
-                (Part::Log, Rule::AppendsCommand),
-                (Part::Request, Rule::RefusesEntries),
-                (Part::Answer, Rule::Acknowledges),
-                (Part::NextIndex, Rule::StepsBack),
-                (Part::Commit, Rule::Commits),
-                (Part::Commit, Rule::LearnsCommit),
-            ],
-        };
-        causes.iter().find_map(|&(part, rule)| {
-            // A timer that was not restarted and a command that was dropped do not recur.
-            let from = match (part, rule) {
-                (Part::Timer, Rule::ElectionTimeout) => 0,
-                (Part::Log, _) => first,
-                _ => first.midpoint(last),
-            };
-            let fits = |it: &Difference| {
-                (it.part, it.rule) == (part, rule) && it.is_unsafe == (part == Part::Request)
-            };
-            let all = || self.suspects.iter().filter(|it| fits(&it.difference));
-            let lasting = all().find(|it| from <= it.record)?;
-            // The first occurrence is the one that the reader sees in the run.
-            all()
-                .find(|it| first <= it.record && it.difference.server == lasting.difference.server)
-                .or(Some(lasting))
-                .copied()
-        })
     }
 }

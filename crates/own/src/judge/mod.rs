@@ -3,5 +3,6 @@
 pub(crate) mod blame;
 pub(crate) mod evidence;
 mod marks;
+mod stall;
 pub(crate) mod trail;
 pub(crate) mod verdict;

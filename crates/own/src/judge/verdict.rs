@@ -118,7 +118,10 @@ pub fn judge(
         Outcome::Violation(violation) => evidence.of_violation(violation, at.1),
         Outcome::Stalled(stall) => {
             let watched = (watch.map_or(0, |(first, _)| first), run.world().record().number);
-            evidence.of_stall(*stall, watched).map(|it| (it, Vec::new()))
+            let running = run.world().servers().iter().filter(|it| it.running().is_some());
+            evidence
+                .of_stall(*stall, watched, running.map(|it| it.node().id()).collect())
+                .map(|it| (it, Vec::new()))
         }
         Outcome::Stopped { fault, correction, .. } => {
             if let Some(mistake) = mistake.filter(|_| !is_limit(fault)) {

@@ -6,6 +6,7 @@ import { printed } from "./builtins.js"
 import { PERSISTENT, instantiate, rejectField, undeclared } from "./definition.js"
 import { decode, encode } from "./disk.js"
 import { fail, nearest, show, unknown } from "./errors.js"
+import { LogTracker } from "./log.js"
 import { beginTrail, noteValues, watched } from "./trail.js"
 
 const { isSafeInteger } = Number
@@ -23,7 +24,7 @@ const MESSAGES = {
  * @property {any} self
  * @property {string[]} all the names of all servers
  * @property {string[]} others
- * @property {any[]} reported the log as the host knows it
+ * @property {LogTracker} tracker
  * @property {string[]} extras the user's own fields on disk
  * @property {string} saved their values as the host knows them
  */
@@ -39,6 +40,8 @@ let out = []
 let restartsTimer = false
 /** The number of requests that misdescribe the sender's state. */
 let misleading = 0
+/** The number of AppendEntries requests. */
+let appends = 0
 
 /** @type {(value: any) => boolean} */
 const isIndex = value => isSafeInteger(value) && value >= 0
@@ -74,6 +77,7 @@ const send = (to, kind, fields) => {
     let isTrue = log[prevLogIndex]?.term === prevLogTerm && leaderCommit <= self.commitIndex
     for (let i = 0; isTrue && i < entries.length; i++) isTrue = isSameEntry(entries[i], log[prevLogIndex + 1 + i])
     if (!isTrue) misleading++
+    appends++
     out.push("append", receiver, term, prevLogIndex, prevLogTerm, stringify(message), entries.length, leaderCommit)
   } else if (kind === "requestVote") {
     const { lastLogIndex, lastLogTerm } = message
@@ -124,15 +128,16 @@ const reportPeers = name => {
 
 /** Reports the entries that were added or replaced. @param {any[]} log @param {boolean} keepsLeading */
 const reportLog = (log, keepsLeading) => {
-  const { reported } = current
+  const { tracker } = current
+  const { reported } = tracker
   const known = reported.length
-  let first = 0
-  while (first < known && reported[first] === log[first]) first++
+  const replaced = tracker.firstChange(log)
+  let first = replaced
   if (first === known && first === log.length) return
   // A copy of the whole log, or of a leader's entry, overwrites nothing.
   if (first === 0 || keepsLeading) while (first < known && isSameEntry(reported[first], log[first])) Object.freeze(log[first++])
   if (first === 0) fail("type", "log[0] is the placeholder before the first entry, and must stay { term: 0 }.", "log")
-  current.reported = [...log]
+  tracker.update(log, replaced)
   if (first === known && first === log.length) return
   out.push("log", first, log.length - first)
   for (let i = first; i < log.length; i++) {
@@ -162,14 +167,14 @@ const start = text => {
   Object.assign(started, decode(disk.extras, lookUp))
   // A server always starts as a follower (§5.2).
   const extras = onDisk.filter(name => name !== "role" && !PERSISTENT.includes(name))
-  processes[slot] = { self: started, all, others, reported: Array.from(started.log), extras, saved: "" }
+  processes[slot] = { self: started, all, others, tracker: new LogTracker(started.log), extras, saved: "" }
   undeclared.length = 0
 }
 
-/** The watched value: a field, the log entry at an index, or the number of misleading requests. */
+/** The watched value: a field, the log entry at an index, or the number of misleading or of AppendEntries requests. */
 const readWatched = () => {
   const name = String(watched)
-  return name === "request" ? misleading : name in self ? self[name] : self.log?.[name]
+  return name === "request" ? misleading : name === "appendEntries" ? appends : name in self ? self[name] : self.log?.[name]
 }
 
 /** @param {string} text */
@@ -205,8 +210,9 @@ const event = text => {
     reportPeers("nextIndex")
     reportPeers("matchIndex")
   }
-  if (handler === "command" && current.reported.length < log.length) checkCommand(log, args[0])
+  if (handler === "command" && current.tracker.reported.length < log.length) checkCommand(log, args[0])
   reportLog(log, led && role === 2)
+  current.tracker.watch(self)
   if (current.extras.length && current.saved !== (current.saved = encodeExtras())) out.push("disk", current.saved)
   if (misleading) out.push("misleading")
   if (printed.length) out.push("console", printed.length, ...printed.splice(0))
@@ -216,7 +222,7 @@ const event = text => {
 
 /** @type {(log: any[], command: string) => void} */
 const checkCommand = (log, command) => {
-  const added = log.slice(current.reported.length)
+  const added = log.slice(current.tracker.reported.length)
   if (added.every(it => isIndex(it?.term) && it.command !== command)) {
     fail("type", `log[${log.length - 1}]: expected { term, command } with the client's command unchanged, found ${show(added.at(-1))}.`, "command")
   }

@@ -24,7 +24,9 @@ class Trail {
   /** Attributes a change to the last statement; if that only returned a value, to its caller. */
   compare() {
     const value = show(this.read())
-    if (value !== this.value) this.changed = (this.frames.findLast(it => it && !it.returns) ?? this.frames.at(-1))?.line ?? 0
+    // The helper that sends a request is right in itself; the handler decided to call it.
+    const frame = watched === "appendEntries" ? this.frames.find(Boolean) : this.frames.findLast(it => it && !it.returns)
+    if (value !== this.value) this.changed = (frame ?? this.frames.at(-1))?.line ?? 0
     this.value = value
   }
 
