@@ -2,10 +2,12 @@
 
 use crate::arguments::Compare;
 use crate::input::Source;
-use crate::{Outcome, say};
+use crate::{Outcome, own, say};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, why_not, written};
 use serde_json::{Value, json};
-use sim::{Baseline, BranchId, Difference, Figures, LeftOut, Parting, Settings, Span, Timeline};
+use sim::{
+    Baseline, BranchId, Cue, Difference, Figures, LeftOut, Parting, Settings, Span, Timeline,
+};
 use std::process::ExitCode;
 
 /// Two runs at their end.
@@ -15,6 +17,10 @@ struct Pair {
     names: [String; 2],
     first: Option<Difference>,
     runs: [Ended; 2],
+    /// The actions whose request number stands for different requests in the two runs.
+    renumbered: Vec<Cue>,
+    /// True if the servers run a user's code, whose decisions are not recorded.
+    is_user_server: bool,
 }
 
 /// The outcome of one of them.
@@ -25,7 +31,8 @@ struct Ended {
 }
 
 pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
-    let scenario = Source::of(&asked.run)?.scenario()?;
+    let source = Source::of(&asked.run)?;
+    let scenario = source.scenario()?;
     let given = asked.with.as_deref().map(|with| {
         let change = Change::read(with).map_err(|error| {
             let told = error.to_string();
@@ -50,15 +57,43 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     {
         note!("warning: with {}, {id} and its initial log are left out", comparison.change);
     }
+    let server = own::Server::of(&source, &scenario, None)?;
+    if server.is_some() {
+        check_for_user_server(comparison.change, &before)?;
+    }
+    own::play(server.as_ref(), &scenario, |scenario| report(asked, scenario, &comparison))?
+}
+
+/// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
+fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
+    let changed = change.amounts(settings);
+    let ignored: Vec<_> =
+        changed.iter().filter(|it| view::foreign::is_ours(it.0)).map(|it| it.0.name).collect();
+    let remark = format!("a user server ignores {}", ignored.join(", "));
+    match ignored.len() {
+        0 => {}
+        count if count < changed.len() => note!("warning: {remark}"),
+        _ => return Err(format!("{remark}; compare another setting, or remove the program")),
+    }
+    Ok(())
+}
+
+/// Plays both runs, and prints their figures and their first difference.
+fn report(asked: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome<ExitCode> {
     if let Some(seeds) = asked.seeds {
-        say(&medians(&scenario, &comparison, seeds)?)?;
+        say(&medians(scenario, comparison, seeds)?)?;
         return Ok(ExitCode::SUCCESS);
     }
-    let (mut timeline, since) = play(&scenario, &comparison)?;
+    let (mut timeline, since) = play(scenario, comparison)?;
     let pair = Pair::of(&mut timeline, comparison.change, &since).ok_or("nothing to compare")?;
     let text =
         if asked.json { pair.json(asked.language.of)? } else { pair.text(asked.language.of) };
     say(&text)?;
+    for Cue { at, act, .. } in &pair.renumbered {
+        let warning =
+            scenario::say!(asked.language.of, "compare-renumbered", act = written(act), clock = at);
+        note!("warning: {warning}");
+    }
     Ok(ExitCode::SUCCESS)
 }
 
@@ -138,7 +173,15 @@ impl Pair {
         };
         let runs = [outcome(), outcome()];
         let names = names(change, &settings);
-        Some(Self { change, names, first: parting.found().cloned(), runs })
+        let renumbered = sim::internal::renumbered(timeline).cloned().collect();
+        Some(Self {
+            change,
+            names,
+            first: parting.found().cloned(),
+            runs,
+            renumbered,
+            is_user_server: settings.own.is_some(),
+        })
     }
 
     fn text(&self, language: Language) -> String {
@@ -171,6 +214,9 @@ impl Pair {
 
     /// The first difference, and what each server did.
     fn parting(&self, language: Language) -> String {
+        if self.is_user_server {
+            return "\nthe first difference is not known, because a user server reports no decisions\n".to_owned();
+        }
         let Some(first) = &self.first else {
             return "\nno server decided differently\n".to_owned();
         };

@@ -133,6 +133,10 @@ pub(crate) fn examine(
         );
         remarks.push(format!("{start} {flaw}"));
     }
+    let raft = played.world.settings().raft;
+    if raft.lease_reads && !raft.stickiness {
+        remarks.push(scenario::say!(language, "lease-needs-stickiness").to_owned());
+    }
     if let Some((server, judgement)) = server.as_ref().zip(judgement) {
         let expects_violation =
             scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));

@@ -139,6 +139,20 @@ pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> 
              so the follower's check cannot work"
                 .to_owned()
         }
+        Part::Sender => "it sends AppendEntries in a term that it does not lead".to_owned(),
+        Part::Omission if found.rule == Rule::VotesForItself => {
+            "the candidate does not request a vote from every server".to_owned()
+        }
+        Part::Omission if found.rule == Rule::AppendsEntries => {
+            "the leader never sends the entries that a follower lacks".to_owned()
+        }
+        Part::Omission if found.rule == Rule::LearnsCommit => {
+            "`leaderCommit` stays below the sender's commit index".to_owned()
+        }
+        Part::Omission => "the leader does not send a heartbeat to every server".to_owned(),
+        Part::Role if found.rule == Rule::ElectionTimeout => {
+            "it never starts an election".to_owned()
+        }
         Part::Term
         | Part::Vote
         | Part::Votes

@@ -1,5 +1,7 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
+mod answers;
+mod combinations;
 mod command;
 mod docs;
 mod emitters;

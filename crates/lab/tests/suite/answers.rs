@@ -1,0 +1,98 @@
+//! Answers that must stay true where features meet.
+
+use crate::command::lab;
+
+fn on(words: &[&str], lines: &str) -> (i32, String) {
+    let (code, out, errors) = lab(words, &format!("raft-scenario 1\n{lines}\n"));
+    (code, errors + &out)
+}
+
+fn find(lines: &str, more: &[&str]) -> (i32, String) {
+    on(&[&["find", "-", "--records", "250000", "-j", "1"], more].concat(), lines)
+}
+
+#[test]
+fn the_random_search_leaves_manual_mode() {
+    assert_eq!(lab(&["find", "lesson/figure-7", "--records", "50000"], "").0, 0);
+    let (code, text) = find("servers 3\nmanual on", &["--off", "up-to-date-log"]);
+    assert!(code == 1 && text.contains("leader-completeness"), "{text}");
+}
+
+#[test]
+fn the_random_search_expects_no_convergence_that_raft_does_not_promise() {
+    let live = ["--at", "1s", "--property", "agreement-in-time"];
+    for lines in [
+        "servers 3\nraft leader-noop off",
+        "servers 3\nat 10ms pause S2\nat 500ms put x 1",
+        "servers 3\nat 10ms disk S1 stalled\nat 10ms disk S2 full",
+        "servers 3\nat 10ms set network loss 100%",
+        "servers 3\nat 10ms trouble 20ms crashes pauses",
+    ] {
+        let (code, text) = find(lines, &live);
+        assert_eq!(code, 0, "{lines}: {text}");
+    }
+}
+
+#[test]
+fn an_entry_that_a_stalled_disk_lacks_can_be_lost() {
+    let words = ["analyze", "lesson/first-on-disk", "--at", "450ms", "--entry", "S2:2"];
+    let (_, text, _) = lab(&words, "");
+    assert!(text.contains("still be lost?\n  Yes") && text.contains("S2 crashed"), "{text}");
+}
+
+#[test]
+fn a_verdict_on_a_table_says_whether_more_servers_would_change_it() {
+    let reason =
+        |lines| on(&["analyze", "-"], lines).1.lines().next().unwrap_or_default().to_owned();
+    let pair = "log S1 1 1 3 3 3 5\nlog S2 1 1 1 1 1 1\nterm S1 7";
+    let (two, three) = (format!("servers 2\n{pair}"), format!("servers 3\n{pair}"));
+    let text = reason(&two);
+    assert!(text.starts_with("These logs cannot occur in a cluster of 2 servers."), "{text}");
+    assert!(text.ends_with("with 3 servers, if the added ones have empty logs."), "{text}");
+    assert_eq!(reason(&three), "These logs can occur.");
+    assert!(reason("servers 2\nlog S1 2 1").ends_with("More servers would not change this."));
+}
+
+#[test]
+fn the_history_of_a_table_elects_the_server_that_has_the_votes() {
+    let table = "servers 5\nmanual on\nlog S1 1\nlog S2 1";
+    assert!(on(&["run", "-", "--json"], table).1.contains(r#""votedFor": "S2""#));
+    let (_, text) = on(&["analyze", "-"], table);
+    assert!(text.contains("One history that leads to them:\n  S2 wins term 1"), "{text}");
+}
+
+#[test]
+fn a_read_without_a_lease_says_what_a_lease_needs() {
+    let run = "servers 3\nraft lease-reads on\nat 1s read x lease";
+    let sticky = format!("raft stickiness on\n{run}");
+    for (command, says) in [("trace", "leader stickiness"), ("check", "raft stickiness on")] {
+        assert!(on(&[command, "-"], run).1.contains(says), "{command}");
+        assert!(!on(&[command, "-"], &sticky).1.contains(says), "{command}");
+    }
+}
+
+#[test]
+fn a_reply_from_a_newer_term_is_not_called_stale() {
+    let run = "servers 3\nseed 1\nraft pre-vote on\nat 10ms timeout S1\nat 200ms partition S1 S2 | S3\n\
+        at 300ms transfer S2\nat 1s crash S2\nat 1s heal\nat 1s timeout S3";
+    let (_, trace) = on(&["trace", "-"], run);
+    let record =
+        trace.split("\n[").find(|it| it.contains("PreVoteResponse") && it.contains("enters term"));
+    assert!(record.is_some_and(|it| it.contains("ignores it") && !it.contains("stale")), "{trace}");
+}
+
+#[test]
+fn a_comparison_runs_the_program_and_refuses_a_setting_that_it_ignores() {
+    let run = "servers 3\nprogram\nserver({ electionTimeout() {} })";
+    let (code, text) = on(&["compare", "-", "--with", "heartbeat 30ms", "--json"], run);
+    assert!(code == 0 && text.matches(r#""elections": 0"#).count() == 2, "{text}");
+    let (code, text) = on(&["compare", "-", "--with", "raft pre-vote on"], run);
+    assert!(code == 2 && text.starts_with("a user server ignores raft pre-vote"), "{text}");
+}
+
+#[test]
+fn the_lesson_on_partial_connectivity_does_not_claim_to_be_the_outage_of_2020() {
+    let (_, text, _) = lab(&["text", "lesson/where-raft-stops"], "");
+    assert!(!text.contains("in this way") && !text.contains("took down"));
+    assert!(text.contains("one of three etcd servers"));
+}
