@@ -127,7 +127,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
   const box = await link.boundingBox();
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await menu.waitFor();
-  await page.keyboard.press('(');
+  await page.keyboard.press('Shift+Digit9');
   await page.locator('.menu .is-on.danger').waitFor();
   await watched.assertClean();
 });

@@ -65,7 +65,7 @@ test('a server saves a snapshot when asked, by menu and by key, once', async (t)
   await page.keyboard.press(' ');
   await page.locator('.stage .is-leader').first().click({ button: 'right' });
   await page.locator('.menu', { hasText: 'Save a snapshot' }).waitFor();
-  await page.keyboard.press('n');
+  await page.keyboard.press('S');
   await page.locator('.logs .is-snapshot').waitFor();
   assert.equal(await page.locator('.logs .is-snapshot').count(), 1);
   // It has nothing new to save now, and says so.
@@ -89,7 +89,7 @@ test('leadership is handed over by menu and by key, and that can be seen', async
   await page.keyboard.press('Escape');
   await page.locator(`[data-name=${target}]`).click({ button: 'right' });
   await page.locator('.menu button', { hasText: 'Transfer leadership' }).waitFor();
-  await page.keyboard.press('l');
+  await page.keyboard.press('T');
   await becomes(() => page.locator(`[data-name=${leader}]`).getAttribute('aria-label'), (name) => /transferring to S\d/.test(name));
   assert.equal(await page.locator('[data-name=messages] use[href="#shape-timeout-now"]').count(), 1);
   await page.keyboard.press('Escape');

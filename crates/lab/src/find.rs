@@ -36,6 +36,14 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         return exhaustive::find(asked, &wanted, script, server.is_some());
     }
     let session = server.as_ref().map(own::Server::session).transpose()?;
+    if let Some(script) =
+        script.as_mut().filter(|it| server.is_some() && !it.settings.start.is_empty())
+    {
+        note!(
+            "warning: a user server starts with an empty log, so the search ignores the initial logs"
+        );
+        script.settings.start = sim::InitialLogs::default();
+    }
     let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
     if let Some((logs, flaw)) = sim::internal::impossible_start(&wanted.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
@@ -58,6 +66,12 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         jobs: asked.jobs.map_or_else(processors, usize::from),
     };
     if campaign.search(0).is_none() {
+        let script = campaign.begin.as_ref().filter(|_| server.is_some());
+        if let Some(feature) = script.and_then(|it| ::own::internal::unsupported(&it.0)) {
+            return Err(format!(
+                "--at: user servers do not support {feature}; choose an earlier moment"
+            ));
+        }
         let why = "the search cannot start there: a property was already violated, or the run is too long";
         return Err(format!("--at: {why}; choose an earlier moment"));
     }

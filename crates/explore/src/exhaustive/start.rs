@@ -5,10 +5,8 @@ use super::ladder::is_modelled;
 use super::replica::Replica;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
-use sim::internal::{
-    Monitor, Origin, Question, Unsupported, impossible_start, is_disk_blocked, monitor,
-};
-use sim::{Act, Property, Settings, Timeline};
+use sim::internal::{Monitor, Origin, Question, Unsupported, impossible_start, monitor};
+use sim::{Act, DiskState, Property, Settings, Timeline};
 
 /// The most servers of a search.
 pub(super) const MOST_SERVERS: usize = 9;
@@ -103,14 +101,14 @@ impl Start {
     }
 }
 
-/// The servers whose disks are blocked, or have unfinished writes once they have handled what they have received.
+/// The servers whose disks are slow or blocked, or have unfinished writes once they have handled what they have received.
 fn busy_disks(origin: &Origin) -> Option<NodeSet> {
     let all = origin.world.all();
     let mut driver = origin.clone().drive(all)?;
     driver.recover_except(all);
-    let blocked = origin.world.servers().iter().filter(|it| is_disk_blocked(it));
+    let faulty = origin.world.servers().iter().filter(|it| it.disk().state() != DiskState::Fine);
     let writing = driver.world.servers().iter().filter(|it| 0 < it.disk().waiting());
-    Some(blocked.chain(writing).map(|it| it.node().id()).collect())
+    Some(faulty.chain(writing).map(|it| it.node().id()).collect())
 }
 
 /// The reason why a search for this goal cannot start at the current moment.

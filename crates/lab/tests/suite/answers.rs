@@ -96,3 +96,29 @@ fn the_lesson_on_partial_connectivity_does_not_claim_to_be_the_outage_of_2020() 
     assert!(!text.contains("in this way") && !text.contains("took down"));
     assert!(text.contains("one of three etcd servers"));
 }
+
+#[test]
+fn a_slow_disk_may_complete_its_next_write_late() {
+    let lines = "servers 3\nrules off entries-on-disk\nnetwork latency 10ms\nat 0ms timeout S1\n\
+                 at 100ms disk S2 slow\nat 100ms disk S3 slow\nat 110ms put x 1";
+    let words = ["find", "-", "--at", "111ms", "--exhaustive", "--bounds", "crashes=1"];
+    let (code, text) = on(&words, lines);
+    assert!(code == 1 && text.contains("committed-is-kept"), "{text}");
+}
+
+#[test]
+fn a_counterexample_for_a_user_server_replays_and_a_refusal_names_its_cause() {
+    let wrong = own::SERVER.replace("this.votedFor = candidate", "");
+    assert_ne!(wrong, own::SERVER);
+    let lines = format!("servers 3\nlog S1 1 1 2\nlog S2 1 1\nlog S3 1 1 2\nprogram\n{wrong}");
+    let words = ["find", "-", "--records", "20000", "-j", "1"];
+    let (code, found, errors) = lab(&words, &format!("raft-scenario 1\n{lines}"));
+    assert!(code == 1 && errors.contains("ignores the initial logs"), "{errors}");
+    assert_ne!(lab(&["run", "-"], &found).0, 2, "{found}");
+
+    let wipes = "servers 3\nat 0ms timeout S1\nat 100ms put x 1\nat 300ms crash S2\nat 300ms crash S3\n\
+                 at 310ms wipe S2\nat 310ms wipe S3";
+    let lines = format!("{wipes}\nprogram\n{}", own::SERVER);
+    let (code, text) = on(&["find", "-", "--at", "1s", "--records", "100"], &lines);
+    assert!(code == 2 && text.contains("replaced disks"), "{text}");
+}

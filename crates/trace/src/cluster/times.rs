@@ -206,8 +206,11 @@ impl Times {
             Some(Written::Number(_))
                 if self.follows_restarts && written < clock.last / 2 && SHORT < fallen =>
             {
+                // Servers that restart together count once.
+                let is_together = clock.shift < stream.shift
+                    && (stream.last..=stream.last + SHORT).contains(&written);
                 clock.shift = (stream.latest - written).min(1 << 59);
-                self.restarts += 1;
+                self.restarts += usize::from(!is_together);
             }
             Some(_) | None => {}
         }

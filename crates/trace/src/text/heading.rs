@@ -51,7 +51,9 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
         return Some(Heading::End(name.split(' ').next().unwrap_or(name)));
     }
     // `  ... Passed --  3.1  3  62`, as courses print it, and what stands behind a test's output.
-    if line.starts_with("... Passed") || ["PASSED", "FAILED", "PASS", "FAIL", "ok"].contains(&line)
+    if line.starts_with("... Passed")
+        || line.starts_with("test result: ")
+        || ["PASSED", "FAILED", "PASS", "FAIL", "ok"].contains(&line)
     {
         return Some(Heading::End(""));
     }

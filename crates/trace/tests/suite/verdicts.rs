@@ -723,3 +723,26 @@ fn the_time_of_a_json_line_is_its_field_and_no_word_of_its_message() {
         assert_eq!(trace.timestamp(line), Some("2031-05-06T08:10:01.768350Z"), "{message}");
     }
 }
+
+#[test]
+fn a_test_that_runs_twice_in_its_first_term_is_two_clusters() {
+    let counted = |leader: u8| {
+        let line = |time: u32, node: u8, rest: &str| {
+            format!("{{\"t\": {time}, \"node\": {node}, {rest}}}\n")
+        };
+        let starts = (1..=3).map(|it| line(it.into(), it, r#""role": "follower", "term": 0"#));
+        let vote = format!(r#""role": "follower", "term": 1, "vote": {leader}"#);
+        let votes = (1..=3).filter(|it| *it != leader).map(|it| line(155, it, &vote));
+        let won = line(160, leader, r#""role": "leader", "term": 1"#);
+        starts.chain(votes).chain([won]).collect::<String>()
+    };
+    let by_cargo = |leader: u8| {
+        format!(
+            "running 1 test\n12:00:0{leader}.100 S{leader} became candidate in term 1\n\
+             12:00:0{leader}.120 S{leader} became leader in term 1\ntest elect ... ok\ntest result: ok. 1 passed\n"
+        )
+    };
+    for log in [counted(1) + &counted(2), by_cargo(1) + &by_cargo(2)] {
+        assert_eq!(verdicts(&[("a.log", &log)], &[]), ["", ""], "{log}");
+    }
+}
