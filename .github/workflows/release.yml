@@ -11,7 +11,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    # A program linked on the runner itself needs glibc 2.39, which Debian 12 and RHEL 9 lack.
+    # A program linked on the runner itself needs glibc 2.39, which Debian 12 and Ubuntu 22.04 lack.
     container: rust:1-bookworm
     steps:
       - uses: actions/checkout@v5

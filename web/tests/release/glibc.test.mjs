@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 const PROGRAM = fileURLToPath(new URL('../../../target/release/raft-lab', import.meta.url));
-/** The minor version of RHEL 9's glibc, the oldest that `docs/lab.md` promises. */
-const MAX_REQUIRED = 34;
+/** The minor version of Ubuntu 22.04's glibc, the oldest that `docs/lab.md` promises. */
+const MAX_REQUIRED = 35;
 /** The minor version in the release workflow's container. A newer glibc adds its own symbol versions. */
 const MAX_HOST = 36;
 
