@@ -183,6 +183,9 @@ impl Assembly {
         let ends = starts.iter().copied().skip(1).chain([events.len()]);
         for (run, (start, end)) in (1..).zip(starts.iter().copied().zip(ends)) {
             let events = &mut events[start..end];
+            if !is_one {
+                runs::mark_repeated_election(events, &reader.reports);
+            }
             let silent = reader
                 .silent
                 .get(&number)

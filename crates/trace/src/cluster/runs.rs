@@ -17,6 +17,8 @@ use sim::{Sorted, Standing};
 
 /// The most events after a possible boundary that are examined.
 const AHEAD: usize = 2_000;
+/// The most leaders of a run that are compared with later ones.
+const MAX_LEADERS: usize = 16;
 /// The shortest pause before a program is started again, in microseconds.
 const PAUSE: i64 = 1_000_000;
 /// A pause after which a first term probably belongs to another run.
@@ -127,6 +129,29 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
     starts
 }
 
+/// Marks a run's first election as a weak boundary if its winner takes part in it again, after a pause or a fall of its
+/// clock, and reports no restart. Two runs that have no line for their start look like this.
+pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
+    let report = |event: &Event| &reports[event.place as usize];
+    let is_first = |it: &Report| it.own_term().is_some_and(|term| term <= first_term(it));
+    let (events, _) = events.split_at_mut(events.len().min(AHEAD));
+    let leads = |event: &Event| report(event).standing == Some(Standing::Leader);
+    let elections = || events.iter().filter(|it| is_election(report(it)) && is_first(report(it)));
+    let is_repeated = |win: &Event| {
+        let own = events.iter().filter(|it| it.server == win.server && win.index < it.index);
+        own.take_while(|it| Restart::of(report(it)) != Some(Restart::Stated)).any(|it| {
+            let is_after_break = it.is_set_back || !(0..PAUSE).contains(&(it.time - win.time));
+            let votes = is_election(report(it)) && !leads(it) && report(it).basis == Basis::Event;
+            is_after_break && votes && report(it).own_term() == report(win).own_term()
+        })
+    };
+    if elections().filter(|it| leads(it)).take(MAX_LEADERS).any(is_repeated) {
+        for event in events {
+            event.is_boundary |= is_election(report(event)) && is_first(report(event));
+        }
+    }
+}
+
 /// True if the line is about a candidacy, a vote or a victory.
 pub(crate) fn is_election(report: &Report) -> bool {
     let campaigns = matches!(report.standing, Some(Standing::Candidate | Standing::Leader));
@@ -151,7 +176,6 @@ fn start_of(events: &[Event], place: usize, reports: &[Report]) -> usize {
 
 impl Run {
     fn note(&mut self, server: Slot, term: Term, report: &Report) {
-        const MOST_LEADERS: usize = 16;
         // Term 0 may be printed before the disk is read.
         let last = self.last.entry(server, || term);
         *last = if term == Term(0) { *last } else { term };
@@ -159,7 +183,7 @@ impl Run {
         if Term(0) < term && Restart::of(report).is_none() {
             self.restarts.remove(&server);
         }
-        let is_new = self.leaders.len() < MOST_LEADERS && !self.leaders.contains(&(term, server));
+        let is_new = self.leaders.len() < MAX_LEADERS && !self.leaders.contains(&(term, server));
         if report.standing == Some(Standing::Leader) && is_new {
             self.leaders.push((term, server));
         }

@@ -746,3 +746,27 @@ fn a_test_that_runs_twice_in_its_first_term_is_two_clusters() {
         assert_eq!(verdicts(&[("a.log", &log)], &[]), ["", ""], "{log}");
     }
 }
+
+#[test]
+fn a_leader_that_votes_in_its_first_term_again_after_a_break_may_be_in_another_run() {
+    let election = |start: u32, leader: u8, voters: &[u8]| {
+        let line = |after: u32, text: String| {
+            format!("12:00:{:02}.{:03} {text}\n", (start + after) / 1000, (start + after) % 1000)
+        };
+        let votes = voters.iter().map(|it| line(2, format!("S{it} voted for S{leader} in term 1")));
+        line(0, format!("S{leader} became candidate in term 1"))
+            + &votes.collect::<String>()
+            + &line(5, format!("S{leader} became leader in term 1"))
+    };
+    for (start, voters, is_certain) in [
+        (3_100, &[1, 3][..], false),
+        (95, &[1, 3], false),
+        (3_100, &[3], true),
+        (200, &[1, 3], true),
+    ] {
+        let log = election(100, 1, &[3, 2][..voters.len()]) + &election(start, 2, voters);
+        let all = verdicts(&[("a.log", &log)], &[]).concat();
+        assert!(all.contains("election-safety"), "{log}");
+        assert!(all.split("], ").all(|it| it.contains("one-run") != is_certain), "{log}{all}");
+    }
+}
