@@ -10,14 +10,25 @@
     panels: 'cluster', controls: 'true', theme: 'auto', loop: 'false', readonly: 'false',
     speed: '1/20', lang: null, autoplay: null, start: null, end: null,
   };
+  // The languages of the player, each with the label of the Play button.
+  const PLAY = { en: 'Play', ko: '재생' };
+  // The code blocks of documentation tools. `crates/figure/src/scan.rs` finds the same ones.
+  const BLOCKS = 'div.highlight-raft, div.language-raft, pre.raft, pre.language-raft, pre > code.raft, pre > code.language-raft';
   const sheet = new CSSStyleSheet();
   sheet.replaceSync([
     ':host { display: block; position: relative; margin: 1em 0 }',
     ':host([hidden]), slot { display: none }',
     'iframe { display: block; width: 100%; border: 0; border-radius: 8px; color-scheme: inherit }',
     '.drawn + iframe:not(.ready) { position: absolute; inset: 0; height: 100%; opacity: 0; pointer-events: none }',
-    '.drawn:not(:has(+ .ready)) { display: block }',
-    '@media print { slot.drawn { display: block } .drawn + iframe { display: none } }',
+    '.drawn:not(:has(+ .ready, ~ p)) { display: block }',
+    // A figure keeps its place under the player, so that the page does not move.
+    '@media screen { .figure:has(+ .ready) { display: block; float: left; width: 100%; margin-right: -100%; visibility: hidden } }',
+    ':host::after { content: ""; display: block; clear: both }',
+    'button { padding: 0 16px; height: 36px; border: 0; border-radius: 18px; background: #1f5fbf; color: #fff; font: 600 14px system-ui; cursor: pointer }',
+    'button::before { content: ""; display: inline-block; margin-right: 8px; border: solid transparent; border-width: 5px 0 5px 9px; border-left-color: #fff }',
+    'button[aria-busy] { opacity: 0.6; cursor: progress }',
+    '.drawn ~ button { position: absolute; left: 14px; bottom: 7px }',
+    '@media print { slot.drawn { display: block } .drawn + iframe, button { display: none } }',
     'p { margin: 0; padding: 0.7em 1em; border: 2px solid #d33; border-radius: 8px; overflow-wrap: anywhere }',
   ].join(''));
   const HEADER = /^\s*raft-scenario\b/im;
@@ -31,9 +42,14 @@
   new MutationObserver(looks).observe(document.documentElement, { attributes: true });
   if (document.body) new MutationObserver(looks).observe(document.body, { attributes: true });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', looks);
+  // The click that moved the focus into a player must end before the player grows.
+  addEventListener('blur', () => setTimeout(() => watching.forEach((it) => it.fit()), 400));
+  const viewport = new IntersectionObserver((entries) => entries.forEach((it) => it.target.intersects(it.isIntersecting)));
+  // A slide show hides a slide by its attributes or its opacity, without moving it.
+  const slides = new MutationObserver(looks);
 
   class RaftPlayground extends HTMLElement {
-    static observedAttributes = ['src', 'height', ...Object.keys(OPTIONS)];
+    static observedAttributes = ['src', 'height', 'load', ...Object.keys(OPTIONS)];
     #frame;
     #port;
     #calls = new Map();
@@ -48,15 +64,32 @@
     #file;
     #alert = Object.assign(document.createElement('p'), { role: 'alert' });
     #height = 360;
+    #button = document.createElement('button');
+    /** True once a click or a script has asked for the player. */
+    #isRequested = false;
+    #isInViewport = false;
+    #isVisible = false;
+    /** True if playback starts when the element is next visible. */
+    #resumes = false;
+    /** True while a player that is taller than its picture scrolls in the picture's place; unset before its first height. */
+    #isCapped;
 
     constructor() {
       super();
       this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [sheet];
       this.shadowRoot.append(document.createElement('slot'));
+      this.#button.part = 'play';
+      this.addEventListener('click', (event) => {
+        if (!this.#button.isConnected || event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        this.play().catch(() => {});
+      });
     }
 
     connectedCallback() {
       watching.add(this);
+      viewport.observe(this);
+      for (let it = this.closest('section'); it; it = it.parentElement?.closest('section')) slides.observe(it, { attributes: true });
       // What stands inside may not have been read yet.
       if (document.readyState === 'loading') addEventListener('DOMContentLoaded', this.#begin, { once: true });
       else this.#begin();
@@ -65,6 +98,8 @@
     /** The frame goes, and what it took with it; where it stood is kept for when it comes back. */
     disconnectedCallback() {
       watching.delete(this);
+      viewport.unobserve(this);
+      this.#isInViewport = this.#isVisible = false;
       removeEventListener('message', this.#greet);
       this.#frame?.remove();
       this.#port?.close();
@@ -75,6 +110,7 @@
 
     #break(says) {
       this.#broken = says;
+      this.#button.remove();
       this.#waiting = [];
       this.#lose(says);
       this.#tell('error', { says });
@@ -104,7 +140,11 @@
       if (old === value) return;
       if (name === 'src') {
         this.#link = this.#time = this.#file = this.#broken = undefined;
+        // The picture shows the run that the element had first.
+        if (old !== null && this.#button.isConnected) this.#isRequested = true;
         this.#show();
+      } else if (name === 'load') {
+        if (this.#button.isConnected) this.#begin();
       } else if (!this.#frame) return;
       else if (name === 'height') this.#frame.height = value ?? this.#height;
       else if (name === 'theme' && this.#auto()) {
@@ -166,6 +206,50 @@
       const theme = this.#auto();
       if (this.#frame && theme && theme !== this.#theme) this.#set('theme', theme).catch(() => {});
       this.#theme = theme;
+      this.shadowRoot.firstChild.style.colorScheme = theme === 'auto' ? '' : theme ?? this.getAttribute('theme');
+      this.#pauseWhileHidden();
+    }
+
+    /** Called when the element enters or leaves the viewport. */
+    intersects(isInViewport) {
+      this.#isInViewport = isInViewport;
+      this.#pauseWhileHidden();
+      this.fit();
+    }
+
+    /** Gives the player its full height, unless that would move text that is being read. */
+    fit() {
+      if (!this.#frame || this.#isCapped === undefined || this.hasAttribute('height')) return;
+      this.#isCapped &&= this.#isInViewport && this.shadowRoot.activeElement !== this.#frame;
+      this.#frame.height = this.#isCapped ? this.#figureHeight() : this.#height;
+    }
+
+    #figureHeight() {
+      return this.querySelector('.raft-figure')?.clientHeight;
+    }
+
+    /** Pauses when the element disappears, and plays on when it appears. */
+    #pauseWhileHidden() {
+      const isVisible = this.#isInViewport && !this.closest('[hidden]')
+        && (this.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) ?? true);
+      const hasDisappeared = this.#isVisible && !isVisible;
+      this.#isVisible = isVisible;
+      if (!this.#port) return;
+      if (isVisible && this.#resumes) {
+        this.#resumes = false;
+        this.#ask('play', '', false).catch(() => {});
+      } else if (hasDisappeared) {
+        this.#ask('state', '', false).then(({ playing }) => {
+          if (!playing || this.#isVisible) return undefined;
+          this.#resumes = true;
+          return this.#ask('pause', '', false);
+        }).catch(() => {});
+      }
+    }
+
+    #language() {
+      const code = this.closest('[lang]')?.lang.slice(0, 2).toLowerCase();
+      return code && (code in PLAY ? code : 'en');
     }
 
     #auto() {
@@ -185,6 +269,18 @@
     #begin = () => {
       if (this.#frame || !this.isConnected) return;
       this.#alert.remove();
+      const slot = this.shadowRoot.firstChild;
+      slot.className = this.querySelector('.raft-figure') ? 'drawn figure' : this.querySelector('svg, img') ? 'drawn' : '';
+      this.follow();
+      if ((this.getAttribute('load') ?? own?.dataset.load) === 'click' && !this.#isRequested && !this.dataset.error) {
+        const label = PLAY[this.#language()] ?? PLAY.en;
+        this.#button.ariaLabel = this.title ? `${label}: ${this.title}` : label;
+        this.#button.textContent = slot.className ? label : this.#button.ariaLabel;
+        this.shadowRoot.append(this.#button);
+        return;
+      }
+      this.#button.ariaBusy = 'true';
+      if (!slot.className) this.#button.remove();
       if (!this.#hasFile()) return;
       const url = this.#address();
       const problem = this.dataset.error
@@ -199,24 +295,30 @@
       // Only a page of the same origin can be inspected.
       frame.onload = () => {
         const page = frame.contentDocument;
+        const next = new URL(frame.src);
+        // A host that drops the trailing slash breaks the player's relative URLs, and also redirects `index.html`.
+        if (page && `${page.location.pathname}/` === next.pathname.replace(/index\.html$/, '')) {
+          frame.src = Object.assign(next, { pathname: `${page.location.pathname}/index.htm` });
+          return;
+        }
+        // A presenter's keys must change slides again after a click in the player.
+        if (this.closest('.reveal')) page?.addEventListener('click', (event) => event.detail && !event.target.matches('input, select, textarea') && setTimeout(() => focus()));
         if (!page?.querySelector('html:not([data-run])') || page.URL === 'about:blank') return;
         // Vite's development server answers a folder's URL with the site itself.
-        const next = new URL(frame.src);
         if (next.pathname.endsWith('/')) frame.src = Object.assign(next, { pathname: `${next.pathname}index.html` });
         else this.#refuse(`There is no player at ${next.pathname}. Copy all of the player's files there.`);
       };
-      this.shadowRoot.firstChild.className = this.querySelector('svg, img') ? 'drawn' : '';
       Object.assign(frame, { title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });
-      frame.height = this.getAttribute('height') ?? this.#height;
+      frame.height = this.getAttribute('height') ?? (this.#figureHeight() || this.#height);
       if (url.origin !== location.origin) {
         frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
       }
       // Behind a picture nobody finds it, until it is there.
-      frame.inert = this.shadowRoot.firstChild.className === 'drawn';
+      frame.inert = Boolean(slot.className);
       addEventListener('message', this.#greet);
       this.#broken = undefined;
       this.#frame = frame;
-      this.shadowRoot.append(frame);
+      slot.after(frame);
     };
 
     /** The playground's address, and the run: a link, a lesson, parameters, or the text inside. */
@@ -248,13 +350,17 @@
       for (const name in OPTIONS) {
         if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name));
       }
+      if (!this.hasAttribute('lang') && this.#language()) url.searchParams.set('lang', this.#language());
       this.#theme = this.#auto();
       if (this.#theme) url.searchParams.set('theme', this.#theme);
       url.hash = this.#link ?? run;
       if (this.#time) {
         url.searchParams.set('at', `${Math.round(1e3 * this.#time.time)}us`);
-        url.searchParams.set('autoplay', this.#time.playing);
+        url.searchParams.set('autoplay', this.#time.playing || this.#resumes);
       }
+      // Under reduced motion the player does not start, and chooses a still frame instead.
+      this.#resumes = /^(|true|yes|on|1)$/.test(url.searchParams.get('autoplay') ?? 'no') && !matchMedia('(prefers-reduced-motion)').matches;
+      if (this.#resumes) url.searchParams.delete('autoplay');
       return url;
     }
 
@@ -283,6 +389,7 @@
       this.#port = port1;
       port1.onmessage = (message) => this.#hear(message.data);
       source.postMessage({ raftPlayground: VERSION }, origin === 'null' ? '*' : origin, [port2]);
+      this.#pauseWhileHidden();
       this.#waiting.splice(0).forEach((call) => port1.postMessage(call));
     };
 
@@ -294,12 +401,17 @@
         else yes?.(value);
         return;
       }
-      if (event === 'ready') Object.assign(this.#frame, { className: 'ready', inert: false });
+      if (event === 'ready') {
+        Object.assign(this.#frame, { className: 'ready', inert: false });
+        if (this.#button.matches(':focus-visible')) this.#frame.focus({ preventScroll: true });
+        this.#button.remove();
+      }
       if (event === 'time') this.#time = detail;
       if (event === 'link') this.#link = detail.link;
       if (event === 'resize') {
         this.#height = detail.height;
-        if (!this.hasAttribute('height')) this.#frame.height = detail.height;
+        this.#isCapped ??= this.#figureHeight() < detail.height;
+        this.fit();
       }
       this.#tell(event, detail);
     }
@@ -317,7 +429,13 @@
       if (this.#frame && isUrgent) this.#frame.loading = 'eager';
       if (this.#port) this.#port.postMessage(call);
       else this.#waiting.push(call);
-      return new Promise((yes, no) => this.#calls.set(id, { yes, no }));
+      const answer = new Promise((yes, no) => this.#calls.set(id, { yes, no }));
+      if (isUrgent && /^(play|pause|open)$/.test(ask)) this.#resumes = false;
+      if (isUrgent && !this.#isRequested) {
+        this.#isRequested = true;
+        if (this.#button.isConnected) this.#begin();
+      }
+      return answer;
     }
   }
 
@@ -338,11 +456,16 @@
    * and from a line `# embed: …`. */
   function replaceBlocks() {
     const names = [...RaftPlayground.observedAttributes, 'title'];
-    for (const block of document.querySelectorAll('pre.raft, pre > code.language-raft, div.highlight-raft')) {
+    for (const block of document.querySelectorAll(BLOCKS)) {
+      if (!block.isConnected) continue;
       const text = (block.querySelector('pre') ?? block).textContent;
       const element = document.createElement('raft-playground');
-      for (const part of [block, ...block.children]) {
-        for (const name of names) if (part.hasAttribute(name)) element.setAttribute(name, part.getAttribute(name));
+      for (const part of [block.closest('pre') ?? block, ...block.querySelectorAll('code'), block]) {
+        for (const name of names) {
+          // Pandoc writes unknown attributes with `data-`; Hugo's `data-lang` is the block's language.
+          const value = part.getAttribute(name) ?? (name === 'lang' ? null : part.getAttribute(`data-${name}`));
+          if (value !== null) element.setAttribute(name, value);
+        }
       }
       const [line = '', options = ''] = /^[ \t]*#[ \t]*embed:(.*)$/im.exec(text) ?? [];
       for (const [, name, value = ''] of options.matchAll(/([^\s=]+)(?:=("[^"]*"|\S*))?/g)) {

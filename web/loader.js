@@ -15,11 +15,11 @@ if (new URLSearchParams(location.search).has('embed')) root.dataset.embed = '';
 const TEXTS = {};
 /** The language that the program will choose, of those that it speaks. */
 function language() {
-  const codes = ['embed' in root.dataset && new URLSearchParams(location.search).get('lang')];
+  let chosen;
   try {
-    codes.push(localStorage.getItem('raft-playground.language'));
+    chosen = 'embed' in root.dataset ? new URLSearchParams(location.search).get('lang') : localStorage.getItem('raft-playground.language');
   } catch { /* What is forbidden was not chosen here. */ }
-  const short = [...codes, ...navigator.languages].map((code) => (code || '').slice(0, 2).toLowerCase());
+  const short = [chosen, ...navigator.languages].map((code) => (code || '').slice(0, 2).toLowerCase());
   return short.find((code) => Object.hasOwn(TEXTS, code)) ?? 'en';
 }
 // A host whose own policy forbids the page's first script has not been asked what the address names.

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `raft-playground` command: serves the built page, or copies it into a site.
+// The `raft-playground` command: serves the built page, copies it into a site, or adds pictures to a site.
 
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -7,11 +7,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import sirv from 'sirv';
+import { render } from './render.js';
 
 const PAGE = fileURLToPath(new URL('./page', import.meta.url));
 const USAGE = `Usage:
   raft-playground serve [--port N]   serves the playground at 127.0.0.1:N (default: 8080)
-  raft-playground copy FOLDER        copies it into a site's static files, such as docs/raft`;
+  raft-playground copy FOLDER        copies it into a site's static files, such as docs/raft
+  raft-playground render SITE [--playground URL]
+                                     adds a picture to each raft code block and embed of a built site;
+                                     pages that lack the player at URL get its script`;
 /** The files whose names change with each build. */
 const HASHED = /^(raft-playground|page)-[0-9a-f]{8,}[._]/;
 
@@ -44,11 +48,12 @@ function copy(folder) {
 }
 
 try {
-  const options = /** @type {const} */ ({ port: { type: 'string' }, help: { type: 'boolean', short: 'h' } });
+  const options = /** @type {const} */ ({ port: { type: 'string' }, playground: { type: 'string' }, help: { type: 'boolean', short: 'h' } });
   const { values, positionals: [command, ...rest] } = parseArgs({ options, allowPositionals: true });
   if (values.help || command === 'help') console.log(USAGE);
   else if (command === 'serve' && rest.length === 0) serve(values.port ?? '8080');
   else if (command === 'copy' && rest.length === 1) copy(rest[0]);
+  else if (command === 'render' && rest.length === 1) process.exitCode = render(rest[0], values.playground);
   else fail(USAGE);
 } catch (error) {
   fail(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);

@@ -1,11 +1,11 @@
 // The markdown-it plugin, for VitePress and other sites.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { attributesOf } from './block.js';
+import { renderBlock } from './figure.js';
 
 /**
  * @typedef {{ info: string, content: string, map: [number, number] | null }} Token
- * @typedef {{ realPath?: string, path?: string, content?: string }} Environment
+ * @typedef {{ realPath?: string, path?: string, content?: string, sfcBlocks?: object }} Environment
  * @typedef {(tokens: Token[], index: number, options: unknown, env: Environment | undefined, self: unknown) => string} Rule
  * @typedef {{ renderer: { rules: { fence: Rule } }, utils: { escapeHtml(text: string): string } }} MarkdownIt
  */
@@ -16,8 +16,8 @@ function frontMatterLines(file, content) {
   return (/^\uFEFF?---\r?\n[^]*?^---\r?\n/m.exec(whole.startsWith('---') ? whole : '')?.[0].match(/\n/g) ?? []).length;
 }
 
-/** @param {MarkdownIt} md */
-export default function markdownItRaft(md) {
+/** @param {MarkdownIt} md @param {import('./figure.js').Options} [settings] */
+export default function markdownItRaft(md, settings) {
   const { fence } = md.renderer.rules;
   md.renderer.rules.fence = (tokens, index, options, env, self) => {
     const { info, content, map } = tokens[index];
@@ -25,8 +25,11 @@ export default function markdownItRaft(md) {
     if (rest === undefined) return fence(tokens, index, options, env, self);
     const file = env?.realPath ?? env?.path ?? 'Markdown';
     const line = (map?.[0] ?? 0) + 1 + frontMatterLines(file, env?.content);
-    const attributes = Object.entries(attributesOf({ info: rest, text: content, file, line }));
-    // `v-pre` stops Vue from treating the element as a component.
-    return `<div v-pre><raft-playground${attributes.map(([name, value]) => ` ${name}="${md.utils.escapeHtml(value)}"`).join('')}></raft-playground></div>\n`;
+    const { attributes, picture } = renderBlock({ info: rest, text: content, file, line }, settings);
+    const { escapeHtml } = md.utils;
+    const written = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeHtml(value)}"`);
+    const element = `<raft-playground${written.join('')}>${picture}</raft-playground>`;
+    // In a template, Vue would take the element for a component, and remove the picture's <style>.
+    return env?.sfcBlocks ? `<div v-html="${escapeHtml(JSON.stringify(element))}"></div>\n` : `<div v-pre>${element}</div>\n`;
   };
 }

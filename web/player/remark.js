@@ -1,6 +1,8 @@
-// The remark plugin, for Docusaurus and other MDX sites.
+// The remark plugin, for Docusaurus, Astro and other sites.
 
-import { attributesOf } from './block.js';
+import { fileURLToPath } from 'node:url';
+import { fromHtml } from 'hast-util-from-html';
+import { renderBlock } from './figure.js';
 
 /**
  * @typedef {object} Node
@@ -11,16 +13,45 @@ import { attributesOf } from './block.js';
  * @property {{ start: { line: number } }} [position]
  * @property {Node[]} [children]
  * @property {object} [data]
+ *
+ * @typedef {{ path?: string, data?: { compilerName?: string } }} File
+ * @typedef {import('./figure.js').Options} Options
  */
 
-/** @param {Node} node @param {string} file @returns {Node} */
-function replace(node, file) {
-  node.children &&= node.children.map((child) => replace(child, file));
-  if (node.type !== 'code' || node.lang !== 'raft') return node;
-  const hProperties = attributesOf({ info: node.meta ?? '', text: node.value ?? '', file, line: node.position?.start.line ?? 1 });
-  return { type: 'raftPlayground', children: [], data: { hName: 'raft-playground', hProperties } };
+const LOADER = fileURLToPath(new URL('./loader.js', import.meta.url));
+
+/** Stops MDX from replacing the picture's link with the site's component. @param {{ children?: object[] }} node */
+function keepTags(node) {
+  node.children?.forEach(keepTags);
+  return Object.assign(node, { data: { _mdxExplicitJsx: true }, position: undefined });
 }
 
-export default function remarkRaft() {
-  return (/** @type {Node} */ tree, /** @type {{ path?: string }} */ file) => replace(tree, file.path ?? 'Markdown');
+/** `<raft-playground {...require(request).default} />`. @param {string} request */
+function required(request) {
+  const call = { type: 'CallExpression', callee: { type: 'Identifier', name: 'require' }, arguments: [{ type: 'Literal', value: request }] };
+  const argument = { type: 'MemberExpression', object: call, property: { type: 'Identifier', name: 'default' } };
+  const expression = { type: 'ObjectExpression', properties: [{ type: 'SpreadElement', argument }] };
+  const estree = { type: 'Program', sourceType: 'module', body: [{ type: 'ExpressionStatement', expression }] };
+  const attributes = [{ type: 'mdxJsxExpressionAttribute', value: '', data: { estree } }];
+  return { type: 'mdxJsxFlowElement', name: 'raft-playground', attributes, children: [] };
+}
+
+/** @param {Node} node @param {File} file @param {Options} options @returns {Node} */
+function replace(node, file, options) {
+  node.children &&= node.children.map((child) => replace(child, file, options));
+  if (node.type !== 'code' || node.lang !== 'raft') return node;
+  const block = { info: node.meta ?? '', text: node.value ?? '', file: file.path ?? 'Markdown', line: node.position?.start.line ?? 1 };
+  const { attributes, picture, files } = renderBlock(block, options);
+  // Docusaurus caches a compiled page, so a scenario file must be a module of its own for an edit to count.
+  if (files.length && file.data?.compilerName) {
+    return required(`!!${LOADER}?block=${Buffer.from(JSON.stringify([block, options])).toString('hex')}!${files[0]}`);
+  }
+  const hChildren = fromHtml(picture, { fragment: true }).children.map((it) => keepTags(/** @type {object} */ (it)));
+  return { type: 'raftPlayground', children: [], data: { hName: 'raft-playground', hProperties: attributes, hChildren } };
+}
+
+/** @param {Options} [options] */
+export default function remarkRaft(options) {
+  const all = { lang: process.env.DOCUSAURUS_CURRENT_LOCALE, ...options };
+  return (/** @type {Node} */ tree, /** @type {File} */ file) => replace(tree, file, all);
 }

@@ -11,11 +11,11 @@ import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, 
 
 const here = together();
 
-test('the script is at most five kilobytes as it is sent', async (t) => {
+test('the script is at most six kilobytes as it is sent', async (t) => {
   const script = await readFile(join(DIST, 'embed.js'));
   const sent = { raw: script.length, gzip: gzipSync(script).length, brotli: brotliCompressSync(script).length };
   t.diagnostic(`embed.js ${JSON.stringify(sent)}`);
-  assert.ok(sent.gzip <= 5_000, JSON.stringify(sent));
+  assert.ok(sent.gzip <= 6_000, JSON.stringify(sent));
 });
 
 /** What a careful host allows: its own files, and the playground's script and frame. */
@@ -572,6 +572,7 @@ test('the gallery shows what it says, names every panel and lesson, and its form
   const shown = page.locator('section raft-playground');
   for (let place = 0; place < (await shown.count()); place += 1) {
     await shown.nth(place).scrollIntoViewIfNeeded();
+    if (await shown.nth(place).getAttribute('load')) await shown.nth(place).getByRole('button').click();
     await frameOf(page, place);
   }
   // Every option is shown live, and every snippet makes what stands beside it.

@@ -85,6 +85,9 @@ pub(crate) enum Command {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true, value_name = "RUN")]
         arguments: Vec<String>,
     },
+    /// Add a picture to each raft code block and embed of a built site.
+    #[command(after_help = "Example: raft-lab render site --playground raft/")]
+    Render(Render),
     /// Create a commented scenario template, or a JavaScript server.
     #[command(after_help = "Example: raft-lab new my-lesson.raft")]
     New(New),
@@ -94,6 +97,15 @@ pub(crate) enum Command {
         /// The folder.
         folder: PathBuf,
     },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Render {
+    /// The folder with the site's HTML files, or one such file.
+    pub(crate) site: PathBuf,
+    /// The URL of the player, absolute or relative to the site's root. Pages that lack its embed.js get it.
+    #[arg(long, value_name = "URL")]
+    pub(crate) playground: Option<String>,
 }
 
 /// A file, a folder, - for the standard input, a link, or lesson/NAME.

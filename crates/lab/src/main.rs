@@ -28,6 +28,7 @@ mod link;
 mod new;
 mod own;
 mod page;
+mod render;
 mod run;
 mod shiviz;
 mod show;
@@ -72,6 +73,7 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Show(asked) => show::show(&asked),
         Command::Text(asked) => link::text(&asked),
         Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),
+        Command::Render(asked) => render::render(&asked),
         Command::New(asked) => new::new(&asked),
         Command::Generate { folder } => generate::generate(&folder),
     }

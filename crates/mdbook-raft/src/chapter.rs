@@ -1,9 +1,9 @@
 //! A chapter with its fences replaced.
 
 use crate::Book;
-use crate::attribute::attribute;
 use crate::fence::fences;
-use crate::shown::{Mistake, Shown};
+use crate::markup::markup;
+use figure::internal::{Error, escape};
 
 /// A chapter of the book.
 pub(crate) struct Chapter<'a> {
@@ -30,16 +30,15 @@ impl Chapter<'_> {
                 written += line;
                 written.push('\n');
             }
-            match Shown::of(&fence, self.book, self.file) {
+            match markup(&fence, self.book, self.file) {
                 // A blank line before and after, and none within: then Markdown leaves it as it is.
-                Ok(shown) => {
+                Ok(markup) => {
                     let indent = " ".repeat(fence.indent);
-                    let markup = shown.markup(self.book);
                     let indented = markup.lines().map(|line| format!("{indent}{line}\n"));
                     written += &format!("\n{}\n", indented.collect::<String>());
                 }
                 Err(found) => mistakes.extend(found.iter().map(|mistake| {
-                    format!("{}: {}", self.place(&lines, (first, last), mistake), mistake.says)
+                    format!("{}: {}", self.place(&lines, (first, last), mistake), mistake.message)
                 })),
             }
             next = last + 1;
@@ -56,7 +55,7 @@ impl Chapter<'_> {
 
     /// The place of a mistake: file, line and column of the source, or the line in the scenario if
     /// its fence comes from another file.
-    fn place(&self, lines: &[&str], (first, last): (usize, usize), mistake: &Mistake) -> String {
+    fn place(&self, lines: &[&str], (first, last): (usize, usize), mistake: &Error) -> String {
         let fence = &lines[first..=last];
         let (file, column) = (self.file, mistake.column);
         let at = |line: usize| format!("{file}:{}:{column}", line + 1 + mistake.line);
@@ -83,7 +82,7 @@ impl Chapter<'_> {
 fn script(playground: &str) -> String {
     let folder = playground.strip_prefix("./").unwrap_or(playground);
     match playground.starts_with('.') {
-        false => format!("<script defer src=\"{}embed.js\"></script>", attribute(playground)),
+        false => format!("<script defer src=\"{}embed.js\"></script>", escape(playground)),
         true => format!(
             "<script>document.head.append(Object.assign(document.createElement('script'), {{ src: `${{path_to_root}}{}embed.js` }}));</script>",
             folder.replace(['`', '$', '<', '\\'], "")

@@ -4,15 +4,13 @@
 //! Invariant: a fence that cannot be read is an error with the book's file and line; no book is made
 //! that shows another run than it says.
 
-mod attribute;
 mod chapter;
 mod fence;
-mod shown;
+mod markup;
 
 use chapter::Chapter;
 use serde_json::Value;
 use std::path::PathBuf;
-use view::words::{self, Language};
 
 /// The settings of a book for all its fences.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,7 +19,7 @@ pub(crate) struct Book {
     pub(crate) playground: Option<String>,
     /// True if the renderer writes pages for a browser.
     pub(crate) is_html: bool,
-    pub(crate) language: Option<Language>,
+    pub(crate) language: String,
     /// The folder of the sources, for errors.
     pub(crate) source: String,
     /// The folder of `book.toml`.
@@ -54,7 +52,7 @@ fn of(context: &Value) -> Result<Book, Vec<String>> {
         let key = "book.toml: preprocessor.raft.playground";
         return Err(vec![format!("{key}: expected an address, found {said}")]);
     }
-    let language = config["book"]["language"].as_str().and_then(|code| words::of_codes([code]));
+    let language = config["book"]["language"].as_str().unwrap_or_default().to_owned();
     Ok(Book {
         playground,
         is_html: context["renderer"] == "html",

@@ -22,6 +22,7 @@ mod pen;
 mod pins;
 #[cfg(feature = "png")]
 mod png;
+mod responsive;
 mod roles;
 mod stage;
 mod timeline;
@@ -34,6 +35,12 @@ pub use palette::Palette;
 #[cfg(feature = "png")]
 pub use png::png;
 
+/// Items for our own crates, which can change at any time.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::responsive::{FIGURE_CLASS, drawable, responsive};
+}
+
 use pen::Pen;
 use std::fmt;
 use view::choice::{Panel, Tab, Theme};
@@ -45,6 +52,8 @@ use view::msg::Msg;
 use view::stage::{Plan, Scene};
 use view::store::Store;
 use view::words::Language;
+
+const FONTS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
 /// The contents of a picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -120,6 +129,14 @@ impl Picture {
     /// A panel that no picture has.
     pub fn draw_on(&self, store: &Store, stage: Option<Plan>) -> Result<String, NoPicture> {
         self.check()?;
+        let (pen, frame) = self.body(store, stage);
+        let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), pen.height() + 10.0);
+        let texts = (&*Motion::of(store).clock, &*in_words(&frame));
+        Ok(whole(&frame, pen.palette(), texts, &pen.into_text(), size))
+    }
+
+    /// The panels and the pins, below the space for the title.
+    fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Frame) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
         logs::fit(&mut store, width);
@@ -133,9 +150,7 @@ impl Picture {
         let scene = stage.map(|plan| staged(&store, plan));
         self.panels(&mut pen, &frame, &motion, scene.as_ref());
         Pinned::of(&store).iter().for_each(|it| pins::draw(&mut pen, it, width));
-        let size = (width, pen.height() + 10.0);
-        let said = in_words(&frame);
-        Ok(whole(&frame, palette, (&motion.clock, &said), &pen.into_text(), size))
+        (pen, frame)
     }
 
     /// Draws every panel below the title.
@@ -184,7 +199,7 @@ fn whole(
     let mut sheet = Pen::new(palette, frame.language);
     let (w, h) = (width.px(), height.px());
     sheet.raw(&format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {}\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif\" font-size=\"12\">",
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {}\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">",
         palette.name,
         frame.language.code(),
     ));
@@ -233,9 +248,13 @@ fn in_words(frame: &Frame) -> String {
 /// Writes the last event, in as many lines as it needs.
 fn why(pen: &mut Pen, frame: &Frame, width: f64) {
     let Some(why) = frame.why.first() else { return };
+    paragraph(pen, &why.headline, pen.palette().term(why.term).line, width);
+}
+
+/// Writes a text beside a bar of this colour.
+fn paragraph(pen: &mut Pen, text: &str, bar: &str, width: f64) {
     let palette = pen.palette();
-    let bar = palette.term(why.term).line;
-    let lines = pen::lines(&why.headline, width - 2.0 * Picture::MARGIN - 12.0, 13.0);
+    let lines = pen::lines(text, width - 2.0 * Picture::MARGIN - 12.0, 13.0);
     let high = 18.0 * lines.len() as f64;
     let top = pen.height() + 4.0;
     pen.raw(&format!(

@@ -113,7 +113,20 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     Ok(text)
 }
 
-/// Without the signs that mean something to Mermaid.
+/// The text with entity codes in place of the characters that Mermaid would interpret.
 fn plain(text: &str) -> String {
-    text.replace(';', ",").replace(['#', '\n'], " ")
+    let escape = |it: char| match it {
+        '#' | ';' | '<' | '>' | '&' | '%' | '$' | '`' => format!("#{};", u32::from(it)),
+        it if it.is_control() => " ".to_owned(),
+        it => it.to_string(),
+    };
+    text.chars().map(escape).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn text_is_neither_changed_nor_interpreted() {
+        assert_eq!(super::plain("x=a;b <b>#1 %%"), "x=a#59;b #60;b#62;#35;1 #37;#37;");
+    }
 }

@@ -171,6 +171,12 @@ pub(crate) const FOLLOWS: &str = "is-auto";
 /// The style that makes a light picture dark where the reader prefers that: for each colour in it
 /// the dark one of the same meaning.
 pub(crate) fn darkens(picture: &str) -> String {
+    let rules = dark_rules(picture, FOLLOWS, |_, dark| dark.to_owned());
+    format!("@media screen and (prefers-color-scheme:dark){{{rules}}}")
+}
+
+/// A rule for each colour of a light picture with this class. `value` gets the light and the dark colour.
+pub(crate) fn dark_rules(picture: &str, class: &str, value: fn(&str, &str) -> String) -> String {
     let colours = |it: &Palette| {
         let lines = [it.ink, it.muted, it.line, it.strong, it.danger, it.warning, it.accent, it.ok];
         let grounds = [it.panel, it.empty, it.danger_tint, it.on_solid];
@@ -186,11 +192,11 @@ pub(crate) fn darkens(picture: &str) -> String {
         for what in ["fill", "stroke", "color"] {
             let used = format!("{what}=\"{light}\"");
             if picture.contains(&used) {
-                rules.push_str(&format!(".{FOLLOWS} [{used}]{{{what}:{dark}}}"));
+                rules.push_str(&format!(".{class} [{used}]{{{what}:{}}}", value(light, dark)));
             }
         }
     }
-    format!("@media screen and (prefers-color-scheme:dark){{{rules}}}")
+    rules
 }
 
 #[cfg(test)]

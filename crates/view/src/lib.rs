@@ -71,7 +71,9 @@ pub mod internal {
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::telling::captioned;
     pub use crate::state::editor::{Claim, Edit, PRESETS};
+    pub use crate::state::embed::autoplays;
     pub use crate::state::load::Load;
     pub use crate::state::store::Effect;
+    pub use crate::text::file_name;
     pub use trace::internal::{Limit, Note, Skipped, is_log};
 }

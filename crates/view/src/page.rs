@@ -57,6 +57,8 @@ pub struct Page {
     pub note: Option<(String, String)>,
     /// True if the scenario editor can restore an earlier draft.
     pub has_old_draft: bool,
+    /// True if an embed could not open its run, and shows only the notice.
+    pub has_no_run: bool,
     /// The choices in the Share dialog.
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
@@ -121,6 +123,7 @@ impl Page {
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
             has_old_draft: !store.past.drafts.is_empty(),
+            has_no_run: store.embed_error().is_some(),
             sharing: Sharing {
                 in_lab: (frame.dialog.is_some() && store.fits_stage()).then(|| store.shares_lab()),
                 has_draft: store.drawer.draft.is_some(),

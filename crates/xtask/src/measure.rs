@@ -14,6 +14,8 @@ pub(crate) enum Part {
     Sizes,
     /// Measurements by the page itself, in a browser.
     Page,
+    /// The cost of figures in a page, beside Mermaid's.
+    Embeds,
     /// The benchmarks of the crates.
     Benches,
     /// The same work done by other people's Raft, side by side.
@@ -21,12 +23,13 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    pub(crate) const ALL: &[Part] = &[Part::Sizes, Part::Page, Part::Benches, Part::Peers];
+    pub(crate) const ALL: &[Part] = &[Part::Sizes, Part::Page, Part::Embeds, Part::Benches, Part::Peers];
 
     pub(crate) fn name(self) -> &'static str {
         match self {
             Part::Sizes => "sizes",
             Part::Page => "page",
+            Part::Embeds => "embeds",
             Part::Benches => "benches",
             Part::Peers => "peers",
         }
@@ -36,6 +39,7 @@ impl Part {
         match self {
             Part::Sizes => "bytes of dist/: raw, gzip, brotli",
             Part::Page => "web/tests/measure.mjs in Chromium",
+            Part::Embeds => "1 and 10 figures beside Mermaid, on a slow connection",
             Part::Benches => "cargo bench of every crate that has one",
             Part::Peers => "the same work in other people's Raft",
         }
@@ -45,6 +49,7 @@ impl Part {
         match self {
             Part::Sizes => sizes(),
             Part::Page => in_page(),
+            Part::Embeds => embeds(),
             Part::Benches => benches(),
             Part::Peers => peers(),
         }
@@ -54,7 +59,7 @@ impl Part {
 /// Takes these measurements; one that fails does not keep the others from being taken.
 pub(crate) fn measure(parts: &[Part]) -> Outcome {
     let mut failures = Vec::new();
-    if parts.iter().any(|part| matches!(part, Part::Sizes | Part::Page)) {
+    if parts.iter().any(|part| matches!(part, Part::Sizes | Part::Page | Part::Embeds)) {
         tell::heading("build");
         page::build(Size::Smallest)?;
     }
@@ -77,9 +82,18 @@ fn sizes() -> Outcome {
 }
 
 fn in_page() -> Outcome {
-    let script = project::browser_tests().join("measure.mjs");
     page::build_engine()?;
     run::succeed(&mut cargo(&["build", "--release", "--package", "parity"]))?;
+    in_chromium("measure.mjs")
+}
+
+fn embeds() -> Outcome {
+    run::succeed(&mut cargo(&["build", "--release", "--package", "raft-lab"]))?;
+    in_chromium("measure-embeds.mjs")
+}
+
+fn in_chromium(script: &str) -> Outcome {
+    let script = project::browser_tests().join(script);
     setup::node()?;
     setup::test_packages()?;
     run::succeed(run::program("node").arg(script).env("CHROME", setup::chromium()?))

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 const STAGE: &str = "TRUNK_STAGING_DIR";
 /// Set during development: the service worker then keeps nothing, and deletes what it kept.
 pub(crate) const WORKED_ON: &str = "RAFT_PLAYGROUND_WORKED_ON";
-/// The files that the service worker does not keep: itself, and types for editors.
-const NOT_KEPT: [&str; 2] = ["worker.js", "embed.d.ts"];
+/// The files that the service worker does not keep: itself, types for editors, and the copy of the page.
+const NOT_KEPT: [&str; 3] = ["worker.js", "embed.d.ts", "index.htm"];
 
 /// The folder in which Trunk assembles a build.
 pub(crate) fn stage() -> Outcome<PathBuf> {
@@ -21,6 +21,9 @@ pub(crate) fn stage() -> Outcome<PathBuf> {
 /// Writes `worker.js` into the build.
 pub(crate) fn write() -> Outcome {
     let stage = stage()?;
+    // `embed.js` loads this copy from hosts that redirect both `raft/` and `raft/index.html` to `raft`.
+    let copy = fs::copy(stage.join("index.html"), stage.join("index.htm"));
+    copy.map_err(|why| format!("index.htm: {why}"))?;
     let source = project::root().join("web/worker.js");
     let program =
         fs::read_to_string(&source).map_err(|why| format!("{}: {why}", source.display()))?;

@@ -56,11 +56,7 @@ fn player() -> Outcome {
     empty(&player)?;
     written_files("web/player", &player)?;
     copy(&project::dist(), &player.join("page"))?;
-    empty(&player.join(ENGINE))?;
-    for file in ["engine.js", "engine_bg.wasm", "licenses.txt"] {
-        let copied = fs::copy(folder().join(file), player.join(ENGINE).join(file));
-        copied.map_err(|why| format!("{file}: {why}"))?;
-    }
+    bindings("figure", &player.join(ENGINE))?;
     setup::node()?;
     for package in [&player, &folder()] {
         let mut pack = run::program("npm");
@@ -114,23 +110,29 @@ fn copy(from: &Path, to: &Path) -> Outcome {
 }
 
 fn engine() -> Outcome {
+    let folder = folder();
+    bindings("playground", &folder)?;
+    without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
+    written_files("crates/playground/package", &folder)
+}
+
+/// Builds a crate as WebAssembly into a folder, with its JavaScript bindings and its licences.
+fn bindings(package: &str, folder: &Path) -> Outcome {
     let target = setup::wasm_target()?;
     let (bindgen, opt) = (setup::wasm_bindgen()?, setup::wasm_opt()?);
-    let mut build = run::cargo(&["build", "--release", "--package", "playground", "--lib"]);
+    let mut build = run::cargo(&["build", "--release", "--package", package, "--lib"]);
     run::succeed(build.args(["--target", target]))?;
-    let module = project::root().join("target").join(target).join("release/playground.wasm");
-    let folder = folder();
-    empty(&folder)?;
+    let module =
+        project::root().join("target").join(target).join(format!("release/{package}.wasm"));
+    empty(folder)?;
     let mut bind = run::program(bindgen.join("wasm-bindgen"));
-    bind.args(["--target", "web", "--out-name", ENGINE, "--out-dir"]).arg(&folder).arg(&module);
+    bind.args(["--target", "web", "--out-name", ENGINE, "--out-dir"]).arg(folder).arg(&module);
     run::succeed(&mut bind)?;
     let bound = folder.join(format!("{ENGINE}_bg.wasm"));
     let mut shrink = run::program(opt.join("wasm-opt"));
     shrink.args(["-Oz", "--enable-bulk-memory", "--enable-nontrapping-float-to-int"]);
     run::succeed(shrink.arg(&bound).arg("-o").arg(&bound))?;
-    without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
-    notices::write("playground", target, &folder)?;
-    written_files("crates/playground/package", &folder)
+    notices::write(package, target, folder)
 }
 
 /// Cuts the types of the loading functions: they name types of the browser, and `index.d.ts` has the

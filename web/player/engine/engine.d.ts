@@ -1,7 +1,11 @@
-// The part of the engine that the plugins use. `cargo xtask package` puts the engine into this folder.
+// The interface of `crates/figure`. `cargo xtask package` builds it into this folder.
 
-export class Playground {
-  constructor(options: { scenario?: string; link?: string; lesson?: string });
-  free(): void;
-}
+type Read = (path: string) => Uint8Array | undefined;
+
+export function renderBlock(
+  info: string, text: string, file: string, line: number, playground: string, language: string, read: Read,
+): [picture: string, attributes: [string, string][]];
+export function renderPage(
+  html: Uint8Array, site: string, path: string, playground: string | undefined, read: Read,
+): [html: Uint8Array, figures: number];
 export function initSync(options: { module: Uint8Array }): unknown;

@@ -23,8 +23,8 @@ use yew::prelude::*;
 pub(crate) struct Props {
     pub(crate) dialog: Part<Option<Dialog>>,
     pub(crate) branches: Part<Vec<BranchView>>,
-    /// The moving picture that is to be shared, or the reason why there is none.
-    pub(crate) film: Option<Picture>,
+    /// The picture of the Share dialog.
+    pub(crate) film: Option<Rc<Picture>>,
     pub(crate) engine: String,
     /// True if the log of another cluster is shown, to which nothing can be done.
     pub(crate) is_log: bool,
@@ -102,14 +102,9 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
         Dialog::Lessons(view) => course(view, language, &props.dispatch),
         Dialog::Share { .. } => {
             let Props { film, engine, dispatch, .. } = props;
-            share(
-                dialog,
-                film.as_deref(),
-                engine,
-                language,
-                dispatch,
-                (&props.annex, props.sharing),
-            )
+            let options = (&*props.annex, props.sharing);
+            let draw = |picture| share(dialog, picture, engine, language, dispatch, options);
+            film.as_deref().map(draw).unwrap_or_default()
         }
         Dialog::Text(text) => refused(text, language),
         Dialog::Help(keys) => help(keys),

@@ -28,6 +28,13 @@ impl App {
             Some(_) | None => (None, &*embed.panels),
         };
         let key = |place: u8| format!("{} {place}", language.code());
+        if let Some(notice) = frame.notice.as_ref().filter(|_| self.page.has_no_run) {
+            return html! {
+                <article key={key(0)} data-name={EMBED} class="embed">
+                    <p class="notice is-error" role="alert" key={notice.text.clone()}>{ &notice.text }</p>
+                </article>
+            };
+        }
         let has_why = embed.panels.contains(&Panel::Tab(Tab::Why));
         let has_logs = embed.panels.contains(&Panel::Tab(Tab::Logs));
         let class = classes!("embed", embed.is_readonly.then_some("is-readonly"));

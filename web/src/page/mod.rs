@@ -24,6 +24,7 @@ mod opening;
 mod other;
 mod panels;
 mod panes;
+mod png;
 mod root;
 mod share;
 mod stage;

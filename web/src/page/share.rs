@@ -1,5 +1,6 @@
-//! Sharing: a link, the text of the run, and a picture that plays.
+//! The Share dialog: a link, the text of the run, and its pictures.
 
+use super::png::PngButtons;
 use crate::dispatch::Dispatch;
 use crate::markup::html;
 use crate::panel::button::choice;
@@ -11,10 +12,11 @@ use sim::Time;
 use std::rc::Rc;
 use view::choice::{Panel, Shared, Tab, Theme};
 use view::film::Film;
-use view::frame::{Annex, Dialog, FilmView, PageFile};
+use view::frame::{Annex, Dialog, FilmView, Frame, PageFile};
 use view::intent::Intent;
-use view::internal::Sharing;
+use view::internal::{Sharing, file_name};
 use view::msg::Msg;
+use view::stage::{Plan, Screen};
 use view::store::Store;
 use view::words::Language;
 use web_sys::{Element, HtmlInputElement};
@@ -23,39 +25,76 @@ use yew::prelude::*;
 /// The page with its version: a copy in one file may be old.
 pub(super) const VERSION: &str = concat!("Raft Playground ", env!("CARGO_PKG_VERSION"));
 
-/// A moving picture that was drawn, or the reason why there is none, with its choices.
-#[derive(Default)]
-pub(super) struct Drawn(Option<(Film, Picture)>);
+/// The longest link that common chat services accept.
+const MAX_LINK_LENGTH: usize = 2_000;
 
-/// The picture, or the reason why there is none.
-pub(super) type Picture = Rc<Result<String, String>>;
+/// The dialog's picture, with the choices for an animation; without them it shows the current moment.
+#[derive(Default)]
+pub(super) struct Drawn(Option<(Option<Film>, Rc<Picture>)>);
+
+/// A picture of the run.
+#[derive(PartialEq)]
+pub(crate) struct Picture {
+    /// The SVG, or the reason why there is none.
+    svg: Result<String, String>,
+    /// The name of the run's files, without an extension.
+    name: String,
+}
 
 impl Drawn {
     /// Draws the picture of the dialog, unless it is there already.
     pub(super) fn follow(&mut self, dialog: Option<&Dialog>, store: &Store) {
-        let Some(Dialog::Share { film: Some(FilmView { film, .. }), .. }) = dialog else {
+        let Some(Dialog::Share { film, .. }) = dialog else {
             self.0 = None;
             return;
         };
-        if self.0.as_ref().is_some_and(|(drawn, _)| drawn == film) {
+        let film = film.as_ref().map(|it| it.film.clone());
+        if self.0.as_ref().is_some_and(|(drawn, _)| *drawn == film) {
             return;
         }
-        let Film { from, until, slower, panels, theme } = film.clone();
-        let picture = picture::Picture { panels, theme, ..picture::Picture::default() };
-        let passage = Passage { from, until, slower: f64::from(slower) };
-        let drawn = picture.play(store, passage).map_err(|why| why.to_string());
-        self.0 = Some((film.clone(), Rc::new(drawn)));
+        let svg = film.clone().map_or_else(|| still(store), |film| animation(store, film));
+        let name = file_name(&store.scenario(), store.language());
+        self.0 = Some((film, Rc::new(Picture { svg, name })));
     }
 
-    pub(super) fn picture(&self) -> Option<Picture> {
+    pub(super) fn picture(&self) -> Option<Rc<Picture>> {
         self.0.as_ref().map(|(_, drawn)| drawn.clone())
+    }
+}
+
+/// The current moment: the stage if it is shown, or else the cluster, the last event and the logs.
+fn still(store: &Store) -> Result<String, String> {
+    let is_staged = store.screen() != Screen::Lab;
+    let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
+    let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
+    let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
+    let picture = picture::Picture { panels, theme: Frame::of(store).theme, ..Default::default() };
+    picture.draw_on(store, stage).map_err(|why| why.to_string())
+}
+
+fn animation(store: &Store, film: Film) -> Result<String, String> {
+    let Film { from, until, slower, panels, theme } = film;
+    let picture = picture::Picture { panels, theme, ..Default::default() };
+    let passage = Passage { from, until, slower: f64::from(slower) };
+    picture.play(store, passage).map_err(|why| why.to_string())
+}
+
+/// The warning about a link that is too long for a chat message, with a button that saves the run instead.
+fn long_link(length: usize, (name, text): (&str, &str), language: Language) -> Html {
+    let (name, text) = (format!("{name}.raft"), text.to_owned());
+    let save = move |_: MouseEvent| ports::save(&name, &text, "text/plain");
+    html! {
+        <div class="share-actions">
+            <span key={length} class="is-modified">{ say!(language, "link-long", length = length) }</span>
+            <button onclick={save}>{ say!(language, "save-file") }</button>
+        </div>
     }
 }
 
 /// The moment as a link in several forms, and as text.
 pub(super) fn share(
     dialog: &Dialog,
-    picture: Option<&Result<String, String>>,
+    picture: &Picture,
     engine: &str,
     language: Language,
     dispatch: &Dispatch,
@@ -103,11 +142,17 @@ pub(super) fn share(
             if sharing.has_draft { <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p> }
             if sharing.has_other_notes { <p class="is-modified" role="alert">{ say!(language, "share-other-notes") }</p> }
             if let Some(view) = film {
-                { moving(view, picture, link, language, dispatch) }
+                { moving(view, &picture.svg, link, language, dispatch) }
             } else if let Some(page) = page {
                 { one_file(page, language, dispatch) }
             } else {
                 { link }
+                if MAX_LINK_LENGTH < said.len() && shared != Shared::Html {
+                    { long_link(said.len(), (&picture.name, text), language) }
+                }
+                if let Ok(svg) = &picture.svg {
+                    <PngButtons svg={AttrValue::from(svg.clone())} name={AttrValue::from(picture.name.clone())} {language} />
+                }
                 <span>{ say!(language, "scenario-text") }</span>
                 <textarea aria-label={say!(language, "scenario-text")} readonly=true rows="12" spellcheck="false"
                     value={text.to_owned()} />
@@ -167,17 +212,16 @@ fn one_file(page: &PageFile, language: Language, dispatch: &Dispatch) -> Html {
 /// The moving picture as it plays, and its choices.
 fn moving(
     FilmView { film, end, file }: &FilmView,
-    picture: Option<&Result<String, String>>,
+    picture: &Result<String, String>,
     link: Html,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
     let shown = match picture {
-        Some(Ok(svg)) => {
+        Ok(svg) => {
             html! { <img key={file.clone()} src={ports::svg_address(svg)} alt={say!(language, "film")} /> }
         }
-        Some(Err(why)) => html! { <p key={why.clone()} role="alert">{ why }</p> },
-        None => Html::default(),
+        Err(why) => html! { <p key={why.clone()} role="alert">{ why }</p> },
     };
     let says = |panel: Panel| match panel {
         Panel::Tab(Tab::Why) => say!(language, "film-captions"),
@@ -199,7 +243,7 @@ fn moving(
         (Theme::Dark, say!(language, "film-dark")),
     ];
     let save = {
-        let (svg, file) = (picture.and_then(|it| it.as_ref().ok()).cloned(), file.clone());
+        let (svg, file) = (picture.clone().ok(), file.clone());
         move |_: MouseEvent| {
             if let Some(svg) = &svg {
                 ports::save(&file, svg, "image/svg+xml");
@@ -221,7 +265,7 @@ fn moving(
             { slider(say!(language, "film-from"), film.from, *end, from, dispatch) }
             { slider(say!(language, "film-until"), film.until, *end, until, dispatch) }
             { select(say!(language, "speed"), &speeds, film.slower, slower, dispatch) }
-            <button class="primary" disabled={!picture.is_some_and(Result::is_ok)} onclick={save}>{ say!(language, "film-save") }</button>
+            <button class="primary" disabled={picture.is_err()} onclick={save}>{ say!(language, "film-save") }</button>
             <p class="hint">{ say!(language, "film-hint") }</p>
             { link }
         </div>

@@ -22,14 +22,20 @@ pub(crate) fn address_of(text: &str, kind: &str) -> Option<String> {
 
 /// Saves a text as a file of this name and type.
 pub(crate) fn save(name: &str, text: &str, kind: &str) {
-    let address = address_of(text, kind);
+    if let Some(url) = address_of(text, kind) {
+        download(name, &url);
+    }
+}
+
+/// Saves the blob at an object URL as a file, and revokes the URL.
+pub(super) fn download(name: &str, url: &str) {
     let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<HtmlElement>().ok());
-    if let (Some(address), Some(link)) = (address, link) {
-        drop(link.set_attribute("href", &address));
+    if let Some(link) = link {
+        drop(link.set_attribute("href", url));
         drop(link.set_attribute("download", name));
         link.click();
-        drop(Url::revoke_object_url(&address));
     }
+    drop(Url::revoke_object_url(url));
 }
 
 /// Puts `text` into the clipboard, and then calls `done`; where that is forbidden, `refused`.

@@ -8,6 +8,7 @@ mod document;
 mod files;
 mod focus;
 mod listener;
+mod png;
 mod storage;
 
 pub(crate) use address::*;
@@ -15,4 +16,5 @@ pub(crate) use document::*;
 pub(crate) use files::*;
 pub(crate) use focus::*;
 pub(crate) use listener::*;
+pub(crate) use png::*;
 pub(crate) use storage::*;

@@ -15,11 +15,11 @@ const LEARNED: &str = "raft-playground.lessons";
 /// The screen that was left last, which the page asks for before it draws anything.
 const PLACE: &str = "raft-playground.place";
 
-/// The language chosen at the last visit, or the browser's first one. Its texts are there then.
+/// The language chosen at the last visit, or the browser's first one, which an embed always takes. Its texts are there then.
 pub(crate) fn language() -> Language {
     let preferred: Vec<String> =
         window().navigator().languages().iter().filter_map(|code| code.as_string()).collect();
-    let remembered = recall(LANGUAGE);
+    let remembered = if is_embedded() { None } else { recall(LANGUAGE) };
     let codes = remembered.iter().chain(&preferred).map(String::as_str);
     rest::usable(words::of_codes(codes).unwrap_or_default())
 }

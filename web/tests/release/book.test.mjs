@@ -63,7 +63,7 @@ test('a fence is a run that plays, under what mdBook puts around it', { skip }, 
   assert.equal(await elements.count(), 2);
   // Neither is inside a paragraph, and the pictures are whole.
   assert.equal(await page.locator('p raft-playground').count(), 0);
-  assert.equal(await page.locator('main raft-playground > svg text').filter({ hasText: 'Leader · cut off' }).count(), 1);
+  assert.equal(await page.locator('main raft-playground > svg .raft-wide text').filter({ hasText: 'Leader · cut off' }).count(), 1);
   const state = await becomes(() => elements.first().evaluate((element) => element.state()), Boolean);
   assert.equal(state.title, 'A cut-off leader cannot commit');
   assert.equal(state.time, 1100);

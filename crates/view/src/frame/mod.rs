@@ -173,7 +173,7 @@ impl Frame {
                 .map(|tool| seldom(|| DrawerView::of(store, tool))),
             dialog: store.dialogs.open.map(|opening| seldom(|| Dialog::of(store, opening))),
             notice: match &store.notices.shown {
-                Some(notice) => Some(seldom(|| NoticeView::of(notice, language))),
+                Some(notice) => Some(seldom(|| NoticeView::of(notice, store))),
                 None => store.play.pair().and_then(|_| seldom(|| NoticeView::of_comparison(store))),
             },
             // While the run plays, a screen reader would be told more than it can say.

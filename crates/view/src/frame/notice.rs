@@ -26,8 +26,10 @@ impl NoticeView {
         (store.drawer.tool != Some(Tool::Compare)).then_some(Self { is_error: false, text })
     }
 
-    pub(crate) fn of(notice: &Notice, language: Language) -> Self {
+    pub(crate) fn of(notice: &Notice, store: &Store) -> Self {
+        let language = store.language;
         let (is_error, text) = match notice {
+            Notice::NotOpened(error) if store.embedded.is_some() => (true, error.say(language)),
             Notice::NotOpened(error) => {
                 let why = error.say(language);
                 (true, format!("{why} {}", say!(language, "fresh-instead")))

@@ -76,6 +76,18 @@ impl Teller {
     #[must_use]
     pub fn news(&mut self, store: &Store, notice: Option<&NoticeView>) -> Vec<Told> {
         let mut news = Vec::new();
+        if store.embed_error().is_none() {
+            self.tell_run(store, &mut news);
+        }
+        let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
+        if self.error != error {
+            news.extend(error.clone().map(|says| Told::Error { says }));
+            self.error = error;
+        }
+        news
+    }
+
+    fn tell_run(&mut self, store: &Store, news: &mut Vec<Told>) {
         let last = store.timeline().world().record();
         let (now, number, playing) =
             (store.timeline().now(), store.timeline().record(), store.is_moving());
@@ -88,7 +100,7 @@ impl Teller {
             self.link.clone_from(&embedded.link);
             news.push(Told::Link { link: self.link.clone() });
         }
-        self.tell_records(store, &mut news);
+        self.tell_records(store, news);
         let broke = (!last.followed.violations.is_empty()).then_some(last.number);
         if broke.is_some() && self.broke != broke {
             news.extend(last.followed.violations.iter().map(|violation| Told::Violation {
@@ -98,12 +110,6 @@ impl Teller {
             }));
         }
         self.broke = broke;
-        let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
-        if self.error != error {
-            news.extend(error.clone().map(|says| Told::Error { says }));
-            self.error = error;
-        }
-        news
     }
 
     /// Adds the records since the last call, in order. After a step back only the last one.

@@ -71,6 +71,10 @@ impl Asked {
     /// # Errors
     /// Why it cannot be done, in the page's language.
     pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
+        let needs_run = !matches!(self.ask, Question::Open | Question::Set);
+        if let Some(error) = store.embed_error().filter(|_| needs_run) {
+            return Err(error.say(store.language));
+        }
         let msg = match self.ask {
             Question::Play => (!store.is_moving()).then_some(Msg::PlayOrPause),
             Question::Pause => store.is_moving().then_some(Msg::PlayOrPause),

@@ -203,6 +203,13 @@ impl Embed {
     }
 }
 
+/// True if the embed plays by itself.
+#[doc(hidden)]
+#[must_use]
+pub const fn autoplays(embed: &Embed) -> bool {
+    embed.autoplay
+}
+
 /// The name of the stage among the panels.
 pub const STAGE: &str = "stage";
 

@@ -8,7 +8,9 @@ use scenario::Scenario;
 use words::Language;
 
 /// The name of a file with this run, by its title: `a-cut-off-leader`.
-pub(crate) fn file_name(scenario: &Scenario, language: Language) -> String {
+#[doc(hidden)]
+#[must_use]
+pub fn file_name(scenario: &Scenario, language: Language) -> String {
     let plain = |sign: char| if sign.is_alphanumeric() { sign } else { '-' };
     let name: String = scenario.title.read(language).to_lowercase().chars().map(plain).collect();
     let parts = name.split('-').filter(|part| !part.is_empty()).collect::<Vec<_>>();

@@ -39,7 +39,10 @@ impl Store {
         } else {
             intent
         };
-        if self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.hears(&intent)) {
+        let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
+        if self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.hears(&intent))
+            || needs_run && self.embed_error().is_some()
+        {
             return None;
         }
         if self.play.log().is_some() {

@@ -23,10 +23,16 @@ impl Store {
         let mut store = Self::open(address, fragment, language, embed.theme);
         store.embedded = Some(Embedded { embed, link: String::new() });
         store.begin();
-        if !errors.is_empty() {
+        if !errors.is_empty() && store.embed_error().is_none() {
             store.notices.show(Notice::BadOptions(errors));
         }
         store
+    }
+
+    /// The reason why an embed has no run. It then shows nothing else, until it opens another run.
+    pub(crate) fn embed_error(&self) -> Option<&scenario::OpenError> {
+        let Some(Notice::NotOpened(error)) = &self.notices.shown else { return None };
+        self.embedded.as_ref().map(|_| error)
     }
 
     /// Another run is shown, in the same frame if it is one: from its own moment, standing still.
@@ -41,6 +47,9 @@ impl Store {
     /// Starts as the options ask: at a moment, playing or not.
     pub(crate) fn begin(&mut self) {
         let Some(Embedded { embed, .. }) = self.embedded.clone() else { return };
+        if self.embed_error().is_some() {
+            return self.player.pause();
+        }
         if let Some(at) = embed.at.or(embed.start) {
             let remark = self.play.go(playback::Destination::Time(at));
             self.notices.remark(remark);
@@ -273,6 +282,26 @@ mod tests {
             "{}",
             notice.text
         );
+    }
+
+    #[test]
+    fn an_invalid_run_shows_only_its_error() {
+        let mut store = embedded(
+            "?embed&autoplay&start=1s&speed=0",
+            "scenario/raft-scenario%201%0Aservers%20x",
+        );
+        for msg in [Msg::Dismiss, Msg::PlayOrPause, Msg::Option("theme".into(), "dark".into())] {
+            store.update(msg);
+        }
+        let page = crate::page::Page::of(&mut store, false);
+        let text = &page.frame.notice.as_ref().unwrap().text;
+        assert!(page.has_no_run && text.contains("\"x\"") && !text.contains("instead"), "{text}");
+        assert!(!store.is_moving());
+        for ask in [Question::State, Question::Play] {
+            assert_eq!(Asked { id: 1, ask, with: String::new() }.msg(&store), Err(text.clone()));
+        }
+        store.update(Msg::Fragment("lesson/cut-off-leader".to_owned()));
+        assert!(!crate::page::Page::of(&mut store, false).has_no_run);
     }
 
     #[test]

@@ -1,0 +1,178 @@
+//! One figure: its run, checked with the simulator, its attributes and its picture.
+
+use crate::error::Error;
+use crate::options::{MOVING, Options, embed_line, percent_encode};
+use picture::internal::{drawable, responsive};
+use picture::{Passage, Picture};
+use view::embed::Embed;
+use view::frame::Frame;
+use view::msg::Msg;
+use view::stage::Plan;
+use view::store::Store;
+use view::words::{self, Language};
+
+/// A code block or an element, as its author wrote it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Source<'a> {
+    /// The attributes of its HTML. Those that are no options are ignored.
+    pub attributes: &'a [(String, String)],
+    /// The options after `raft` on the opening line.
+    pub info: &'a str,
+    /// The contents.
+    pub text: &'a str,
+}
+
+/// A function from the `src` of a scenario file to its name and its bytes, or to the reason why it is missing. It returns
+/// `None` if it cannot know where the file is.
+pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<(String, Vec<u8>)>, String>;
+
+/// The page around a figure.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// The URL of the player's folder, to which the picture links.
+    pub playground: Option<&'a str>,
+    /// The language code of the page.
+    pub language: &'a str,
+    /// The reader of scenario files.
+    pub read: ReadFile<'a>,
+}
+
+/// A checked figure.
+#[derive(Clone, Debug)]
+pub struct Figure {
+    pub(crate) options: Options,
+    pub(crate) autoplays: bool,
+    /// The title of the run, unless an option gives one.
+    pub(crate) title: String,
+    /// The `src` that opens the run without a download.
+    pub src: String,
+    /// The fragment of a share link to the first moment, if the run was given as text and fits into one.
+    pub link: Option<String>,
+    /// The picture, as SVG on one line.
+    pub picture: String,
+}
+
+/// True if a `src` names a scenario file.
+pub(crate) fn is_file(src: &str) -> bool {
+    let path = src.split('?').next().unwrap_or(src);
+    !src.contains('#') && !src.starts_with("scenario/") && path.to_lowercase().ends_with(".raft")
+}
+
+impl Figure {
+    /// Checks a source and draws it. The picture is empty for a file that only the reader's browser can fetch.
+    ///
+    /// # Errors
+    /// The invalid option, or each error in the scenario.
+    pub fn new(source: Source, context: Context) -> Result<Self, Vec<Error>> {
+        let mut options = Options::of_attributes(source.attributes);
+        let line = source.text.lines().find_map(embed_line).unwrap_or_default();
+        options.parse(source.info).and_then(|()| options.parse(line)).map_err(Error::of_block)?;
+        let embed = options.embed().map_err(Error::of_block)?;
+        let mut figure = Self {
+            src: options.get("src").unwrap_or_default().to_owned(),
+            autoplays: view::internal::autoplays(&embed),
+            options,
+            title: String::new(),
+            link: None,
+            picture: String::new(),
+        };
+        let text = match figure.scenario(source.text, context.read)? {
+            None if is_file(&figure.src) => return Ok(figure),
+            text => text,
+        };
+        if let Some(text) = &text {
+            figure.src = format!("scenario/{}", percent_encode(text));
+        }
+        let (home, run) = figure.src.split_once('#').unwrap_or(("", &figure.src));
+        let language = words::of_codes([context.language]).unwrap_or(Language::ENGLISH);
+        let store = open(run, &embed, language).map_err(Error::of_block)?;
+        let link = store.link().ok();
+        let stage = embed.has_stage().then(|| Plan::of(&store.scenario())).flatten();
+        figure.picture = if figure.options.get(MOVING).is_some() {
+            animate(run, &store, &embed, stage).map_err(Error::of_block)?
+        } else {
+            let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
+            let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
+            let height = figure.options.get("height").map(|it| it.trim_end_matches("px").parse());
+            responsive(&store, stage, embed.theme, href.as_deref(), height.and_then(Result::ok))
+        };
+        figure.link = link.filter(|_| text.is_some());
+        if figure.options.get("title").is_none() {
+            figure.title = Frame::of(&store).header.title;
+        }
+        Ok(figure)
+    }
+
+    /// The valid scenario in the block or in its file, if there is one.
+    fn scenario(&self, text: &str, read: ReadFile) -> Result<Option<String>, Vec<Error>> {
+        let check = |text: &str| -> Result<Option<String>, Vec<Error>> {
+            match scenario::parse_all(text) {
+                Ok(_) => Ok(Some(format!("{}\n", text.trim_end()))),
+                Err(errors) => Err(errors.iter().map(Error::from).collect()),
+            }
+        };
+        if text.lines().any(|line| !line.trim().is_empty() && embed_line(line).is_none()) {
+            let both = "expected src or a scenario, found both".to_owned();
+            return if self.src.is_empty() { check(text) } else { Err(Error::of_block(both)) };
+        }
+        if !is_file(&self.src) || self.src.starts_with("//") || self.src.contains("://") {
+            return Ok(None);
+        }
+        let Some((name, bytes)) = read(&self.src).map_err(Error::of_block)? else {
+            return Ok(None);
+        };
+        let text = scenario::decode(&bytes).map_err(|error| vec![Error::from(&error)]);
+        let in_file = |error: &Error| Error::of_block(error.located(&name, 0));
+        text.and_then(|text| check(&text)).map_err(|all| all.iter().flat_map(in_file).collect())
+    }
+
+    /// The attributes of the element, with this `src` first. A flag has an empty value.
+    #[must_use]
+    pub fn attributes<'a>(&'a self, src: &'a str) -> Vec<(&'a str, &'a str)> {
+        let others = self.options.0.iter().filter(|it| it.0 != "src" && it.0 != MOVING);
+        let title = Some(("title", &*self.title)).filter(|it| !it.1.is_empty());
+        [("src", src)].into_iter().chain(others.map(|it| (&*it.0, &*it.1))).chain(title).collect()
+    }
+
+    /// The start tag of the element, with this `src`.
+    #[must_use]
+    pub fn start_tag(&self, src: &str) -> String {
+        let attribute = |(name, value): (&str, &str)| match value {
+            "" => format!(" {name}"),
+            value => format!(" {name}=\"{}\"", escape(value)),
+        };
+        let attributes: String = self.attributes(src).into_iter().map(attribute).collect();
+        format!("<raft-playground{attributes}>")
+    }
+}
+
+/// A text as the value of an HTML attribute.
+#[must_use]
+pub fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', " ")
+}
+
+/// The state with which the player starts, paused.
+fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
+    let mut store = Store::embedded("", run, (embed.clone(), Vec::new()), language);
+    // Distant moments are reached piece by piece.
+    while store.is_on_its_way() {
+        store.dispatch(Msg::Tick(0.0));
+    }
+    if store.is_moving() {
+        store.dispatch(Msg::PlayOrPause);
+    }
+    Frame::of(&store).notice.filter(|it| it.is_error).map_or(Ok(store), |it| Err(it.text))
+}
+
+/// The picture that plays from the embed's start to its end.
+fn animate(run: &str, store: &Store, embed: &Embed, stage: Option<Plan>) -> Result<String, String> {
+    let from = store.timeline().now();
+    let until = embed.end().filter(|end| from < *end);
+    let until = until.ok_or(format!("{MOVING}: expected an end after {from}, such as end=2s"))?;
+    let panels = drawable(embed.panels(), false);
+    let picture = Picture { panels, theme: embed.theme, ..Picture::default() };
+    let store = picture::open(run, Some(from), store.language())?;
+    let svg = picture.play_on(&store, Passage { from, until, slower: embed.slower() }, stage);
+    svg.map(|it| it.trim_end().to_owned()).map_err(|why| why.to_string())
+}

@@ -1,0 +1,35 @@
+//! An error in a code block or an element.
+
+use scenario::ParseError;
+
+/// An error in a code block or an element.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Error {
+    /// The line in the block's text, from 1; 0 for its options.
+    pub line: usize,
+    /// The column, from 1.
+    pub column: usize,
+    /// The expectation, and the fix if one is known.
+    pub message: String,
+}
+
+impl Error {
+    /// An error about the whole block.
+    pub(crate) fn of_block(message: String) -> Vec<Self> {
+        vec![Self { line: 0, column: 1, message }]
+    }
+
+    /// The error as `file:line:column: message`, for a block whose text follows the line `start`.
+    #[must_use]
+    pub fn located(&self, file: &str, start: usize) -> String {
+        format!("{file}:{}:{}: {}", start + self.line, self.column, self.message)
+    }
+}
+
+impl From<&ParseError> for Error {
+    fn from(error: &ParseError) -> Self {
+        let hint = error.hint.as_ref().map(|hint| format!(" ({hint})")).unwrap_or_default();
+        let message = format!("expected {}, found {}{hint}", error.expected, error.found);
+        Self { line: error.line as usize, column: error.column as usize, message }
+    }
+}

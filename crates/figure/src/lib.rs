@@ -1,0 +1,20 @@
+//! Turns `raft` code blocks and `<raft-playground>` elements into embeds with a picture, at build time.
+//!
+//! `raft-lab render`, the mdBook preprocessor and, as WebAssembly, the player's command and plugins all use this crate.
+//! It does no I/O: callers pass a function that reads scenario files.
+
+mod embed;
+mod error;
+#[cfg(target_arch = "wasm32")]
+mod js;
+mod options;
+mod page;
+mod scan;
+
+/// Items for our own crates, which can change at any time.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::embed::{Context, Figure, ReadFile, Source, escape};
+    pub use crate::error::Error;
+    pub use crate::page::{Rendered, render_page};
+}

@@ -1,0 +1,87 @@
+//! The options of a figure: the attributes of its element, and `moving`.
+
+use view::embed::Embed;
+
+/// The attributes that the element handles itself. The player handles those of [`Embed`].
+const ELEMENT: [&str; 4] = ["src", "height", "title", "load"];
+/// The option that animates the picture.
+pub(crate) const MOVING: &str = "moving";
+const LOAD_VALUES: [&str; 2] = ["click", "visible"];
+
+/// The options in the order in which they were written. A flag has an empty value.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Options(pub(crate) Vec<(String, String)>);
+
+fn names() -> impl Iterator<Item = &'static str> {
+    let (first, last) = ELEMENT.split_at(3);
+    first.iter().chain(&Embed::OPTIONS).chain(last).chain(&[MOVING]).copied()
+}
+
+/// The options in a line `# embed: …`.
+pub(crate) fn embed_line(line: &str) -> Option<&str> {
+    let (name, options) = line.trim_start().strip_prefix('#')?.split_once(':')?;
+    name.trim_start().eq_ignore_ascii_case("embed").then_some(options)
+}
+
+impl Options {
+    /// The options among the attributes of an HTML element.
+    pub(crate) fn of_attributes(attributes: &[(String, String)]) -> Self {
+        let mut options = Self::default();
+        for (name, value) in attributes {
+            // Pandoc writes unknown attributes with this prefix.
+            let name = name.strip_prefix("data-").filter(|it| *it != "lang").unwrap_or(name);
+            if names().any(|it| it == name) {
+                options.set(name, value);
+            }
+        }
+        options
+    }
+
+    /// Adds options such as `panels=cluster,logs title="A run" readonly`.
+    pub(crate) fn parse(&mut self, text: &str) -> Result<(), String> {
+        let mut is_quoted = false;
+        let words = text.split(|it: char| {
+            is_quoted ^= it == '"';
+            !is_quoted && it.is_whitespace()
+        });
+        for word in words.filter(|it| !it.is_empty()) {
+            let (name, value) = word.split_once('=').unwrap_or((word, ""));
+            if !names().any(|it| it == name) {
+                let names: Vec<&str> = names().collect();
+                return Err(format!("expected one of {}, found {name}", names.join(", ")));
+            }
+            self.set(name, &value.replace('"', ""));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
+        self.0.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
+    }
+
+    pub(crate) fn set(&mut self, name: &str, value: &str) {
+        self.0.retain(|it| it.0 != name);
+        self.0.push((name.to_owned(), value.to_owned()));
+    }
+
+    /// The options of the player, or the first invalid value.
+    pub(crate) fn embed(&self) -> Result<Embed, String> {
+        if let Some(found) = self.get("load").filter(|it| !LOAD_VALUES.contains(it)) {
+            return Err(format!("load=\"{found}\": expected {}", LOAD_VALUES.join(", ")));
+        }
+        let pair = |(name, value): &(String, String)| format!("&{name}={}", percent_encode(value));
+        let query: String = self.0.iter().map(pair).collect();
+        let (embed, errors) = Embed::of(&format!("embed{query}")).unwrap_or_default();
+        errors.first().map_or(Ok(embed), |error| Err(error.to_string()))
+    }
+}
+
+/// A text as a part of a URL.
+pub(crate) fn percent_encode(text: &str) -> String {
+    let encode = |byte: u8| match byte {
+        b'-' | b'_' | b'.' | b'~' => char::from(byte).to_string(),
+        _ if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
+        _ => format!("%{byte:02X}"),
+    };
+    text.bytes().map(encode).collect()
+}

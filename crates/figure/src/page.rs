@@ -1,0 +1,159 @@
+//! An HTML page with a picture in each of its embeds.
+
+use crate::embed::{Context, Figure, Source, escape, is_file};
+use crate::error::Error;
+use crate::scan::{Found, Page, scan};
+use std::ops::Range;
+
+/// The result for one page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rendered {
+    /// The page. All bytes outside its embeds are as they were.
+    pub html: Vec<u8>,
+    /// The number of its embeds.
+    pub figures: usize,
+}
+
+/// A function from a path in the site, with `/` between its parts, to the file's bytes.
+type ReadSite<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
+type Edit = (Range<usize>, String);
+
+/// Renders the page at `path` in the folder `site`. A `playground` URL without a host or a leading `/` is relative to
+/// the site's root.
+///
+/// # Errors
+/// Each error, as `file:line:column: message`.
+pub fn render_page(
+    html: &[u8],
+    (site, path): (&str, &str),
+    playground: Option<&str>,
+    read: ReadSite,
+) -> Result<Rendered, Vec<String>> {
+    let name = |path: &str| format!("{}/{path}", site.trim_end_matches('/'));
+    // The gallery belongs to a copy of the player, and shows its elements as they are.
+    let folder = path.strip_suffix("gallery.html");
+    if folder.is_some_and(|it| read(&format!("{it}embed.d.ts")).is_some()) {
+        return Ok(Rendered { html: html.to_vec(), figures: 0 });
+    }
+    let page = scan(html);
+    let given = playground.map(|url| from_page(url, path));
+    let own = page.script.as_deref().and_then(|it| Some(it.rsplit_once("embed.js")?.0));
+    let read = |src: &str| {
+        let paths = candidates(src, path);
+        let found = paths.iter().find_map(|it| Some((name(it), read(it)?)));
+        let tried = paths.first().map_or(src.to_owned(), |it| name(it));
+        found.map(Some).ok_or(format!("cannot read {tried}; src is relative to the page's URL"))
+    };
+    let playground = given.as_deref().or(own.map(|it| if it.is_empty() { "./" } else { it }));
+    let context = Context { playground, language: &page.language, read: &read };
+
+    let (mut edits, mut errors) = (Vec::new(), Vec::new());
+    let line = |offset: usize| html[..offset].iter().filter(|it| **it == b'\n').count();
+    for found in &page.embeds {
+        match render(found, &page, context) {
+            Ok(edit) => edits.extend(edit),
+            Err(all) => errors.extend(all.iter().map(|error| {
+                let start =
+                    if error.line == 0 { line(found.start) + 1 } else { line(found.text_start) };
+                error.located(&name(path), start)
+            })),
+        }
+    }
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    if let (Some(url), Some(first)) = (&given, page.embeds.first()) {
+        let src = escape(&format!("{url}embed.js"));
+        let has_script = page.script.is_some() || contains(html, format!("\"{src}\"").as_bytes());
+        let at = page.head_end.map_or(first.start, |it| it.min(first.start));
+        if !has_script {
+            edits.insert(0, (at..at, format!("<script defer src=\"{src}\"></script>")));
+        }
+    }
+    Ok(Rendered { html: apply(html, &edits), figures: page.embeds.len() })
+}
+
+/// The change to a code block or an element, if it needs one.
+fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, Vec<Error>> {
+    let Some(end_tag) = found.end_tag.clone() else {
+        return Err(Error::of_block("expected an end tag, found the end of the page".to_owned()));
+    };
+    let src = found.attributes.iter().find(|it| it.0 == "src").map_or("", |it| &it.1);
+    // The element shows any other text only without JavaScript.
+    let is_fallback = found.is_element() && (!src.is_empty() || !looks_like_scenario(&found.text));
+    let text = if is_fallback { "" } else { &found.text };
+    let source = Source { attributes: &found.attributes, info: "", text };
+    let mut figure = Figure::new(source, context)?;
+    if found.is_element() {
+        // A scenario file can change after its page was rendered.
+        let outdated = found.figure.clone().filter(|_| is_file(src));
+        let place = outdated.or((!found.has_picture).then_some(end_tag.start..end_tag.start));
+        return Ok(place.map(|it| (it, figure.picture)));
+    }
+    if figure.options.get("src").is_some_and(is_file) {
+        figure.title.clear();
+    }
+    if figure.options.get("load").is_none() && !figure.autoplays && !page.has_load_default {
+        figure.options.set("load", "click");
+    }
+    let src = figure.options.get("src").filter(|it| is_file(it)).unwrap_or(&figure.src);
+    let element = format!("{}{}</raft-playground>", figure.start_tag(src), figure.picture);
+    Ok(Some((found.start..end_tag.end, element)))
+}
+
+/// True if a line starts as only a scenario's would. `embed.js` refuses such a text if it is incomplete.
+fn looks_like_scenario(text: &str) -> bool {
+    text.lines().any(|line| {
+        let (word, rest) = line.trim().split_once([' ', '\t']).unwrap_or_default();
+        word.eq_ignore_ascii_case("raft-scenario")
+            || ["servers", "seed"].contains(&word) && rest.trim().parse::<u64>().is_ok()
+    })
+}
+
+fn contains(bytes: &[u8], part: &[u8]) -> bool {
+    bytes.windows(part.len()).any(|it| it == part)
+}
+
+/// Applies edits that are in order. Their text becomes ASCII, which is right in any encoding of the page.
+fn apply(html: &[u8], edits: &[Edit]) -> Vec<u8> {
+    let (mut result, mut next) = (Vec::with_capacity(html.len()), 0);
+    for (range, text) in edits {
+        result.extend(&html[next..range.start]);
+        for it in text.chars() {
+            match u8::try_from(it).ok().filter(u8::is_ascii) {
+                Some(byte) => result.push(byte),
+                None => result.extend(format!("&#{};", u32::from(it)).bytes()),
+            }
+        }
+        next = range.end;
+    }
+    result.extend(&html[next..]);
+    result
+}
+
+/// The URL of the player's folder as the page at `path` must write it.
+fn from_page(url: &str, path: &str) -> String {
+    let url = url.strip_suffix("embed.js").or(url.strip_suffix("index.html")).unwrap_or(url);
+    let folder = format!("{}/", url.trim_end_matches('/'));
+    if url.starts_with('/') || url.contains("://") {
+        return folder;
+    }
+    let up = "../".repeat(path.matches('/').count());
+    format!("./{up}{}", folder.trim_start_matches("./").trim_start_matches('/'))
+}
+
+/// The paths in the site that a `src` on the page at `path` may mean. An absolute one may start with the site's base path.
+fn candidates(src: &str, path: &str) -> Vec<String> {
+    let src = scenario::decoded(&src.split('?').next().unwrap_or(src).replace('+', "%2B"));
+    let mut parts: Vec<&str> = path.split('/').collect();
+    parts.truncate(if src.starts_with('/') { 0 } else { parts.len() - 1 });
+    for part in src.split(['/', '\\']).filter(|it| !matches!(*it, "" | ".")) {
+        if part != ".." {
+            parts.push(part);
+        } else if parts.pop().is_none() {
+            return Vec::new();
+        }
+    }
+    let count = if src.starts_with('/') { parts.len() } else { 1 };
+    (0..count).map(|skipped| parts[skipped..].join("/")).collect()
+}

@@ -1,0 +1,200 @@
+//! The `raft` code blocks, the elements and the player's script in an HTML page.
+//!
+//! `BLOCKS` in `web/embed.js` matches the same code blocks.
+
+use html5gum::{DefaultEmitter, StartTag, State, Token, Tokenizer, naive_next_state};
+use picture::internal::FIGURE_CLASS;
+use std::ops::Range;
+
+const ELEMENT: &str = "raft-playground";
+
+/// The parts of a page that rendering needs. Positions are byte offsets.
+#[derive(Debug, Default)]
+pub(crate) struct Page {
+    pub(crate) language: String,
+    /// The `src` of the script `embed.js`; empty if an inline script names it.
+    pub(crate) script: Option<String>,
+    /// True if that script sets `data-load`.
+    pub(crate) has_load_default: bool,
+    pub(crate) head_end: Option<usize>,
+    pub(crate) embeds: Vec<Found>,
+}
+
+/// A code block or an element.
+#[derive(Debug, Default)]
+pub(crate) struct Found {
+    /// The name of its outermost tag.
+    tag: String,
+    /// The number of open tags with that name.
+    depth: usize,
+    is_raft: bool,
+    /// The offset of its start tag.
+    pub(crate) start: usize,
+    /// The end tag; none if the page ends before it.
+    pub(crate) end_tag: Option<Range<usize>>,
+    pub(crate) attributes: Vec<(String, String)>,
+    /// The text of its `pre` or `script`, or of the element itself.
+    pub(crate) text: String,
+    /// The offset at which that text starts.
+    pub(crate) text_start: usize,
+    /// True while text belongs to the scenario.
+    is_collecting: bool,
+    /// True if the element has a picture.
+    pub(crate) has_picture: bool,
+    /// The picture, if it is a figure of ours.
+    pub(crate) figure: Option<Range<usize>>,
+}
+
+impl Found {
+    pub(crate) fn is_element(&self) -> bool {
+        self.tag == ELEMENT
+    }
+}
+
+/// A start tag.
+struct Tag {
+    name: String,
+    attributes: Vec<(String, String)>,
+    span: Range<usize>,
+}
+
+impl Tag {
+    fn new(tag: &StartTag<usize>) -> Self {
+        let attributes = tag.attributes.iter().map(|(name, value)| (text(name), text(value)));
+        Self {
+            name: text(&tag.name),
+            attributes: attributes.collect(),
+            span: tag.span.start..tag.span.end,
+        }
+    }
+
+    fn get(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
+    }
+
+    fn has_class(&self, classes: &[&str]) -> bool {
+        self.get("class").is_some_and(|it| it.split_whitespace().any(|it| classes.contains(&it)))
+    }
+
+    fn is_raft(&self) -> bool {
+        match self.name.as_str() {
+            "pre" | "code" => self.has_class(&["raft", "language-raft"]),
+            "div" => self.has_class(&["highlight-raft", "language-raft"]),
+            name => name == ELEMENT,
+        }
+    }
+}
+
+fn text(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into_owned()
+}
+
+#[derive(Default)]
+struct Scanner {
+    page: Page,
+    /// The `pre`, the wrapper or the element that is being read.
+    open: Option<Found>,
+    svg_depth: usize,
+    is_in_script: bool,
+}
+
+/// Reads a page.
+pub(crate) fn scan(html: &[u8]) -> Page {
+    let mut tokenizer = Tokenizer::new_with_emitter(html, DefaultEmitter::<usize>::new_with_span());
+    let mut scanner = Scanner::default();
+    while let Some(Ok(token)) = tokenizer.next() {
+        match token {
+            Token::StartTag(tag) => {
+                // In SVG, `<title/>` and `<style/>` are empty, and do not start raw text.
+                let is_empty = tag.self_closing && (0 < scanner.svg_depth || *tag.name == b"svg");
+                if !is_empty {
+                    tokenizer.set_state(naive_next_state(&tag.name).unwrap_or(State::Data));
+                    scanner.start(Tag::new(&tag));
+                }
+            }
+            Token::EndTag(tag) => scanner.end(&text(&tag.name), tag.span.start..tag.span.end),
+            Token::String(string) => scanner.text(&string),
+            Token::Comment(_)
+            | Token::Doctype(_)
+            | Token::ProcessingInstruction(_)
+            | Token::Error(_) => {}
+        }
+    }
+    scanner.page.embeds.extend(scanner.open.filter(|it| it.is_raft));
+    scanner.page
+}
+
+impl Scanner {
+    fn start(&mut self, tag: Tag) {
+        self.is_in_script = tag.name == "script";
+        self.svg_depth += usize::from(tag.name == "svg");
+        if tag.name == "html" {
+            self.page.language = tag.get("lang").unwrap_or_default().to_owned();
+        }
+        let is_player = |src: &&str| src.split(['?', '#']).next().is_some_and(is_embed_js);
+        if let Some(src) = tag.get("src").filter(|_| self.is_in_script).filter(is_player) {
+            self.page.script = Some(src.to_owned());
+            self.page.has_load_default = tag.get("data-load").is_some();
+        }
+        if self.open.is_none() && (tag.name == "pre" || tag.name != "code" && tag.is_raft()) {
+            let (start, text_start) = (tag.span.start, tag.span.end);
+            let (tag, is_collecting) = (tag.name.clone(), tag.name == ELEMENT);
+            self.open = Some(Found { tag, start, text_start, is_collecting, ..Found::default() });
+        }
+        let Some(found) = &mut self.open else { return };
+        found.depth += usize::from(tag.name == found.tag);
+        found.is_raft |= tag.is_raft() && found.text.is_empty();
+        match tag.name.as_str() {
+            "pre" | "script" => {
+                found.text.clear();
+                (found.text_start, found.is_collecting) = (tag.span.end, true);
+            }
+            "br" if found.is_collecting => found.text.push('\n'),
+            "svg" | "img" if found.is_element() && !found.has_picture => {
+                found.has_picture = true;
+                found.figure = tag.has_class(&[FIGURE_CLASS]).then(|| tag.span.clone());
+            }
+            _ => {}
+        }
+        if tag.span.start == found.start || tag.name == "code" && !found.is_element() {
+            found.attributes.extend(tag.attributes);
+        }
+    }
+
+    fn end(&mut self, name: &str, span: Range<usize>) {
+        self.is_in_script = false;
+        if name == "head" {
+            self.page.head_end.get_or_insert(span.start);
+        }
+        let ends_svg = name == "svg" && self.svg_depth == 1;
+        self.svg_depth = self.svg_depth.saturating_sub(usize::from(name == "svg"));
+        let Some(found) = &mut self.open else { return };
+        if let Some(figure) = found.figure.as_mut().filter(|_| ends_svg) {
+            figure.end = span.end;
+        }
+        found.is_collecting &= !matches!(name, "pre" | "script");
+        found.depth -= usize::from(name == found.tag);
+        if found.depth == 0 {
+            found.end_tag = Some(span);
+            self.page.embeds.extend(self.open.take().filter(|it| it.is_raft));
+        }
+    }
+
+    fn text(&mut self, bytes: &[u8]) {
+        match &mut self.open {
+            Some(found) if found.is_collecting && self.svg_depth == 0 => found.text += &text(bytes),
+            // mdBook's preprocessor writes a script that adds the player's.
+            None if self.is_in_script && text(bytes).contains("embed.js` }") => {
+                self.page.script.get_or_insert_default();
+            }
+            Some(_) | None => {}
+        }
+    }
+}
+
+/// True for the player's script, and not for those of Disqus and others with the same name.
+fn is_embed_js(url: &str) -> bool {
+    let is_remote = url.starts_with("//") || url.contains("://");
+    let is_ours = !is_remote || url.to_lowercase().contains("raft");
+    is_ours && url.rsplit('/').next() == Some("embed.js")
+}

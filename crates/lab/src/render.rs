@@ -1,0 +1,75 @@
+//! `raft-lab render`: pictures for the embeds of a built site. `web/player/render.js` does the same I/O for npm.
+
+use crate::arguments::Render;
+use crate::{FAILED, Outcome, say};
+use figure::internal::render_page;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+/// Renders all pages, and writes them only if none has an error.
+pub(crate) fn render(asked: &Render) -> Outcome<ExitCode> {
+    let (root, pages) = if asked.site.is_file() {
+        let folder = asked.site.parent().filter(|it| *it != Path::new(""));
+        (
+            folder.unwrap_or(Path::new(".")),
+            Vec::from_iter(asked.site.file_name().map(PathBuf::from)),
+        )
+    } else {
+        (asked.site.as_path(), pages(&asked.site, Path::new(""))?)
+    };
+    let site = root.display().to_string();
+    if pages.is_empty() {
+        return Err(format!("{site}: expected HTML files, found none; build the site first"));
+    }
+    let read = |path: &str| fs::read(root.join(path)).ok();
+    let (mut changed, mut errors, mut figures) = (Vec::new(), Vec::new(), 0);
+    for page in &pages {
+        let file = root.join(page);
+        let html = fs::read(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+        let path = page.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+        match render_page(&html, (&site, &path), asked.playground.as_deref(), &read) {
+            Ok(rendered) => {
+                figures += rendered.figures;
+                changed.extend((rendered.html != html).then_some((file, rendered.html)));
+            }
+            Err(found) => errors.extend(found),
+        }
+    }
+    if !errors.is_empty() {
+        note!("{}\nNo file was changed.", errors.join("\n"));
+        return Ok(ExitCode::from(FAILED));
+    }
+    for (file, html) in &changed {
+        replace(file, html).map_err(|why| format!("{}: {why}", file.display()))?;
+    }
+    say(&format!("figures: {figures}; pages changed: {} of {}\n", changed.len(), pages.len()))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// The HTML files below `folder`, relative to `root`. Links, hidden folders and `node_modules` are skipped.
+fn pages(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
+    let failed = |why: std::io::Error| format!("{}: {why}", root.join(folder).display());
+    let mut found = Vec::new();
+    for entry in fs::read_dir(root.join(folder)).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        let (kind, path) = (entry.file_type().map_err(failed)?, folder.join(entry.file_name()));
+        let name = entry.file_name().to_string_lossy().to_lowercase();
+        if kind.is_dir() && !name.starts_with('.') && name != "node_modules" {
+            found.extend(pages(root, &path)?);
+        } else if kind.is_file() && (name.ends_with(".html") || name.ends_with(".htm")) {
+            found.push(path);
+        }
+    }
+    found.sort();
+    Ok(found)
+}
+
+/// Replaces a file at once, so that an interruption leaves no half of it.
+fn replace(file: &Path, bytes: &[u8]) -> std::io::Result<()> {
+    let temporary = file.with_added_extension("raft-tmp");
+    let result = fs::write(&temporary, bytes)
+        .and_then(|()| fs::set_permissions(&temporary, fs::metadata(file)?.permissions()))
+        .and_then(|()| fs::rename(&temporary, file));
+    result.inspect_err(|_| drop(fs::remove_file(&temporary)))
+}

@@ -1,0 +1,43 @@
+//! The HTML that replaces a fence.
+
+use crate::Book;
+use crate::fence::Fence;
+use figure::internal::{Context, Error, Figure, Source};
+use std::path::Path;
+
+/// An element with the picture inside, or the picture alone. `chapter` is the path of the Markdown file.
+pub(crate) fn markup(fence: &Fence, book: &Book, chapter: &str) -> Result<String, Vec<Error>> {
+    let read = |src: &str| {
+        let file = Path::new(chapter).with_file_name(src);
+        let name = file.display().to_string();
+        match std::fs::read(book.root.join(&file)) {
+            Ok(bytes) => Ok(Some((name, bytes))),
+            Err(why) => Err(format!("cannot read {name}: {why}; src is relative to the chapter")),
+        }
+    };
+    let href = book.playground.as_ref().and_then(|url| match url.starts_with('.') {
+        true if book.is_html => {
+            let depth = chapter.strip_prefix(&book.source)?.matches('/').count();
+            Some("../".repeat(depth.saturating_sub(1)) + url)
+        }
+        true => None,
+        false => Some(url.clone()),
+    });
+    let context = Context { playground: href.as_deref(), language: &book.language, read: &read };
+    let source = Source { attributes: &[], info: &fence.info, text: &fence.text };
+    let indented = |error: Error| Error { column: fence.indent + error.column, ..error };
+    let figure = Figure::new(source, context)
+        .map_err(|errors| errors.into_iter().map(indented).collect::<Vec<_>>())?;
+    let picture = &figure.picture;
+    let Some(playground) = book.playground.as_ref().filter(|_| book.is_html) else {
+        return Ok(format!("<div class=\"raft-picture-of\">\n{picture}\n</div>\n"));
+    };
+    // Without an address of its own an element asks where its script came from.
+    let home = if playground.starts_with('.') { "" } else { playground };
+    let run = figure.src.split_once('#').map_or(&*figure.src, |it| it.1);
+    let src = match picture.as_str() {
+        "" => figure.src.clone(),
+        _ => format!("{home}#{}", figure.link.as_deref().unwrap_or(run)),
+    };
+    Ok(format!("{}\n{picture}\n</raft-playground>\n", figure.start_tag(&src)))
+}

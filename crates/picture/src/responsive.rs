@@ -1,0 +1,163 @@
+//! The picture of an embed: one inline SVG that adapts to the width and the colours of its page.
+//!
+//! It has a wide and a narrow layout, of which a container query shows one. Its height is fixed, so that the player can
+//! take its place without moving the page. Where a policy forbids its style, it stays wide and light.
+
+use crate::palette::{Palette, dark_rules};
+use crate::pen::{Pen, escaped, lines};
+use crate::{FONTS, Picture, in_words, paragraph};
+use view::choice::{Panel, Tab, Theme};
+use view::frame::{Frame, Motion};
+use view::geometry::Round;
+use view::stage::Plan;
+use view::store::Store;
+
+/// The class of the picture.
+pub const FIGURE_CLASS: &str = "raft-figure";
+/// The widths of the layouts.
+const WIDE: f64 = 640.0;
+const NARROW: f64 = 340.0;
+/// The widest container with the narrow layout. The player changes its layout at the same width.
+const BREAKPOINT: u32 = 560;
+const TITLE_LINE: f64 = 20.0;
+/// The height of the last row, which has the time and room for a Play button.
+const FOOTER: f64 = 48.0;
+
+/// The panels that a picture can draw, with the last event where the player shows it.
+#[must_use]
+pub fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
+    let is_drawn = |it: &Panel| Picture { panels: vec![*it], ..Picture::default() }.check().is_ok();
+    let mut drawn: Vec<Panel> = panels.iter().copied().filter(is_drawn).collect();
+    if drawn.is_empty() {
+        drawn.push(Panel::Cluster);
+    }
+    let why = Panel::Tab(Tab::Why);
+    if !has_stage && !drawn.contains(&why) {
+        drawn.insert(1, why);
+    }
+    drawn
+}
+
+/// Draws the moment that an embedded store shows, as a link to `href` if one is given. With a `height`, the drawing
+/// shrinks to fit it.
+#[must_use]
+pub fn responsive(
+    store: &Store,
+    stage: Option<Plan>,
+    theme: Theme,
+    href: Option<&str>,
+    height: Option<u32>,
+) -> String {
+    let (frame, palette) = (Frame::of(store), Palette::of(theme));
+    let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
+    let [(wide, wide_height), (narrow, narrow_height)] =
+        [WIDE, NARROW].map(|width| layout(store, panels, stage, theme, width));
+    let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
+    let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
+    let description = escaped(&in_words(&frame));
+    let drawing = palette.painted(&format!(
+        "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
+         <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
+        palette.panel, palette.line,
+    ));
+    let (role, content) = match href.map(escaped) {
+        Some(href) => (
+            "figure",
+            format!(
+                "<a href=\"{href}\"><g role=\"img\" aria-label=\"{title}. {description}\">{drawing}</g></a>"
+            ),
+        ),
+        None => ("img", drawing),
+    };
+    // Pictures on one page share their styles, so a rule with heights needs a class of its own.
+    let size = format!("raft-{wide_height}-{narrow_height}");
+    let (colours, style) = match theme {
+        Theme::System => {
+            let both = |light: &str, dark: &str| format!("light-dark({light},{dark})");
+            (
+                "is-adaptive",
+                format!("@media screen{{{}}}", dark_rules(&content, "is-adaptive", both)),
+            )
+        }
+        Theme::Light | Theme::Dark => (palette.name, String::new()),
+    };
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
+         height=\"{wide_height}\" role=\"{role}\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">\
+         <title>{title}</title><desc>{description}</desc><style>\
+         :where(raft-playground,.raft-picture-of):has(>.{FIGURE_CLASS}):not([hidden]){{display:block;margin:1em 0;container:raft/inline-size}}\
+         svg.{size}{{display:block;height:{wide_height}px!important;border-radius:8px;break-inside:avoid;\
+         font-style:normal;font-weight:400;letter-spacing:normal;direction:ltr}}\
+         .{FIGURE_CLASS} a{{text-decoration:none!important}}\
+         @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
+         .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
+        frame.language.code(),
+    )
+}
+
+fn title(frame: &Frame) -> &str {
+    Some(frame.header.title.as_str()).filter(|it| !it.is_empty()).unwrap_or("Raft")
+}
+
+/// One layout, as an SVG that is centred in a wider parent and shrinks in a narrower one, and its height.
+fn layout(
+    store: &Store,
+    panels: &[Panel],
+    stage: Option<Plan>,
+    theme: Theme,
+    width: f64,
+) -> (String, u32) {
+    let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
+    let (mut body, frame) = picture.body(store, stage);
+    let palette = body.palette();
+    if let Some(broken) = &frame.broken {
+        let text = format!("✗ {}: {}", broken.title, broken.says);
+        paragraph(&mut body, &text, palette.danger, width);
+    }
+    let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
+    if let Some(lesson) = frame.lesson.as_ref().filter(|it| has_note && !it.note.is_empty()) {
+        paragraph(&mut body, &lesson.note, palette.accent, width);
+    }
+
+    let mut pen = Pen::new(palette, frame.language);
+    let title = lines(title(&frame), width - 2.0 * Picture::MARGIN, 15.0);
+    for line in &title {
+        let y = (pen.height() + 25.0).px();
+        let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
+        pen.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
+        pen.down(TITLE_LINE);
+    }
+    let spare = spare_height(&frame, stage.is_some(), width == NARROW);
+    let top = pen.height() - TITLE_LINE + spare / 2.0;
+    let height = (top + body.height() + spare / 2.0 + FOOTER).ceil();
+    pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.into_text()));
+    let fill = if frame.header.is_standard { palette.muted } else { palette.warning };
+    let (x, y) = ((width - Picture::MARGIN).px(), (height - 20.0).px());
+    pen.element(
+        "text",
+        &format!("x=\"{x}\" y=\"{y}\" text-anchor=\"end\" fill=\"{fill}\""),
+        &format!("{} · {}", frame.header.raft, Motion::of(store).clock),
+    );
+    let view = format!("viewBox=\"0 0 {width} {height}\" preserveAspectRatio=\"xMidYMin\"");
+    (format!("<svg {view}>{}</svg>", pen.into_text()), height as u32)
+}
+
+/// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
+/// picture lacks are not counted: their height depends on the run.
+fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
+    let Some(embed) = &frame.embed else { return 0.0 };
+    let has = |panel| embed.panels.contains(&panel);
+    let has_ring = has(Panel::Cluster) && !has_stage;
+    let has_buttons = has_ring && !embed.is_readonly;
+    // For a wide and for a narrow player.
+    let parts = [
+        (true, [-44.0, -10.0]),
+        (embed.has_controls, [44.0, 54.0]),
+        (!has_stage, [24.0, 32.0]),
+        (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
+        (has(Panel::Tab(Tab::Logs)), [32.0, 14.0]),
+        (has(Panel::Tab(Tab::Lesson)), [34.0, 56.0]),
+        (has(Panel::Timeline), [8.0, 8.0]),
+    ];
+    parts.iter().filter(|it| it.0).map(|it| it.1[usize::from(is_narrow)]).sum::<f64>().max(0.0)
+}

@@ -1,0 +1,177 @@
+// Figures that `raft-lab render` has drawn: the picture, loading on a click, and pausing out of sight.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { cp, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { DIST, becomes, openPage, serveDist, together } from './support/browser.mjs';
+
+const here = together();
+const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
+const LESSON = 'src=lesson/cut-off-leader start=1.1s';
+const block = (options) => `<pre><code class="language-raft"># embed: ${options}</code></pre>`;
+
+/** A site with the player in `raft/` and this body. */
+async function build(t, body, { renders = true, head = '' } = {}) {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-figures-'));
+  t.after(() => rm(folder, { recursive: true }));
+  await cp(DIST, join(folder, 'raft'), { recursive: true });
+  await writeFile(join(folder, 'a.raft'), 'raft-scenario 1\nservers 3\n');
+  const script = renders ? '' : '<script defer src="raft/embed.js"></script>';
+  await writeFile(join(folder, 'index.html'), `<!doctype html><html lang="en"><head><meta charset="utf-8"><link rel="icon" href="data:,">${head || script}</head>
+    <body style="max-width: 720px; margin: 16px">${body}`);
+  if (renders) execFileSync(LAB, ['render', folder, '--playground', 'raft']);
+  return folder;
+}
+
+async function site(t, body, { renders, head, ...options } = {}) {
+  const host = await serveDist(await build(t, body, { renders, head }));
+  const watched = await openPage(here.browser, host.url, { width: 1280, height: 800, ...options });
+  t.after(() => watched.close().then(host.close));
+  const embeds = watched.page.locator('raft-playground');
+  return { watched, page: watched.page, embeds, state: (place = 0) => embeds.nth(place).evaluate((it) => it.state()) };
+}
+
+const downloads = (page) => page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name.split('/').pop()));
+
+test('a figure downloads nothing until a click, a key or a script asks for it', async (t) => {
+  const { watched, page, embeds, state } = await site(t, [LESSON, 'src=a.raft', 'src=servers=7'].map(block).join(''), { height: 1500 });
+  await embeds.nth(2).getByRole('button', { name: 'Play' }).waitFor();
+  assert.deepEqual(await downloads(page), ['embed.js']);
+  assert.equal(await page.locator('iframe').count(), 0);
+  await embeds.nth(0).locator('> svg').click();
+  await embeds.nth(0).locator('iframe.ready').waitFor();
+  await becomes(() => state(0), (it) => it.playing && 1100 < it.time);
+  assert.equal(await page.locator('iframe').count(), 1);
+  await embeds.nth(1).getByRole('button').press('Enter');
+  await embeds.nth(1).locator('iframe.ready').waitFor();
+  assert.equal((await state(1)).servers.length, 3);
+  assert.deepEqual(await state(2).then((it) => [it.servers.length, it.playing]), [7, false]);
+  assert.equal(await page.getByRole('button').count(), 0);
+  assert.deepEqual([watched.consoleErrors, watched.pageErrors], [[], []]);
+});
+
+test('a site can load all its embeds on a click, and one can opt out', async (t) => {
+  const head = '<script src="raft/embed.js" data-load="click"></script>';
+  const body = '<raft-playground title="Mine"></raft-playground><raft-playground load="visible"></raft-playground>';
+  const { embeds } = await site(t, body, { renders: false, head });
+  await embeds.nth(1).locator('iframe.ready').waitFor();
+  assert.equal(await embeds.first().locator('iframe').count(), 0);
+  await embeds.first().getByRole('button', { name: 'Play: Mine' }).click();
+  await embeds.first().locator('iframe.ready').waitFor();
+});
+
+for (const width of [1280, 360]) {
+  test(`the player takes the place of the picture without moving the page, at ${width} pixels`, async (t) => {
+    const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly'];
+    const { embeds } = await site(t, panels.map((it) => block(`${LESSON} panels=${it}`)).join(''), { width });
+    for (const [place, name] of panels.entries()) {
+      const embed = embeds.nth(place);
+      await embed.scrollIntoViewIfNeeded();
+      const before = (await embed.boundingBox()).height;
+      await embed.evaluate((it) => it.state());
+      const player = embed.frameLocator('iframe').locator('.embed');
+      const heights = async () => [(await player.boundingBox()).height, (await embed.locator('iframe').boundingBox()).height];
+      const [height] = await becomes(heights, ([inner, outer]) => Math.abs(inner - outer) < 1);
+      assert.equal((await embed.boundingBox()).height, before, name);
+      assert.ok(before - 70 < height, `${name}: ${height} of ${before}`);
+      assert.ok(!await embed.locator('> svg').isVisible());
+    }
+  });
+}
+
+test('a player that is taller than its picture grows only off screen or after a click in it', async (t) => {
+  const panels = ['cluster,rules', 'why', 'cluster height=300'];
+  const { page, embeds, state } = await site(t, `${panels.map((it) => block(`${LESSON} panels=${it}`)).join('')}<p style="height: 3000px">`, { height: 1200 });
+  const heights = () => embeds.evaluateAll((all) => all.map((it) => it.offsetHeight));
+  const before = await heights();
+  await Promise.all([0, 1, 2].map(state));
+  await page.waitForTimeout(500);
+  assert.deepEqual([await heights(), before[2]], [before, 300]);
+  await embeds.nth(1).frameLocator('iframe').locator('h1').click();
+  assert.equal((await becomes(heights, (now) => before[1] < now[1]))[0], before[0]);
+  await page.evaluate(() => window.scrollTo(0, 3000));
+  assert.equal((await becomes(heights, (now) => before[0] < now[0]))[2], 300);
+});
+
+test('without JavaScript the picture has a description, fits a phone and links to the run', async (t) => {
+  const { page } = await site(t, block(LESSON), { width: 360, javaScriptEnabled: false });
+  const link = page.getByRole('link', { name: /A cut-off leader cannot commit.*S4: Leader, term 2/ });
+  assert.match(await link.getAttribute('href'), /^\.\/raft\/#\w/);
+  const label = page.locator('.raft-narrow text', { hasText: 'Leader · cut off' });
+  assert.ok(11 < (await label.boundingBox()).height);
+  assert.ok(!await page.locator('.raft-wide text').first().isVisible());
+});
+
+test('the picture is dark on a dark page, and light on paper even after the player has loaded', async (t) => {
+  const { page, embeds, state } = await site(t, `<style>body { color: #eee }</style>${block(LESSON)}`);
+  const ground = () => embeds.locator('rect').first().evaluate((it) => window.getComputedStyle(it).fill);
+  await becomes(ground, (it) => it === 'rgb(26, 29, 33)');
+  await state();
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await ground(), 'rgb(255, 255, 255)');
+  assert.deepEqual([await embeds.locator('> svg').isVisible(), await embeds.locator('iframe').isVisible()], [true, false]);
+});
+
+test('autoplay waits until the embed is seen, and pauses out of sight and on a hidden slide', async (t) => {
+  const body = `<p style="height: 1000px"></p><section>${block(`${LESSON} autoplay`)}</section>`;
+  const { page, embeds, state } = await site(t, body, { reducedMotion: 'no-preference' });
+  const plays = (expected) => becomes(state, (it) => it.playing === expected);
+  assert.deepEqual(await state().then((it) => [it.time, it.playing]), [1100, false]);
+  const slide = (opacity) => page.locator('section').evaluate((it, value) => { it.style.opacity = value; }, opacity);
+  const [show, hide] = [() => embeds.scrollIntoViewIfNeeded(), () => page.evaluate(() => window.scrollTo(0, 0))];
+  for (const [change, expected] of [[show, true], [hide, false], [show, true], [() => slide(0), false], [() => slide(1), true]]) {
+    await change();
+    await plays(expected);
+  }
+  await embeds.evaluate((it) => it.pause());
+  await hide();
+  await page.waitForTimeout(100);
+  await show();
+  await page.waitForTimeout(300);
+  assert.equal((await state()).playing, false);
+});
+
+test('an invalid scenario shows only its error', async (t) => {
+  const body = '<pre><code class="raft">raft-scenario 1\nservers 3\nat 1s crash S9</code></pre>';
+  const { embeds, state } = await site(t, body, { renders: false });
+  const frame = embeds.frameLocator('iframe');
+  assert.match(await frame.getByRole('alert').textContent(), /S9/);
+  assert.equal(await frame.locator('.server, button').count(), 0);
+  await assert.rejects(state(), /S9/);
+});
+
+test('an embed speaks the language of its page, whatever the reader chose in the lab', async (t) => {
+  const body = `<script>localStorage.setItem('raft-playground.language', 'ko')</script>
+    <raft-playground></raft-playground><div lang="ko-KR"><raft-playground></raft-playground></div>
+    <div lang="de"><raft-playground></raft-playground></div><iframe src="raft/?embed"></iframe>`;
+  const { page, embeds } = await site(t, body, { renders: false, height: 1600 });
+  for (const [place, text] of [/Open/, /열기/, /Open/, /Open/].entries()) {
+    const frame = place < 3 ? embeds.nth(place).frameLocator('iframe') : page.frameLocator('body > iframe');
+    assert.match(await frame.locator('.way-out').first().textContent(), text);
+    assert.equal(await frame.locator('.notice').count(), 0);
+  }
+});
+
+test('the player is found on a host that drops the trailing slash and the query', async (t) => {
+  const folder = await build(t, block('src=servers=7 panels=logs'));
+  const files = await readdir(join(folder, 'raft'));
+  const types = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
+  const host = createServer(async (request, response) => {
+    const { pathname } = new URL(request.url, 'http://a');
+    if (/^\/raft\/(index\.html)?$/.test(pathname)) return response.writeHead(301, { location: '/raft' }).end();
+    const file = { '/': 'index.html', '/raft': 'raft/index.html' }[pathname] ?? files.map((it) => `raft/${it}`).find((it) => `/${it}` === pathname);
+    if (!file) return response.writeHead(404).end();
+    return response.writeHead(200, { 'content-type': types[file.split('.').pop()] ?? 'text/html' }).end(await readFile(join(folder, file)));
+  });
+  await new Promise((listening) => host.listen(0, '127.0.0.1', listening));
+  const watched = await openPage(here.browser, `http://127.0.0.1:${host.address().port}/`);
+  t.after(() => watched.close().then(() => host.close()));
+  const embed = watched.page.locator('raft-playground');
+  assert.equal(await embed.evaluate(async (it) => (await it.state()).servers.length), 7);
+  await embed.frameLocator('iframe').locator('.embed > .logs').waitFor();
+});

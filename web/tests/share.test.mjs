@@ -1,0 +1,60 @@
+// The Share dialog's PNG export, and its advice for long links.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { openPage, together } from './support/browser.mjs';
+
+const here = together();
+
+async function share(t, run, options) {
+  const watched = await openPage(here.browser, `${here.dist.url}#${run}`, options);
+  t.after(() => watched.close());
+  await watched.page.getByRole('button', { name: 'Share', exact: true }).click();
+  const download = async (name) => {
+    const [file] = await Promise.all([watched.page.waitForEvent('download'), watched.page.getByRole('button', { name }).click()]);
+    return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+  };
+  return { watched, page: watched.page, download };
+}
+
+test('the PNG shows the current moment, in a file and on the clipboard', async (t) => {
+  const { watched, page, download } = await share(t, 'lesson/cut-off-leader;lab', { permissions: ['clipboard-read', 'clipboard-write'] });
+  const first = await download('Download PNG');
+  assert.deepEqual([first.name, first.bytes.toString('latin1', 1, 4), first.bytes.readUInt32BE(16)], ['a-cut-off-leader-cannot-commit.png', 'PNG', 1280]);
+  await page.getByRole('button', { name: 'Copy as PNG' }).click();
+  await page.getByText('The picture is on the clipboard.').waitFor();
+  const height = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    return (await window.createImageBitmap(await item.getType('image/png'))).height;
+  });
+  assert.equal(height, first.bytes.readUInt32BE(20));
+  assert.ok(first.bytes.equals((await download('Download PNG')).bytes));
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ArrowRight');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  assert.ok(!first.bytes.equals((await download('Download PNG')).bytes));
+  await watched.assertClean();
+});
+
+test('a browser without a clipboard is told to download the PNG', async (t) => {
+  const { page } = await share(t, 'lesson/cut-off-leader');
+  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await page.getByRole('button', { name: 'Copy as PNG' }).click();
+  await page.getByText('Use Download PNG instead.').waitFor();
+});
+
+test('a link of more than 2,000 characters comes with a file', async (t) => {
+  const scenario = (count) => {
+    const notes = Array.from({ length: count }, (_, at) => `at ${at + 1}ms\nnote Number ${(at + 1) ** 7} of a long lesson.\n`);
+    return `scenario/${encodeURIComponent(`raft-scenario 1\ntitle Long\nservers 3\n${notes.join('')}`)}`;
+  };
+  const short = await share(t, scenario(2));
+  await short.page.getByRole('button', { name: 'Download PNG' }).waitFor();
+  assert.equal(await short.page.getByText('some chats').count(), 0);
+  const { page, download } = await share(t, scenario(150));
+  const { length } = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.getByText(`This link has ${length} characters`).waitFor();
+  const file = await download('Save as a file');
+  assert.deepEqual([file.name, String(file.bytes).match(/^note /gm).length], ['long.raft', 150]);
+});
