@@ -60,11 +60,13 @@ pub fn responsive(
          <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
         palette.panel, palette.line,
     ));
+    // The routers of VitePress and MkDocs Material fail on an SVG link, and leave an HTML link with a target alone.
     let (role, content) = match href.map(escaped) {
         Some(href) => (
             "figure",
             format!(
-                "<a href=\"{href}\"><g role=\"img\" aria-label=\"{title}. {description}\">{drawing}</g></a>"
+                "<g aria-hidden=\"true\">{drawing}</g><foreignObject width=\"100%\" height=\"100%\">\
+                 <a href=\"{href}\" target=\"_self\" xmlns=\"http://www.w3.org/1999/xhtml\" aria-label=\"{title}. {description}\"></a></foreignObject>"
             ),
         ),
         None => ("img", drawing),
@@ -88,7 +90,7 @@ pub fn responsive(
          :where(raft-playground,.raft-picture-of):has(>.{FIGURE_CLASS}):not([hidden]){{display:block;margin:1em 0;container:raft/inline-size}}\
          svg.{size}{{display:block;height:{wide_height}px!important;border-radius:8px;break-inside:avoid;\
          font-style:normal;font-weight:400;letter-spacing:normal;direction:ltr}}\
-         .{FIGURE_CLASS} a{{text-decoration:none!important}}\
+         .{FIGURE_CLASS} a{{display:block;height:100%;outline-offset:-2px}}\
          @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
         frame.language.code(),
