@@ -458,6 +458,7 @@
     const names = [...RaftPlayground.observedAttributes, 'title'];
     for (const block of document.querySelectorAll(BLOCKS)) {
       if (!block.isConnected) continue;
+      block.querySelectorAll('span:is(.linenos, .lineno, .ln)').forEach((it) => it.remove());
       const text = (block.querySelector('pre') ?? block).textContent;
       const element = document.createElement('raft-playground');
       for (const part of [block.closest('pre') ?? block, ...block.querySelectorAll('code'), block]) {
@@ -477,7 +478,9 @@
         if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
         element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
       }
-      (block.closest('pre') ?? block).replaceWith(element);
+      const outer = block.closest('pre') ?? block;
+      if (outer.id) element.id = outer.id;
+      outer.replaceWith(element);
     }
   }
 

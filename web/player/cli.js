@@ -44,7 +44,7 @@ function copy(folder) {
   }
   for (const name of present.filter((it) => HASHED.test(it))) rmSync(join(folder, name));
   cpSync(PAGE, folder, { recursive: true });
-  console.log(`Copied the playground to ${folder}. Add its embed.js to your site's scripts.`);
+  console.log(`Copied the playground to ${folder}. Next, run "raft-playground render" on the built site, or add its embed.js to the site's scripts.`);
 }
 
 try {

@@ -67,7 +67,7 @@ test('a site can load all its embeds on a click, and one can opt out', async (t)
 
 for (const width of [1280, 360]) {
   test(`the player takes the place of the picture without moving the page, at ${width} pixels`, async (t) => {
-    const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly'];
+    const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly', 'cluster moving end=1.2s'];
     const { embeds } = await site(t, panels.map((it) => block(`${LESSON} panels=${it}`)).join(''), { width });
     for (const [place, name] of panels.entries()) {
       const embed = embeds.nth(place);
@@ -96,6 +96,17 @@ test('a player that is taller than its picture grows only off screen or after a 
   assert.equal((await becomes(heights, (now) => before[1] < now[1]))[0], before[0]);
   await page.evaluate(() => window.scrollTo(0, 3000));
   assert.equal((await becomes(heights, (now) => before[0] < now[0]))[2], 300);
+});
+
+test('a figure has a width in a table cell and in a flex container', async (t) => {
+  const one = block(LESSON);
+  const body = `<table><tr><td>${one}</table><div style="display: flex">${one}${one}</div><div style="display: grid; place-items: center">${one}</div>`;
+  for (const width of [1280, 390]) {
+    const { page, embeds } = await site(t, body, { width });
+    const widths = await embeds.evaluateAll((all) => all.map((it) => it.offsetWidth));
+    assert.ok(widths.every((it) => 150 < it), String(widths));
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+  }
 });
 
 test('without JavaScript the picture has a description, fits a phone and links to the run', async (t) => {

@@ -2,7 +2,7 @@
 
 use crate::error::Error;
 use crate::options::{MOVING, Options, embed_line, percent_encode};
-use picture::internal::{drawable, responsive};
+use picture::internal::{Responsive, drawable, responsive};
 use picture::{Passage, Picture};
 use view::embed::Embed;
 use view::frame::Frame;
@@ -88,14 +88,14 @@ impl Figure {
         let store = open(run, &embed, language).map_err(Error::of_block)?;
         let link = store.link().ok();
         let stage = embed.has_stage().then(|| Plan::of(&store.scenario())).flatten();
-        figure.picture = if figure.options.get(MOVING).is_some() {
-            animate(run, &store, &embed, stage).map_err(Error::of_block)?
-        } else {
-            let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
-            let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
-            let height = figure.options.get("height").map(|it| it.trim_end_matches("px").parse());
-            responsive(&store, stage, embed.theme, href.as_deref(), height.and_then(Result::ok))
-        };
+        let animation = figure.options.get(MOVING).map(|_| animate(run, &store, &embed, stage));
+        let animation = animation.transpose().map_err(Error::of_block)?;
+        let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
+        let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
+        let (href, animation) = (href.as_deref(), animation.as_deref());
+        let height = figure.options.height().map_err(Error::of_block)?;
+        figure.picture =
+            responsive(&store, Responsive { stage, theme: embed.theme, href, height, animation });
         figure.link = link.filter(|_| text.is_some());
         if figure.options.get("title").is_none() {
             figure.title = Frame::of(&store).header.title;
@@ -169,10 +169,12 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
 fn animate(run: &str, store: &Store, embed: &Embed, stage: Option<Plan>) -> Result<String, String> {
     let from = store.timeline().now();
     let until = embed.end().filter(|end| from < *end);
-    let until = until.ok_or(format!("{MOVING}: expected an end after {from}, such as end=2s"))?;
+    let example = format!("{}s", from.0 / 1_000_000 + 2);
+    let until =
+        until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
     let panels = drawable(embed.panels(), false);
     let picture = Picture { panels, theme: embed.theme, ..Picture::default() };
     let store = picture::open(run, Some(from), store.language())?;
     let svg = picture.play_on(&store, Passage { from, until, slower: embed.slower() }, stage);
-    svg.map(|it| it.trim_end().to_owned()).map_err(|why| why.to_string())
+    svg.map_err(|why| why.to_string())
 }

@@ -48,7 +48,9 @@ impl Options {
             let (name, value) = word.split_once('=').unwrap_or((word, ""));
             if !names().any(|it| it == name) {
                 let names: Vec<&str> = names().collect();
-                return Err(format!("expected one of {}, found {name}", names.join(", ")));
+                let is_split = self.0.last().is_some_and(|it| it.1.ends_with(','));
+                let hint = if is_split { " (remove the space after the comma)" } else { "" };
+                return Err(format!("expected one of {}, found {name}{hint}", names.join(", ")));
             }
             self.set(name, &value.replace('"', ""));
         }
@@ -62,6 +64,15 @@ impl Options {
     pub(crate) fn set(&mut self, name: &str, value: &str) {
         self.0.retain(|it| it.0 != name);
         self.0.push((name.to_owned(), value.to_owned()));
+    }
+
+    /// The fixed height in pixels, if there is one. Browsers also accept a fraction or a percentage, which fix nothing here.
+    pub(crate) fn height(&self) -> Result<Option<u32>, String> {
+        let Some(found) = self.get("height") else { return Ok(None) };
+        if !found.trim().starts_with(|it: char| it.is_ascii_digit()) {
+            return Err(format!("height=\"{found}\": expected pixels, such as 400"));
+        }
+        Ok(found.trim().trim_end_matches("px").parse().ok())
     }
 
     /// The options of the player, or the first invalid value.

@@ -82,6 +82,10 @@ fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, 
     // The element shows any other text only without JavaScript.
     let is_fallback = found.is_element() && (!src.is_empty() || !looks_like_scenario(&found.text));
     let text = if is_fallback { "" } else { &found.text };
+    if text.contains(char::REPLACEMENT_CHARACTER) {
+        let message = "expected text in the page's encoding; declare it in <meta charset>, or save the page as UTF-8";
+        return Err(Error::of_block(message.to_owned()));
+    }
     let source = Source { attributes: &found.attributes, info: "", text };
     let mut figure = Figure::new(source, context)?;
     if found.is_element() {
@@ -95,6 +99,10 @@ fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, 
     }
     if figure.options.get("load").is_none() && !figure.autoplays && !page.has_load_default {
         figure.options.set("load", "click");
+    }
+    // Links to the block lead to the figure.
+    if let Some((name, id)) = found.attributes.iter().find(|it| it.0 == "id") {
+        figure.options.set(name, id);
     }
     let src = figure.options.get("src").filter(|it| is_file(it)).unwrap_or(&figure.src);
     let element = format!("{}{}</raft-playground>", figure.start_tag(src), figure.picture);

@@ -2,16 +2,21 @@
 //!
 //! `BLOCKS` in `web/embed.js` matches the same code blocks.
 
+use encoding_rs::{Encoding, UTF_8};
 use html5gum::{DefaultEmitter, StartTag, State, Token, Tokenizer, naive_next_state};
 use picture::internal::FIGURE_CLASS;
 use std::ops::Range;
 
 const ELEMENT: &str = "raft-playground";
+/// The classes of line numbers inside a block, as Pygments and Chroma write them.
+const LINE_NUMBERS: [&str; 3] = ["linenos", "lineno", "ln"];
 
 /// The parts of a page that rendering needs. Positions are byte offsets.
 #[derive(Debug, Default)]
 pub(crate) struct Page {
     pub(crate) language: String,
+    /// The label of the declared encoding.
+    charset: Option<String>,
     /// The `src` of the script `embed.js`; empty if an inline script names it.
     pub(crate) script: Option<String>,
     /// True if that script sets `data-load`.
@@ -96,10 +101,24 @@ struct Scanner {
     open: Option<Found>,
     svg_depth: usize,
     is_in_script: bool,
+    is_in_line_number: bool,
 }
 
-/// Reads a page.
+/// Reads a page, in UTF-8 or in the encoding that it declares.
 pub(crate) fn scan(html: &[u8]) -> Page {
+    let mut page = scan_bytes(html);
+    let encoding = page.charset.as_ref().and_then(|it| Encoding::for_label(it.as_bytes()));
+    if let Some(encoding) = encoding.filter(|it| *it != UTF_8 && it.is_ascii_compatible()) {
+        // The offsets are those of the original bytes.
+        let decoded = scan_bytes(encoding.decode(html).0.as_bytes());
+        for (found, decoded) in page.embeds.iter_mut().zip(decoded.embeds) {
+            (found.text, found.attributes) = (decoded.text, decoded.attributes);
+        }
+    }
+    page
+}
+
+fn scan_bytes(html: &[u8]) -> Page {
     let mut tokenizer = Tokenizer::new_with_emitter(html, DefaultEmitter::<usize>::new_with_span());
     let mut scanner = Scanner::default();
     while let Some(Ok(token)) = tokenizer.next() {
@@ -131,6 +150,11 @@ impl Scanner {
         if tag.name == "html" {
             self.page.language = tag.get("lang").unwrap_or_default().to_owned();
         }
+        if tag.name == "meta" && self.page.charset.is_none() {
+            let content = tag.get("content").and_then(|it| Some(it.split_once("charset=")?.1));
+            self.page.charset = tag.get("charset").or(content).map(str::to_owned);
+        }
+        self.is_in_line_number |= tag.name == "span" && tag.has_class(&LINE_NUMBERS);
         let is_player = |src: &&str| src.split(['?', '#']).next().is_some_and(is_embed_js);
         if let Some(src) = tag.get("src").filter(|_| self.is_in_script).filter(is_player) {
             self.page.script = Some(src.to_owned());
@@ -162,7 +186,7 @@ impl Scanner {
     }
 
     fn end(&mut self, name: &str, span: Range<usize>) {
-        self.is_in_script = false;
+        (self.is_in_script, self.is_in_line_number) = (false, false);
         if name == "head" {
             self.page.head_end.get_or_insert(span.start);
         }
@@ -182,6 +206,7 @@ impl Scanner {
 
     fn text(&mut self, bytes: &[u8]) {
         match &mut self.open {
+            Some(_) if self.is_in_line_number => {}
             Some(found) if found.is_collecting && self.svg_depth == 0 => found.text += &text(bytes),
             // mdBook's preprocessor writes a script that adds the player's.
             None if self.is_in_script && text(bytes).contains("embed.js` }") => {

@@ -133,8 +133,10 @@ fn the_picture_has_the_note_and_the_violation_that_the_player_shows() {
     let is_drawn = |html: String| html.contains(">Look here.</text>");
     assert_eq!([noted("panels=cluster,lesson"), noted("")].map(is_drawn), [true, false]);
     let rule = scenario::corpus::run_without(raft::Rule::KeepsVote).expect("a scenario");
-    let html =
-        render(&format!("<pre class=raft start=631185us>{}</pre>", rule.replace('<', "&lt;")), None);
+    let html = render(
+        &format!("<pre class=raft start=631185us>{}</pre>", rule.replace('<', "&lt;")),
+        None,
+    );
     assert!(html.contains("&#10007; "), "{html}");
 }
 
@@ -156,9 +158,39 @@ fn each_error_has_its_file_and_line() {
             "<raft-playground src='../my run.raft'></raft-playground>",
             "site/a/my run.raft:2:6: expected",
         ),
+        ("<raft-playground height=-3></raft-playground>", "expected pixels"),
+        ("<pre class=raft># embed: panels=cluster, logs</pre>", "remove the space"),
+        ("<pre class=raft># embed: moving start=2s end=1s</pre>", "such as end=4s"),
         ("<raft-playground />", "expected an end tag"),
     ] {
         let found = errors(html);
         assert!(found.contains(expected), "{html}: {found}");
     }
+}
+
+#[test]
+fn a_block_keeps_its_id_and_loses_its_line_numbers() {
+    let numbered = (1..).zip(SCENARIO.lines());
+    let numbered: String =
+        numbered.map(|(n, line)| format!("<span class=linenos>{n}</span>{line}\n")).collect();
+    let html =
+        render(&format!("<div class=highlight-raft id=one><pre>{numbered}</pre></div>"), None);
+    assert!(html.contains(" id=\"one\""));
+    assert_eq!(
+        html.replace(" id=\"one\"", ""),
+        render(&format!("<pre class=raft>{SCENARIO}</pre>"), None)
+    );
+}
+
+#[test]
+fn a_page_in_another_encoding_gives_the_same_figure_or_an_error() {
+    let page = |head: &str, title: &[u8]| {
+        let html =
+            [head.as_bytes(), b"<pre class=raft>raft-scenario 1\ntitle ", title, b" &#233;</pre>"];
+        render_with(&html.concat(), None, b"").map(|it| it[head.len()..].to_vec())
+    };
+    let korean = "<meta http-equiv=content-type content='text/html; charset=EUC-KR'>";
+    assert!(page("<meta charset=iso-8859-1>", b"D\xe9j\xe0") == page("", "Déjà".as_bytes()));
+    assert!(page(korean, b"\xc7\xd1") == page("", "한".as_bytes()));
+    assert!(page("", b"D\xe9j\xe0").is_err_and(|it| it[0].contains("<meta charset>")));
 }

@@ -81,7 +81,7 @@ fn a_picture_may_play_from_the_start_to_the_end() {
         played("```raft src=lesson/cut-off-leader start=860ms end=1.2s moving\n```\n").unwrap();
     assert!(text.contains("<animateMotion ") && !text.contains(" moving"), "{text}");
     let why = played("```raft src=lesson/cut-off-leader start=1.1s moving\n```\n").unwrap_err();
-    assert!(why[0].contains("expected an end after 1.1s, such as end=2s"), "{why:?}");
+    assert!(why[0].contains("expected an end after 1.1s, such as end=3s"), "{why:?}");
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub use png::png;
 /// Items for our own crates, which can change at any time.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::responsive::{FIGURE_CLASS, drawable, responsive};
+    pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
 }
 
 use pen::Pen;

@@ -22,6 +22,8 @@ const BREAKPOINT: u32 = 560;
 const TITLE_LINE: f64 = 20.0;
 /// The height of the last row, which has the time and room for a Play button.
 const FOOTER: f64 = 48.0;
+/// The width of that button and the time.
+const FOOTER_RESERVE: f64 = 200.0;
 
 /// The panels that a picture can draw, with the last event where the player shows it.
 #[must_use]
@@ -38,16 +40,25 @@ pub fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
     drawn
 }
 
-/// Draws the moment that an embedded store shows, as a link to `href` if one is given. With a `height`, the drawing
-/// shrinks to fit it.
+/// The options of a figure's picture.
+#[derive(Clone, Copy, Debug)]
+pub struct Responsive<'a> {
+    /// The stage, if it replaces the cluster.
+    pub stage: Option<Plan>,
+    /// The colours; `System` follows the page.
+    pub theme: Theme,
+    /// The URL to which the picture links.
+    pub href: Option<&'a str>,
+    /// A fixed height, at which the drawing is cut off like the player.
+    pub height: Option<u32>,
+    /// An animated SVG, which is shown in place of both layouts.
+    pub animation: Option<&'a str>,
+}
+
+/// Draws the moment that an embedded store shows.
 #[must_use]
-pub fn responsive(
-    store: &Store,
-    stage: Option<Plan>,
-    theme: Theme,
-    href: Option<&str>,
-    height: Option<u32>,
-) -> String {
+pub fn responsive(store: &Store, options: Responsive) -> String {
+    let Responsive { stage, theme, href, height, animation } = options;
     let (frame, palette) = (Frame::of(store), Palette::of(theme));
     let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let [(wide, wide_height), (narrow, narrow_height)] =
@@ -55,11 +66,14 @@ pub fn responsive(
     let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
     let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
     let description = escaped(&in_words(&frame));
-    let drawing = palette.painted(&format!(
-        "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
-         <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
-        palette.panel, palette.line,
-    ));
+    let still = || {
+        palette.painted(&format!(
+            "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
+             <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
+            palette.panel, palette.line,
+        ))
+    };
+    let drawing = animation.map_or_else(still, fitted);
     // The routers of VitePress and MkDocs Material fail on an SVG link, and leave an HTML link with a target alone.
     let (role, content) = match href.map(escaped) {
         Some(href) => (
@@ -87,7 +101,8 @@ pub fn responsive(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
          height=\"{wide_height}\" role=\"{role}\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">\
          <title>{title}</title><desc>{description}</desc><style>\
-         :where(raft-playground,.raft-picture-of):has(>.{FIGURE_CLASS}):not([hidden]){{display:block;margin:1em 0;container:raft/inline-size}}\
+         :where(raft-playground,.raft-picture-of):has(>.{FIGURE_CLASS}):not([hidden]){{display:block;margin:1em 0;container:raft/inline-size;\
+         contain-intrinsic-width:min({WIDE}px,80vw);min-width:0;max-width:100%}}\
          svg.{size}{{display:block;height:{wide_height}px!important;border-radius:8px;break-inside:avoid;\
          font-style:normal;font-weight:400;letter-spacing:normal;direction:ltr}}\
          .{FIGURE_CLASS} a{{display:block;height:100%;outline-offset:-2px}}\
@@ -95,6 +110,13 @@ pub fn responsive(
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
         frame.language.code(),
     )
+}
+
+/// An SVG document as a child that fills its parent's width.
+fn fitted(svg: &str) -> String {
+    let (before, rest) = svg.split_once(" width=").unwrap_or((svg, ""));
+    let after = rest.split_once(" role=").map_or("", |it| it.1);
+    format!("{before} preserveAspectRatio=\"xMidYMin\" role={}", after.trim_end())
 }
 
 fn title(frame: &Frame) -> &str {
@@ -133,14 +155,20 @@ fn layout(
     let top = pen.height() - TITLE_LINE + spare / 2.0;
     let height = (top + body.height() + spare / 2.0 + FOOTER).ceil();
     pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.into_text()));
+    let settings = match &lines(&frame.header.raft, width - FOOTER_RESERVE, 12.0)[..] {
+        [first, _, ..] => format!("{first} …"),
+        _ => frame.header.raft.clone(),
+    };
     let fill = if frame.header.is_standard { palette.muted } else { palette.warning };
     let (x, y) = ((width - Picture::MARGIN).px(), (height - 20.0).px());
     pen.element(
         "text",
         &format!("x=\"{x}\" y=\"{y}\" text-anchor=\"end\" fill=\"{fill}\""),
-        &format!("{} · {}", frame.header.raft, Motion::of(store).clock),
+        &format!("{settings} · {}", Motion::of(store).clock),
     );
-    let view = format!("viewBox=\"0 0 {width} {height}\" preserveAspectRatio=\"xMidYMin\"");
+    let view = format!(
+        "viewBox=\"0 0 {width} {height}\" height=\"{height}\" preserveAspectRatio=\"xMidYMin\""
+    );
     (format!("<svg {view}>{}</svg>", pen.into_text()), height as u32)
 }
 
