@@ -1,147 +1,149 @@
-// Starts the page. Its own element names the files, whose names change with their contents. What
-// fails is said in the card that index.html holds ready; where not even this file runs, styles show
-// the card after some seconds.
+// Starts the page, and downloads its other parts when the program asks (`web/src/downloads.rs`). The files' names
+// change with their contents, so index.html lists them. A failure at the start is shown in the card that index.html
+// holds ready; where not even this file runs, styles show the card after some seconds.
+
+/**
+ * A language's `loader.json`, with the titles of the lessons.
+ * @typedef {object} Texts
+ * @property {string} opening
+ * @property {Record<string, string>} titles
+ * @property {Record<string, string>} [first] the headings of the empty lab, by their English text
+ * @property {Record<string, string>} [card]
+ * @property {string[]} [front] the text nodes of the prerendered first screen
+ */
+
 const root = document.documentElement;
-// As one file it is saved as it came.
-globalThis.pageAsBuilt = `<!doctype html>\n${root.outerHTML.replace(/ data-(waits|theme|pressed)="\w*"/g, '')}`;
+const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
+// The export to a single file needs the page as it came.
+const pageAsBuilt = `<!doctype html>\n${root.outerHTML.replace(/ data-(waits|theme|pressed)="\w*"/g, '')}`;
 root.dataset.loader = 'runs';
-// Saved so, it opens with the run that it was saved with.
+// Such a file opens with the run that it was saved with.
 const { run } = root.dataset;
 if (run && location.hash.length < 2 && !history.state) location.replace(`#${run}`);
-// Within another page it is not the page that shows first.
-if (new URLSearchParams(location.search).has('embed')) root.dataset.embed = '';
+const query = new URLSearchParams(location.search);
+const isFramed = window.parent !== window;
+if (query.has('embed')) root.dataset.embed = '';
+// A host's own policy may have blocked the inline script, which sets this too.
+if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || isFramed) root.dataset.waits = '';
 
-/** The `loader.json` of each language, by its code; the build writes them here. */
-const TEXTS = {};
-/** The language that the program will choose, of those that it speaks. */
-function language() {
+const url = (/** @type {string} */ file) => new URL(file, document.baseURI).href;
+
+/** The files of a download. A program in one piece has none. @param {string} name */
+const filesOf = (name) => Array.from(document.querySelectorAll(`meta[data-download~="${name}"]`), (it) => url(it.getAttribute('content') ?? ''));
+
+/** The running or finished request for each file. @type {Map<string, Promise<WebAssembly.Module | string>>} */
+const requests = new Map();
+/** The contents of each complete download. @type {Map<string, (WebAssembly.Module | string)[]>} */
+const complete = new Map();
+
+/** Fetches a part of the program or a text. The error has `isOutdated` if the host has another build. @param {string} file */
+async function fetchFile(file) {
+  const response = await fetch(file);
+  const type = response.headers.get('content-type') ?? '';
+  // A single-page application answers every path with its page.
+  const isOutdated = [403, 404, 410].includes(response.status) || response.ok && type.includes('html');
+  if (isOutdated || !response.ok) throw Object.assign(new Error(`${file}: HTTP ${response.status}, ${type}`), { isOutdated });
+  if (type === 'application/wasm') return WebAssembly.compileStreaming(response);
+  return file.endsWith('.wasm') ? WebAssembly.compile(await response.arrayBuffer()) : response.text();
+}
+
+/** Downloads the files of this name. Each arrives once; after a failure, the next call tries it again. @param {string} name */
+async function download(name) {
+  const contents = await Promise.all(filesOf(name).map((file) => {
+    const request = requests.get(file) ?? fetchFile(file);
+    requests.set(file, request);
+    request.catch(() => requests.delete(file));
+    return request;
+  }));
+  complete.set(name, contents);
+  if (name in LANGUAGES) keepOffline(name);
+  return contents;
+}
+
+/** Asks the service worker to keep a language, which it does not do for readers of the others. @param {string} code */
+function keepOffline(code) {
+  const keep = [...filesOf(code), ...filesOf(`${code}-loader`)];
+  if (!run && !isFramed && keep.length) navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage({ keep }));
+}
+
+/** The exercises have files of their own, which a single file lacks. */
+async function loadOwn() {
+  if (js.startsWith('data:')) throw new Error('one file');
+  return (await import(url('own.js'))).start();
+}
+
+/** The languages; the build writes them here, with the texts of English. @type {Record<string, Texts | null>} */
+const LANGUAGES = {};
+
+/** The language that the program will choose. */
+function chooseLanguage() {
   let chosen;
   try {
-    chosen = 'embed' in root.dataset ? new URLSearchParams(location.search).get('lang') : localStorage.getItem('raft-playground.language');
-  } catch { /* What is forbidden was not chosen here. */ }
-  const short = [chosen, ...navigator.languages].map((code) => (code || '').slice(0, 2).toLowerCase());
-  return short.find((code) => Object.hasOwn(TEXTS, code)) ?? 'en';
+    chosen = query.has('embed') ? query.get('lang') : localStorage.getItem('raft-playground.language');
+  } catch { /* Without storage, nothing was chosen. */ }
+  const codes = [chosen, ...navigator.languages].map((code) => (code || '').slice(0, 2).toLowerCase());
+  return codes.find((code) => Object.hasOwn(LANGUAGES, code)) ?? 'en';
 }
-// A host whose own policy forbids the page's first script has not been asked what the address names.
-if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || window.parent !== window) root.dataset.waits = '';
-const spoken = language();
-const words = TEXTS[spoken];
-if (words.front) {
-  for (const one of document.querySelectorAll('.panel-head h2, .wait')) {
-    const text = one.lastChild;
-    text.data = words.first[text.data] ?? text.data;
+
+/** Translates what is shown until the program starts. @param {Texts} texts */
+function translate({ first = {}, front = [], titles, opening }) {
+  for (const heading of document.querySelectorAll('.panel-head h2, .wait')) {
+    const text = /** @type {Text} */ (heading.lastChild);
+    text.data = first[text.data] ?? text.data;
   }
-  const texts = document.createTreeWalker(document.querySelector('.is-painted'), NodeFilter.SHOW_TEXT);
-  for (const said of words.front) texts.nextNode().data = said;
+  const nodes = document.createTreeWalker(find('.is-painted'), NodeFilter.SHOW_TEXT);
+  for (const text of front) /** @type {Text} */ (nodes.nextNode()).data = text;
+  if (!('waits' in root.dataset)) return;
+  const [, lesson = ''] = /^#lesson\/([\w-]+)/.exec(location.hash) ?? [];
+  /** @type {Text} */ (find('.wait').lastChild).data = Object.hasOwn(titles, lesson) ? `${titles[lesson]}…` : opening;
 }
 
-/** The title of each lesson by language; the build writes them here. */
-const TITLES = {};
-// Whoever comes for a lesson reads its title meanwhile.
-if ('waits' in root.dataset) {
-  const [, name] = /^#lesson\/([\w-]+)/.exec(location.hash) ?? [];
-  const title = TITLES[name]?.[spoken] ?? TITLES[name]?.en;
-  document.querySelector('.wait').lastChild.data = title ? `${title}…` : words.opening;
-}
-
-const files = document.querySelector('script[data-wasm]').dataset;
-const { js, wasm, rest } = files;
-const address = (file) => new URL(file, document.baseURI).href;
-
-// The program is in two parts, and the first seconds need the first one alone. What needs the other
-// before it has arrived waits for it here.
-let arrived;
-const load = async () => { arrived = globalThis.rest ?? await compiled(rest); };
-/** A part of the program, also from a host that names another type for it, which no stream takes. */
-async function compiled(file) {
-  const answer = await fetch(address(file));
-  if (answer.headers.get('content-type') === 'application/wasm') return WebAssembly.compileStreaming(answer);
-  return WebAssembly.compile(await answer.arrayBuffer());
-}
-globalThis.loadTheRest = () => {
-  if (!rest || globalThis.rest) return;
-  globalThis.rest = arrived ?? new WebAssembly.Module(bytesOf(address(rest)));
-  new WebAssembly.Instance(globalThis.rest, { '': globalThis.program });
-};
-/** A connection that broke is tried again, less and less often. */
-function complete(loading, pause = 2_000) {
-  loading.then(globalThis.loadTheRest, () => setTimeout(() => complete(load(), 2 * pause), pause));
-}
-// The texts of each language but English are a file of their own. Who reads them gets them with the
-// program, and others when it runs. The program asks for them before it speaks; false if they cannot be had.
-const texts = {};
-async function fetchTexts(code) {
-  texts[code] = await compiled(files[code]);
-}
-globalThis.loadTexts = (code) => {
-  if (!files[code] || texts[code] === 'there') return true;
-  try {
-    texts[code] ??= new WebAssembly.Module(bytesOf(address(files[code])));
-    new WebAssembly.Instance(texts[code], { '': globalThis.program });
-  } catch {
-    return false;
-  }
-  texts[code] = 'there';
-  return true;
-};
-// The exercises have files of their own, which a page in one file lacks.
-globalThis.loadOwn = async () => {
-  if (js.startsWith('data:')) throw new Error('one file');
-  return (await import(address('own.js'))).start();
-};
-function bytesOf(url) {
-  const request = new XMLHttpRequest();
-  request.open('GET', url, false);
-  request.overrideMimeType('text/plain; charset=x-user-defined');
-  request.send();
-  return Uint8Array.from(request.response, (letter) => letter.charCodeAt(0));
-}
-
-function fail(error) {
-  const card = document.querySelector('.card');
-  // The page had started: what stands there is its own.
+/** Shows why the page did not start. @param {unknown} error @param {Texts} [texts] */
+function fail(error, texts) {
+  const card = find('.card');
+  // The page has started, and the card is gone.
   if (!card) throw error;
-  const put = (what, text) => {
-    card.querySelector(`[data-text=${what}]`).textContent = text;
-  };
-  if (words.card) {
-    for (const [what, text] of Object.entries(words.card)) put(what, text);
-    card.lang = spoken;
-  }
-  put('error', String(error));
-  card.querySelector('details').hidden = false;
+  for (const [name, text] of Object.entries({ ...texts?.card, error: String(error) })) find(`.card [data-text=${name}]`).textContent = text;
+  if (texts?.card) card.lang = language;
+  find('.card details').hidden = false;
   const [again, tab] = card.querySelectorAll('a');
   again.href = tab.href = location.href;
   again.onclick = () => location.reload();
-  tab.hidden = window.parent === window;
+  tab.hidden = !isFramed;
   root.dataset.loader = 'failed';
   // The page around it may have a picture to show instead.
-  if (window.parent !== window) window.parent.postMessage({ raftPlayground: 1, failed: true }, '*');
+  if (isFramed) window.parent.postMessage({ raftPlayground: 1, failed: true }, '*');
 }
 
+/** The download that the address needs beside the first, if any. `view/src/route.rs` decides; this only saves a round trip. */
+function firstDownload() {
+  if (/^#own\b/.test(location.hash)) return 'exercises';
+  const isFront = !isFramed && !query.has('embed') && /^#start\b/.test(location.hash);
+  return 'waits' in root.dataset && !isFront ? 'player' : undefined;
+}
+
+const { js = '', wasm = '' } = find('script[data-wasm]').dataset;
+const language = chooseLanguage();
+Object.assign(globalThis, { pageAsBuilt, loadOwn, download, downloaded: (/** @type {string} */ name) => complete.get(name) });
+// Without its texts, the page is in English.
+const texts = download(`${language}-loader`)
+  .then(([json]) => /** @type {Texts} */ (LANGUAGES[language] ?? JSON.parse(String(json))))
+  .catch(() => /** @type {Texts} */ (LANGUAGES.en));
+
 try {
-  const { default: start } = await import(address(js));
-  const [painted] = document.querySelector('.is-painted').getAnimations({ subtree: true });
-  // The program goes on from the moment that is shown.
-  painted?.ready.then(() => { root.dataset.since = painted.startTime; }, () => {});
-  // Who comes for another run needs more than the first seconds of this one.
-  const whole = rest && 'waits' in root.dataset && load();
-  const program = fetch(address(wasm));
-  // Without them the page speaks English.
-  if (files[spoken]) await fetchTexts(spoken).catch(() => {});
-  if (whole) await whole.catch(() => {});
+  const [painted] = find('.is-painted').getAnimations({ subtree: true });
+  // The program continues from the moment that is shown.
+  painted?.ready.then(() => { root.dataset.since = String(painted.startTime); }, () => {});
+  const screen = firstDownload();
+  const [{ default: start }, program] = await Promise.all([
+    import(url(js)), fetchFile(url(wasm)), screen && download(screen), download(language).catch(() => {}), texts.then(translate),
+  ]);
   await start({ module_or_path: program });
   const { pressed } = root.dataset;
-  if (pressed) document.querySelectorAll('.front button')[pressed]?.click();
-  if (rest) complete(whole || load());
-  // An embed has no language menu, and loads other texts on demand.
-  for (const code of 'embed' in root.dataset ? [] : Object.keys(TEXTS)) {
-    if (files[code] && code !== spoken) fetchTexts(code).then(() => globalThis.loadTexts(code), () => {});
-  }
-  // Without a network next time. Where it is forbidden, or the host is no safe one, there is none.
+  if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
   // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so it needs an opt-in.
-  const worker = location.protocol === 'https:' ? 'worker.js' : globalThis.offlineWorker;
-  if (worker && window.parent === window && !run) navigator.serviceWorker?.register(address(worker)).catch(() => {});
+  const worker = location.protocol === 'https:' ? 'worker.js' : Reflect.get(globalThis, 'offlineWorker');
+  if (worker && !isFramed && !run) navigator.serviceWorker?.register(url(worker)).catch(() => {});
 } catch (error) {
-  fail(error);
+  fail(error, await texts);
 }

@@ -11,14 +11,20 @@ function beat() {
   postMessage('beat');
 }
 
-addEventListener('message', async ({ data: { js, module, rest, task, engine } }) => {
+// The task runs in a promise, where a trap would otherwise pass unnoticed.
+for (const name of ['error', 'unhandledrejection']) {
+  addEventListener(name, (event) => {
+    event.preventDefault();
+    postMessage('failed');
+  });
+}
+
+addEventListener('message', async ({ data: { js, module, parts, task, engine } }) => {
   try {
     const started = engine && import(engine.script).then(({ start }) => start(engine.module, beat));
     const [{ initSync }] = await Promise.all([import(js), started]);
-    const loadTheRest = () => rest && new WebAssembly.Instance(rest, { '': Reflect.get(globalThis, 'program') });
-    Object.assign(globalThis, { task, hasEngine: Boolean(engine), loadTheRest });
+    Object.assign(globalThis, { task, hasEngine: Boolean(engine), download: async () => parts });
     initSync({ module });
-    postMessage('done');
   } catch {
     postMessage('failed');
   }

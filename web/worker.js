@@ -21,7 +21,20 @@ const MAX_FAILURES = 3;
 
 addEventListener('install', (event) => event.waitUntil(IS_ENABLED ? keep() : skipWaiting()));
 addEventListener('activate', (event) => event.waitUntil(IS_ENABLED ? deleteCaches(CACHE) : uninstall()));
-addEventListener('message', ({ data }) => data === 'take over' && skipWaiting());
+addEventListener('message', (event) => {
+  if (event.data === 'take over') skipWaiting();
+  else if (IS_ENABLED) event.waitUntil(keepLanguage(event.data?.keep?.map(nameOf) ?? []));
+});
+
+/** The language of a file with translations. Those are kept only for their readers. */
+const languageOf = (name) => /_([a-z]{2})\.(txt|json)$/.exec(name)?.[1];
+
+async function keepLanguage(names) {
+  const cache = await caches.open(CACHE);
+  for (const name of names.filter((it) => it in FILES)) {
+    if (!await cache.match(new URL(name, scope))) await keepFile(cache, name).catch(() => {});
+  }
+}
 
 addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
@@ -37,26 +50,28 @@ function nameOf(url) {
   return path.startsWith(scope) ? path.slice(scope.length) || 'index.html' : undefined;
 }
 
+async function keepFile(cache, name) {
+  const answer = await fetch(new URL(name, scope), { cache: 'no-cache' });
+  const bytes = new Uint8Array(await answer.arrayBuffer());
+  if (!answer.ok || !matches(bytes, FILES[name])) {
+    throw Object.assign(new Error(`${name} is of another build`), { isMismatch: answer.status < 500 });
+  }
+  // As it was received, it might say that it came by another address: a page may not be that.
+  const headers = new Headers(answer.headers);
+  for (const header of ['content-encoding', 'content-length']) headers.delete(header);
+  await cache.put(name, new Response(bytes, { headers }));
+}
+
 async function keep() {
+  const kept = await Promise.all((await ourCaches()).map(async (name) => (await caches.open(name)).keys()));
+  const languages = [undefined, ...kept.flat().map(({ url }) => languageOf(url))];
   const cache = await caches.open(CACHE);
-  let isMismatch = false;
   try {
-    await Promise.all(Object.entries(FILES).map(async ([name, expected]) => {
-      const answer = await fetch(new URL(name, scope), { cache: 'no-cache' });
-      const bytes = new Uint8Array(await answer.arrayBuffer());
-      if (!answer.ok || !matches(bytes, expected)) {
-        isMismatch ||= answer.status < 500;
-        throw new Error(`${name} is of another build`);
-      }
-      // As it was received, it might say that it came by another address: a page may not be that.
-      const headers = new Headers(answer.headers);
-      for (const header of ['content-encoding', 'content-length']) headers.delete(header);
-      await cache.put(name, new Response(bytes, { headers }));
-    }));
+    await Promise.all(Object.keys(FILES).filter((name) => languages.includes(languageOf(name))).map((name) => keepFile(cache, name)));
   } catch (error) {
     // It is tried again with the next visit.
     await caches.delete(CACHE);
-    if (isMismatch) await countFailure();
+    if (error.isMismatch) await countFailure();
     throw error;
   }
 }

@@ -1,9 +1,7 @@
 //! The first screen: a [`View`] drawn with Yew, and the messages that go back.
 
-use crate::markup::html;
 use crate::ports;
 use crate::preferences::{colours, languages};
-use crate::rest;
 use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::shell::Shell;
 use scenario::{key, say};
@@ -57,7 +55,7 @@ impl Component for Front {
                 link.send_message(Heard::Told(msg));
             }
         };
-        let (language, theme) = (ports::language(), ports::theme());
+        let (language, theme) = (crate::downloads::language(), ports::theme());
         let kept = KEPT.take().map(|mut start| {
             start.update(Msg::Speak(language));
             start.update(Msg::Paint(theme));
@@ -75,7 +73,7 @@ impl Component for Front {
             start
         });
         start.open_address(&ports::address().1);
-        ports::wear(language, theme);
+        ports::apply_preferences(language, theme);
         Self { start, shell, hands_over: false }
     }
 
@@ -193,18 +191,14 @@ impl Front {
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         let (before, address) = (self.start.wears(), self.start.address());
-        self.start.update(if let Msg::Speak(it) = msg {
-            Msg::Speak(rest::usable(it))
-        } else {
-            msg
-        });
+        self.start.update(msg);
         if address != self.start.address() {
             ports::go_to(&self.start.address());
         }
         let (language, theme) = self.start.wears();
         if before != (language, theme) {
             ports::remember(language, theme);
-            ports::wear(language, theme);
+            ports::apply_preferences(language, theme);
         }
     }
 }

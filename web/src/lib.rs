@@ -10,17 +10,21 @@
 )]
 
 mod dispatch;
-mod finder;
+mod downloads;
+mod flight;
 mod front;
-mod logs;
-mod markup;
 mod own;
-pub mod page;
+mod page;
 mod panel;
 mod ports;
 mod preferences;
-mod rest;
+mod root;
 mod scene;
+mod screen;
 mod shell;
-mod whole;
+mod single_file;
+mod split;
+mod tools;
 mod workers;
+
+pub use root::run;

@@ -1,7 +1,6 @@
 //! The choice of language and colours, which every screen has in its header.
 
-use crate::markup::html;
-use crate::ports;
+use crate::{downloads, ports};
 use view::choice::Theme;
 use view::words::Language;
 use web_sys::HtmlSelectElement;
@@ -9,10 +8,18 @@ use yew::prelude::*;
 
 /// Every language that there is.
 pub(crate) fn languages(spoken: Language, label: &str, speak: &Callback<Language>) -> Html {
-    let onchange = speak.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>();
-        Language::from_code(&chosen.value()).unwrap_or_default()
-    });
+    let speak = speak.clone();
+    let onchange = move |event: Event| {
+        let select = event.target_unchecked_into::<HtmlSelectElement>();
+        let chosen = Language::from_code(&select.value()).unwrap_or_default();
+        // The list shows the current language until the chosen one has arrived.
+        select.set_value(spoken.code());
+        let speak = speak.clone();
+        downloads::with_language(chosen, move || {
+            select.set_value(chosen.code());
+            speak.emit(chosen);
+        });
+    };
     let option = |it: &Language| {
         let code = it.code();
         html! { <option value={code} lang={code} selected={*it == spoken}>{ it.name() }</option> }

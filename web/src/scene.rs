@@ -3,7 +3,6 @@
 //!
 //! Every place is a share of the picture, by classes and by percentages, so nothing here is measured.
 
-use crate::markup::html;
 use crate::panel::term_class;
 use raft::Index;
 use scenario::{key, say};
@@ -91,7 +90,6 @@ fn lane(view: &Scene, lane: Option<Lane>, [name, does]: [String; 2]) -> Html {
 }
 
 /// The indexes beside the logs. As answers they are for pointers: the same buttons stand in the text.
-#[inline(never)]
 fn indexes(rows: &[(Index, Option<usize>)], tell: &Callback<Press>) -> Html {
     let row = |&(index, answer): &(Index, Option<usize>)| match answer {
         Some(place) => {
@@ -103,7 +101,6 @@ fn indexes(rows: &[(Index, Option<usize>)], tell: &Callback<Press>) -> Html {
 }
 
 /// A list of members: a bar in the column of each, filled if it has the entry.
-#[inline(never)]
 fn members(list: &Members) -> Html {
     let bar = |(id, has_it): &(raft::NodeId, bool)| {
         html! { <b class={classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"))}>{ format!(" {id}") }</b> }

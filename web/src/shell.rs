@@ -1,7 +1,7 @@
 //! The parts that every screen needs: the route, the shared shapes, the keys and the animation frames.
 
 use crate::ports::{self, Listener};
-use crate::whole;
+use crate::single_file;
 use view::internal::{Location, Route};
 use view::shapes;
 use wasm_bindgen::JsCast;
@@ -18,7 +18,7 @@ pub(crate) fn route() -> Route {
         fragment: &ports::address().1,
         query: &ports::query(),
         is_framed: ports::is_embedded(),
-        has_run: whole::has_contents() || ports::has_kept(),
+        has_run: single_file::has_contents() || ports::has_kept(),
     })
 }
 

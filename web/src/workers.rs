@@ -1,6 +1,6 @@
 //! The pool of web workers in which searches and user servers run.
 
-use crate::{ports, rest};
+use crate::{downloads, ports};
 use gloo_timers::callback::Interval;
 use js_sys::{Object, Reflect};
 use std::cell::{Cell, RefCell};
@@ -83,11 +83,12 @@ impl Pool {
         thread.worker.set_onerror(Some(on_event.as_ref().unchecked_ref()));
         let watchdog = sandbox.as_ref().map(|it| Rc::clone(&thread).watch(it.longest_ms));
         thread.handlers.replace(Some((on_event, watchdog)));
-        let message = Object::new();
+        let (message, code) =
+            (Object::new(), if sandbox.is_some() { "exercises" } else { "tools" });
         for (name, value) in [
             ("js", ports::program().into()),
             ("module", wasm_bindgen::module()),
-            (rest::REST, rest::module()),
+            ("parts", downloads::downloaded(code).unwrap_or_default().into()),
             ("task", task),
             ("engine", sandbox.map(|it| it.engine).unwrap_or_default()),
         ] {
@@ -156,11 +157,30 @@ impl Thread {
 /// A function that carries out a task. It sends its news through the second argument, until that returns false.
 pub(crate) type Work = fn(JsValue, &dyn Fn(JsValue) -> bool);
 
-/// Carries out the task of this worker. False if this is not a worker.
-pub(crate) fn run(search: Work, user_server: Work) -> bool {
-    let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return false };
-    let get = |name: &str| Reflect::get(&scope, &name.into()).unwrap_or_default();
-    let work = if get("hasEngine").is_truthy() { user_server } else { search };
-    work(get("task"), &|news| scope.post_message(&news).is_ok());
-    true
+/// The inside of a worker.
+pub(crate) struct Scope(DedicatedWorkerGlobalScope);
+
+impl Scope {
+    /// The worker in which the program runs, if it does.
+    pub(crate) fn current() -> Option<Self> {
+        js_sys::global().dyn_into().ok().map(Self)
+    }
+
+    /// True if the task is about a user's server.
+    pub(crate) fn has_engine(&self) -> bool {
+        self.get("hasEngine").is_truthy()
+    }
+
+    /// Carries out the task, and tells the page that it has ended. Without `work` it has failed.
+    pub(crate) fn run(&self, work: Option<Work>) {
+        let send = |news: JsValue| self.0.post_message(&news).is_ok();
+        if let Some(work) = work {
+            work(self.get("task"), &send);
+        }
+        send(if work.is_some() { "done" } else { "failed" }.into());
+    }
+
+    fn get(&self, name: &str) -> JsValue {
+        Reflect::get(&self.0, &name.into()).unwrap_or_default()
+    }
 }

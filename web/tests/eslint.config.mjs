@@ -7,7 +7,7 @@ import js from '@eslint/js';
 /** Files that were there before the check. */
 const OLDER = [
   'crates/playground/package/*.js',
-  'web/{embed,loader,worker}.js',
+  'web/{embed,worker}.js',
   'web/gallery/**',
   'web/styles/{broken,cluster,compare,controls,drawer,embed,film,front,layout}.css',
   'web/styles/{learning,menu,narrow,own-log,painted,panels,start,timeline,tokens}.css',
@@ -50,11 +50,11 @@ export default [
     linterOptions: { reportUnusedDisableDirectives: 'error' },
   },
   {
-    files: ['web/{own,editor}/*.js', 'web/thread.js'],
+    files: ['web/{own,editor}/*.js', 'web/{loader,parts,thread}.js'],
     languageOptions: {
       globals: Object.fromEntries([
-        'HTMLElement', 'TextEncoder', 'WebAssembly',
-        'addEventListener', 'postMessage', 'queueMicrotask',
+        'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',
+        'addEventListener', 'history', 'localStorage', 'navigator', 'postMessage', 'queueMicrotask',
       ].map((name) => [name, 'readonly'])),
     },
   },

@@ -71,5 +71,7 @@ pub mod internal {
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::explain_named;
     pub use crate::format::parse::requirements;
+    #[cfg(feature = "fetched-texts")]
+    pub use crate::language::{install_language, is_installed};
     pub use crate::model::require::{HANDLERS, Requirement};
 }

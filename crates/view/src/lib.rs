@@ -12,14 +12,10 @@
 )]
 
 mod compat;
-mod exhaustive;
-pub mod finder;
-pub mod found;
 pub mod frame;
 pub mod geometry;
 mod host;
 mod page;
-mod paste;
 pub mod portable;
 mod route;
 mod saved;
@@ -27,6 +23,7 @@ pub mod stage;
 pub mod start;
 mod state;
 mod text;
+mod tools;
 mod update;
 
 pub use frame::keys;
@@ -36,8 +33,10 @@ pub use host::{events, queries};
 pub mod visit {
     pub use playback::Visit;
 }
-pub use state::{choice, console, embed, film, foreign, intent, learned, msg, store};
+pub use state::{choice, console, embed, foreign, intent, learned, msg, store};
 pub use text::decimal::decimal;
+pub use tools::find::{finder, found};
+pub use tools::share::film;
 /// Languages, and helpers for their texts.
 pub mod words {
     pub use crate::compat::Sheets;
@@ -51,13 +50,13 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::exhaustive::worker::{SearchProgress, SearchTask};
-    pub use crate::frame::answers::{Answers, EditorRow, EditorView};
-    pub use crate::frame::exhaustive::{Offer, SearchView, figure_8_title};
-    pub use crate::state::exhaustive::SearchMsg;
+    pub use crate::tools::exhaustive::state::SearchMsg;
+    pub use crate::tools::exhaustive::view::{Offer, SearchView, figure_8_title};
+    pub use crate::tools::exhaustive::worker::{SearchProgress, SearchTask};
+    pub use crate::tools::table::view::{Answers, EditorRow, EditorView};
     /// The answers of an exhaustive search, in words.
     pub mod exhaustive {
-        pub use crate::exhaustive::sentences::{
+        pub use crate::tools::exhaustive::sentences::{
             bounds, grouped, hints, is_writing, obstacle, rest, scope,
         };
     }
@@ -66,14 +65,17 @@ pub mod internal {
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::table::Table;
     pub use crate::geometry::chips::{Chip, chips};
-    pub use crate::page::{LogReport, Page, Sharing};
+    pub use crate::page::Page;
     pub use crate::route::{Location, Route};
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::telling::captioned;
-    pub use crate::state::editor::{Claim, Edit, PRESETS};
     pub use crate::state::embed::autoplays;
-    pub use crate::state::load::Load;
     pub use crate::state::store::Effect;
     pub use crate::text::file_name;
+    pub use crate::tools::handler::{ToolGroup, Toolbox};
+    pub use crate::tools::import::state::Load;
+    pub use crate::tools::import::view::LogReport;
+    pub use crate::tools::share::view::Sharing;
+    pub use crate::tools::table::state::{Claim, Edit, PRESETS};
     pub use trace::internal::{Limit, Note, Skipped, is_log};
 }

@@ -1,16 +1,17 @@
 //! Everything that the lab shows at one moment, as one value.
 
-use crate::frame::answers::{Answers, EditorView};
 use crate::frame::pending::Pending;
 use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
-use crate::frame::{Annex, Frame, Motion, seldom};
+use crate::frame::{Annex, Frame, Motion};
 use crate::stage::Telling;
-use crate::state::choice::Tool;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
-use crate::update::exhaustive::FIGURE_8;
-use playback::internal::{Claim, Diagnosis, checked, warnings};
+use crate::tools::exhaustive::state::FIGURE_8;
+use crate::tools::handler::Views;
+use crate::tools::import::view::LogReport;
+use crate::tools::share::view::Sharing;
+use crate::tools::table::view::{Answers, EditorView};
 use raft::NodeId;
 use sim::Note;
 use sim::internal::{self, Stamped};
@@ -67,35 +68,14 @@ pub struct Page {
     pub console: Vec<Stamped<Note>>,
 }
 
-/// The parts of the Share dialog that its released type lacks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Sharing {
-    /// True if the link opens in the lab; none if the stage cannot show the run.
-    pub in_lab: Option<bool>,
-    /// True if the scenario editor has changes that the link lacks.
-    pub has_draft: bool,
-    /// True if the link has notes that were written about another branch.
-    pub has_other_notes: bool,
-}
-
-/// The verdict on the cluster of an imported log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogReport {
-    /// The final state and the leaderless periods.
-    pub diagnosis: Diagnosis,
-    /// The warnings.
-    pub warnings: Vec<Claim>,
-    /// The sentence about the properties that were checked.
-    pub checked: String,
-}
-
 impl Page {
     /// Computes the page. `is_wide` is true if the window has room for two runs side by side.
     ///
     /// The store is borrowed mutably only to look at the other run; it does not change.
     #[must_use]
     pub fn of(store: &mut Store, is_wide: bool) -> Self {
-        let frame = Frame::of(store);
+        let mut tools = store.tool_views();
+        let frame = Frame::with_tools(store, &mut tools);
         // The drawer and a lesson share the place of the second run.
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
         let other = has_room.then(|| store.of_other(of_other)).flatten();
@@ -108,30 +88,21 @@ impl Page {
             other,
             other_table,
             other_pinned,
-            pending: store.play.is_manual().then(|| seldom(|| Rc::new(Pending::of(store)))),
+            pending: store.play.is_manual().then(|| Rc::new(Pending::of(store))),
             pinned: Pinned::of(store).map(Rc::new),
             table: Table::of(store, &frame.logs),
-            editor: store
-                .editor
-                .as_ref()
-                .and_then(|it| seldom(|| EditorView::of(store, it).map(Rc::new))),
             entry: store.entry,
-            asked: (store.asks_what_if() && !store.is_moving())
-                .then(|| seldom(|| Rc::new(Answers::of(store)))),
             asks_figure_8: store.embedded.is_none()
                 && store.play.lesson().is_some_and(|it| it.name == Some(FIGURE_8)),
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
             has_old_draft: !store.past.drafts.is_empty(),
             has_no_run: store.embed_error().is_some(),
-            sharing: Sharing {
-                in_lab: (frame.dialog.is_some() && store.fits_stage()).then(|| store.shares_lab()),
-                has_draft: store.drawer.draft.is_some(),
-                has_other_notes: frame.dialog.is_some()
-                    && seldom(|| store.play.shares_other_notes()),
-            },
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
-            log: log_report(store).map(Rc::new),
+            log: tools.log,
+            editor: tools.editor,
+            asked: tools.answers,
+            sharing: tools.sharing,
             is_violated: store.open_trace().is_some_and(|it| !it.broken().is_empty()),
             console: console(store),
             frame: Rc::new(frame),
@@ -140,18 +111,9 @@ impl Page {
 }
 
 fn of_other(store: &Store) -> (Rc<Frame>, (Table, Option<Rc<Pinned>>)) {
-    let frame = Frame::of(store);
+    let frame = Frame::with_tools(store, &mut Views::default());
     let table = Table::of(store, &frame.logs);
     (Rc::new(frame), (table, Pinned::of(store).map(Rc::new)))
-}
-
-fn log_report(store: &Store) -> Option<LogReport> {
-    let (trace, language) = (store.open_trace()?, store.language);
-    (store.drawer.tool == Some(Tool::Log) && 0 < trace.records()).then(|| LogReport {
-        diagnosis: Diagnosis::of(trace, language),
-        warnings: warnings(trace).map(|it| Claim::of(trace, it, language)).collect(),
-        checked: checked(trace, language),
-    })
 }
 
 fn console(store: &Store) -> Vec<Stamped<Note>> {

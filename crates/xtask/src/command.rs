@@ -24,10 +24,8 @@ pub(crate) enum Command {
     Screenshots,
     /// Puts the styles of the page into one file; Trunk asks for it.
     Styles,
-    /// Splits the program in two, and lists the files that the service worker keeps. Called by Trunk.
+    /// Splits the program, and lists the files that the service worker keeps. Called by Trunk.
     Offline,
-    /// Plays the first seconds, and lists what they do not need.
-    Later,
     /// Lists the imports that form a circle.
     Circles,
     /// Checks how doc comments start.
@@ -54,7 +52,6 @@ impl Command {
             "screenshots" => nothing_more("screenshots", &rest).map(|()| Command::Screenshots),
             "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
             "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
-            "later" => nothing_more("later", &rest).map(|()| Command::Later),
             "circles" => nothing_more("circles", &rest).map(|()| Command::Circles),
             "words" => nothing_more("words", &rest).map(|()| Command::Words),
             "serve" => port(&rest).map(|port| Command::Serve { port }),
@@ -65,7 +62,7 @@ impl Command {
             }
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
             found => Err(format!(
-                "expected help, setup, build, package, install, sites, screenshots, styles, offline, later, circles, words, serve, test or measure, found {found:?}"
+                "expected help, setup, build, package, install, sites, screenshots, styles, offline, circles, words, serve, test or measure, found {found:?}"
             )),
         }
     }
@@ -82,7 +79,6 @@ cargo xtask sites            builds and tests all example documentation sites
 cargo xtask screenshots      regenerates the screenshots in docs/
 cargo xtask styles           concatenates the stylesheets (called by Trunk)
 cargo xtask offline          splits the wasm and lists files (called by Trunk)
-cargo xtask later            lists the code that start-up does not need
 cargo xtask circles          checks files and folders for import cycles
 cargo xtask words            checks that doc comments start with a noun or verb
 cargo xtask serve            builds and serves the page, rebuilding on changes

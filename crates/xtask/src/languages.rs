@@ -23,25 +23,10 @@ pub(crate) fn read(code: &str, file: &str) -> Outcome<String> {
     fs::read_to_string(&path).map_err(|why| format!("{}: {why}", path.display()))
 }
 
-/// The texts of these files without their keys, as the program holds them.
-pub(crate) fn texts(code: &str, files: &[&str]) -> Outcome<String> {
-    joined(code, files, |_, text| text)
-}
-
-/// The ids of the rows, as the program holds them.
-pub(crate) fn row_ids() -> Outcome<String> {
+/// The texts of a language without their keys, one on each line, as the page fetches them.
+pub(crate) fn texts(code: &str) -> Outcome<String> {
     let files = ["scene.txt", "lab.txt", "exercise.txt"];
-    joined("en", &files, |key, _| key.split_once('.').map_or("", |(_, id)| id))
-}
-
-/// One part of each line `key: text`, followed by a line break.
-fn joined(
-    code: &str,
-    files: &[&str],
-    part: for<'a> fn(&'a str, &'a str) -> &'a str,
-) -> Outcome<String> {
     let all = files.iter().map(|file| read(code, file)).collect::<Outcome<String>>()?;
     let lines = all.lines().filter(|line| !line.starts_with('#'));
-    let lines = lines.filter_map(|line| line.split_once(": "));
-    Ok(lines.flat_map(|(key, text)| [part(key, text), "\n"]).collect())
+    Ok(lines.filter_map(|line| line.split_once(": ")).flat_map(|(_, text)| [text, "\n"]).collect())
 }

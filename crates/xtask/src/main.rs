@@ -15,12 +15,12 @@ mod notices;
 mod offline;
 mod package;
 mod page;
-mod parts;
 mod project;
 mod run;
 mod screenshots;
 mod serve;
 mod setup;
+mod split;
 mod styles;
 mod tell;
 mod test;
@@ -61,10 +61,10 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Package => package::build()?,
         Command::Styles => styles::write()?,
         Command::Offline => {
+            split::write()?;
             first::write()?;
             loader::write()?;
             minify::write()?;
-            parts::split()?;
             offline::write()?;
             // After the list of the service worker, which would load it for everybody.
             setup::quickjs::copy_to(&offline::stage()?)?;
@@ -74,7 +74,6 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Install => package::install()?,
         Command::Sites => test::sites()?,
         Command::Screenshots => screenshots::write()?,
-        Command::Later => parts::list()?,
         Command::Circles => circles::check()?,
         Command::Words => words::check()?,
         Command::Serve { port } => serve::serve(port)?,

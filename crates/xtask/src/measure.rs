@@ -23,7 +23,8 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    pub(crate) const ALL: &[Part] = &[Part::Sizes, Part::Page, Part::Embeds, Part::Benches, Part::Peers];
+    pub(crate) const ALL: &[Part] =
+        &[Part::Sizes, Part::Page, Part::Embeds, Part::Benches, Part::Peers];
 
     pub(crate) fn name(self) -> &'static str {
         match self {

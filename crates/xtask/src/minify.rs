@@ -63,6 +63,12 @@ pub(crate) fn script(text: &str) -> Outcome<String> {
     minified(text, "js", &[])
 }
 
+/// Returns a module together with the modules that it imports.
+pub(crate) fn bundle(file: &std::path::Path) -> Outcome<String> {
+    let mut esbuild = run::program(setup::editor::packages()?.join(".bin/esbuild"));
+    run::answer(esbuild.arg(file).args(["--bundle", "--format=esm", "--minify"]))
+}
+
 /// Minifies a stylesheet.
 pub(crate) fn styles(text: &str) -> Outcome<String> {
     minified(text, "css", &[])

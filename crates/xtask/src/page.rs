@@ -1,6 +1,6 @@
 //! Building the page with Trunk.
 
-use crate::{Outcome, offline, project, run, setup};
+use crate::{Outcome, offline, project, run, setup, split};
 use std::env;
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -8,7 +8,7 @@ use std::path::PathBuf;
 /// The effort for a small page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Size {
-    /// The size for publication, by `wasm-opt`.
+    /// The size for publication: split into downloads, each optimized by `wasm-opt`.
     Smallest,
     /// The size that comes soonest: `wasm-opt` takes longer than all else in a later build.
     Any,
@@ -33,18 +33,16 @@ pub(crate) fn build_engine() -> Outcome {
 pub(crate) struct Builder {
     trunk: PathBuf,
     path: OsString,
-    size: Size,
+    /// The folder with the real `wasm-opt`, if the program is split and optimized.
+    wasm_opt: Option<PathBuf>,
 }
 
 impl Builder {
     pub(crate) fn new(size: Size) -> Outcome<Builder> {
         setup::wasm_target()?;
         let trunk = setup::trunk()?;
-        let mut folders = vec![setup::wasm_bindgen()?];
-        folders.push(match size {
-            Size::Smallest => setup::wasm_opt()?,
-            Size::Any => setup::stand_in::folder()?,
-        });
+        let wasm_opt = (size == Size::Smallest).then(setup::wasm_opt).transpose()?;
+        let mut folders = vec![setup::wasm_bindgen()?, setup::stand_in::folder()?];
         let inherited = env::var_os("PATH").unwrap_or_default();
         let inherited: Vec<PathBuf> = env::split_paths(&inherited).collect();
         // Programs from PATH are found there again. Before the others, their folder could hide one
@@ -52,7 +50,7 @@ impl Builder {
         folders.retain(|folder| !inherited.contains(folder));
         folders.extend(inherited);
         let path = env::join_paths(folders).map_err(|why| format!("PATH: {why}"))?;
-        Ok(Builder { trunk: trunk.join("trunk"), path, size })
+        Ok(Builder { trunk: trunk.join("trunk"), path, wasm_opt })
     }
 
     /// Builds the page into `dist/`.
@@ -67,9 +65,10 @@ impl Builder {
             // Trunk reads this as a yes or no and stops at any other value, such as the usual 1.
             trunk.env("NO_COLOR", "true");
         }
-        if self.size == Size::Any {
-            trunk.env(offline::WORKED_ON, "1");
-        }
+        match &self.wasm_opt {
+            Some(folder) => trunk.args(["--features", "split"]).env(split::WASM_OPT, folder),
+            None => trunk.env(offline::WORKED_ON, "1"),
+        };
         run::succeed(&mut trunk)
     }
 }

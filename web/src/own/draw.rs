@@ -1,7 +1,6 @@
 //! An exercise: sentence, stage, code, and the evidence below it.
 
 use super::kept;
-use crate::markup::html;
 use crate::ports;
 use crate::scene::scene;
 use scenario::say;

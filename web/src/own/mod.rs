@@ -6,5 +6,52 @@ mod kept;
 mod screen;
 mod threads;
 
-pub(crate) use screen::{Own, Props};
 pub(crate) use threads::work;
+
+use crate::screen::{OpenScreen, Screen};
+use crate::{downloads, page, ports};
+use playback::Playback;
+use screen::{Own, Props};
+use view::foreign::Foreign;
+use view::internal::{Route, Toolbox};
+use view::store::Store;
+use web_sys::Element;
+use yew::{AppHandle, Callback, Renderer};
+
+/// Draws the exercise that the address names.
+pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn Screen> {
+    let lab = replace.reform(|run: Box<(Playback, Foreign)>| -> OpenScreen {
+        let store = store_for_lab(run.0, run.1);
+        Box::new(|element| page::open(element, Some(store)))
+    });
+    Box::new(Renderer::<Own>::with_root_and_props(element.clone(), Props { lab }).render())
+}
+
+/// The state in which the lab shows a run of the user's code.
+fn store_for_lab(play: Playback, code: Foreign) -> Box<Store> {
+    let (address, fragment) = ports::address();
+    let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
+    let play = kept.and_then(|visit| play.with_branches_of(&visit)).unwrap_or(play);
+    let (language, theme) = (downloads::language(), ports::theme());
+    let store = Store::foreign_with(&address, (play, code), language, theme, Toolbox::default());
+    let mut store = Box::new(store.with_learned(ports::learned()));
+    // Back returns to the code, unless the address has asked for the lab itself.
+    let words: Vec<String> =
+        scenario::unescaped(&fragment).split(';').skip(1).map(str::to_owned).collect();
+    store.show_words(&words);
+    if words.is_empty() {
+        ports::push_visit(&store.visit());
+    }
+    store
+}
+
+impl Screen for AppHandle<Own> {
+    /// Each address of an exercise opens anew.
+    fn follow(&self, _: Route) -> bool {
+        false
+    }
+
+    fn close(self: Box<Self>) {
+        self.destroy();
+    }
+}

@@ -3,7 +3,6 @@
 use super::editor::Contents;
 use super::threads::Engine;
 use super::{draw, kept};
-use crate::markup::html;
 use crate::ports::{self, Listener};
 use crate::preferences::{colours, languages};
 use crate::shell::Shell;
@@ -77,8 +76,8 @@ impl Component for Own {
                 keys.send_message(Heard::Told(Msg::Run));
             }
         };
-        let (language, theme) = (ports::language(), ports::theme());
-        ports::wear(language, theme);
+        let (language, theme) = (crate::downloads::language(), ports::theme());
+        ports::apply_preferences(language, theme);
         ports::document().set_title(&format!("{} · Raft Playground", say!(language, "own-rules")));
         Self {
             open: Err(key!("exercise.loading")),
@@ -121,11 +120,10 @@ impl Component for Own {
                 let ms = if ports::prefers_stillness() { 60_000.0 } else { elapsed };
                 return self.tell(ctx, Msg::Tick(ms));
             }
-            Heard::Wear(language, _) if language != crate::rest::usable(language) => {}
             Heard::Wear(language, theme) => {
                 (self.language, self.theme) = (language, theme);
                 ports::remember(language, theme);
-                ports::wear(language, theme);
+                ports::apply_preferences(language, theme);
             }
             Heard::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
         }

@@ -1,18 +1,16 @@
 //! The root: it owns the store, and passes slices of its page down.
 
-use super::events::{Heard, listeners};
+use super::downloads::Downloads;
+use super::events::{AppMsg, listeners};
 use super::host::{FromHost, Host};
 use super::motion::{Mover, Scene};
 use super::opening;
 use super::panes::{Pane, Sizes, Watch};
-use super::share::Drawn;
 use crate::dispatch::Dispatch;
-use crate::finder::Threads;
-use crate::logs::Follower;
-use crate::panel::{cluster, editor, note, scrubber};
+use crate::panel::{LOG_GRID, cluster, note, scrubber};
 use crate::ports::{self, Listener};
-use crate::rest;
 use crate::shell::Shell;
+use crate::tools::tool::Tools;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
 use view::choice::MenuOf;
@@ -25,7 +23,6 @@ use view::msg::Msg;
 use view::queries::{Asked, Question, State};
 use view::stage::Screen;
 use view::store::Store;
-use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -76,18 +73,12 @@ pub(crate) struct App {
     pub(super) watch: Option<Watch>,
     /// The page around this one, if it asked for a part of it.
     pub(super) host: Option<Host>,
-    /// The threads of a search.
-    pub(super) threads: Option<Threads>,
-    /// The thread of an exhaustive search.
-    pub(super) search: Option<crate::workers::Pool>,
-    /// Reads the log again while it grows.
-    pub(super) follower: Option<Follower>,
-    /// The moving picture that is to be shared.
-    pub(super) film: Drawn,
+    pub(super) tools: Tools,
+    pub(super) downloads: Downloads,
 }
 
 impl Component for App {
-    type Message = Heard;
+    type Message = AppMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -96,73 +87,81 @@ impl Component for App {
         let mut store =
             ctx.props().store.take().map_or_else(|| opening::store(is_embedded), |it| *it);
         let page = page_of(&mut store, is_embedded);
-        let host = page.frame.embed.as_ref().map(|_| Host::new(link.callback(Heard::Host)));
-        ports::dress(&page.frame);
+        ports::apply_frame(&page.frame);
         ports::keep_place(page.screen == Screen::Lab);
         let (listeners, on_key) = listeners(&link.callback(|heard| heard));
-        let (told, effect) = (link.clone(), store.initial_effect());
+        let told = link.clone();
         let mut app = Self {
             store,
             page,
-            dispatch: Dispatch::new(move |intent| told.send_message(Heard::Told(intent))),
-            back_to_code: link.callback(|_| Heard::BackToCode),
+            dispatch: Dispatch::new(move |intent| told.send_message(AppMsg::Intent(intent))),
+            back_to_code: link.callback(|_| AppMsg::BackToCode),
             sizes: Sizes::default(),
             mover: Mover::new(ctx.props().playground.clone()),
             second: None,
-            shell: Shell::new(link.callback(Heard::Frame), on_key),
+            shell: Shell::new(link.callback(AppMsg::Frame), on_key),
             is_embedded,
             digit: None,
             focus: None,
             follow: None,
             _listeners: listeners,
             watch: None,
-            host,
-            threads: None,
-            search: None,
-            follower: None,
-            film: Drawn::default(),
+            host: None,
+            tools: Tools::default(),
+            downloads: Downloads::default(),
         };
-        effect.into_iter().for_each(|effect| app.carry_out(ctx, effect, None));
+        app.refresh(ctx);
+        if !is_embedded {
+            app.prefetch_tools(ctx);
+        }
         app
     }
 
-    fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, heard: AppMsg) -> bool {
         match heard {
-            Heard::Told(intent) => self.tell(ctx, intent),
-            Heard::Frame(now) => {
+            AppMsg::Intent(intent) => self.handle(ctx, intent),
+            AppMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
-                self.store.needs_time() && self.tell(ctx, Msg::Tick(elapsed).into())
+                self.store.needs_time() && self.handle(ctx, Msg::Tick(elapsed).into())
             }
-            Heard::Measured(pane, size) => {
+            AppMsg::Measured(pane, size) => {
                 let before = self.sizes;
                 self.sizes.set(pane, size);
                 if let (Pane::Embed, Some(host)) = (pane, &mut self.host) {
                     host.grow((size.height * ports::unit()).ceil() + FRAME_PX);
                 }
                 let effects = self.store.dispatch(Intent::LogWidth(self.sizes.logs.width as u32));
-                effects.into_iter().for_each(|effect| self.carry_out(ctx, effect, None));
-                self.tell(ctx, Msg::Columns(self.sizes.columns()).into()) || before != self.sizes
+                effects.into_iter().for_each(|effect| self.perform(ctx, effect, None));
+                self.handle(ctx, Msg::Columns(self.sizes.columns()).into()) || before != self.sizes
             }
-            Heard::Key(event) => self.press_key(ctx, &event),
-            Heard::Focus(name, tries) => {
+            AppMsg::Key(event) => self.press_key(ctx, &event),
+            AppMsg::Focus(name, tries) => {
                 self.focus(ctx, name, tries);
                 false
             }
-            Heard::Host(FromHost::Met(port)) => {
+            AppMsg::Host(FromHost::Met(port)) => {
                 if let Some(host) = &mut self.host {
                     host.meet(port, &self.store, &self.page.frame);
                 }
                 false
             }
-            Heard::Host(FromHost::Asked(asked)) => self.answer(ctx, &asked),
-            Heard::ThreadDied => {
-                if let Some(threads) = &mut self.threads {
-                    threads.add();
-                }
-                false
+            AppMsg::Host(FromHost::Asked(asked)) => self.answer(ctx, &asked),
+            AppMsg::Downloaded(group, factory) => {
+                self.install(ctx, group, factory);
+                self.refresh(ctx);
+                true
             }
-            Heard::BackToCode => self.open_exercise(),
-            Heard::Follow => {
+            AppMsg::CancelDownload => {
+                self.cancel_download();
+                self.refresh(ctx)
+            }
+            AppMsg::Dropped(_) if self.page.frame.embed.is_some() => false,
+            AppMsg::Dropped(files) => {
+                self.downloads.dropped = files;
+                self.refresh(ctx)
+            }
+            AppMsg::BackToCode => self.open_exercise(),
+            AppMsg::Follow => {
                 self.follow = None;
                 if !self.is_embedded && !ports::replace_visit(&self.store.visit()) {
                     self.follow_in(ctx, AGAIN_MS);
@@ -175,7 +174,7 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first || self.watch.as_ref().is_none_or(|watch| !watch.is_whole()) {
             let link = ctx.link().clone();
-            let measured = move |pane, size| link.send_message(Heard::Measured(pane, size));
+            let measured = move |pane, size| link.send_message(AppMsg::Measured(pane, size));
             self.watch = Some(Watch::new(&ctx.props().playground, measured));
         }
         self.mover.redrawn();
@@ -203,9 +202,12 @@ impl Component for App {
 impl App {
     /// Passes a message to the store, and carries out its effects. True if the page must be redrawn; moving
     /// parts alone need no redraw.
-    pub(super) fn tell(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
+    pub(super) fn handle(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
+        if self.waits_for_language(&intent) {
+            return false;
+        }
         if intent == Intent::Screen(Screen::Lab) {
-            super::flight::take_off();
+            crate::flight::take_off();
         }
         // The focused control disappears with the selection: the focus goes back to the server.
         let closes = matches!(intent, Intent::Msg(Msg::Deselect | Msg::Menu(MenuOf::Nothing)));
@@ -218,28 +220,30 @@ impl App {
             // The field replaces the table, so it can have the focus only once it is drawn.
             let link = ctx.link().clone();
             self.focus = Some(Timeout::new(0, move || {
-                link.send_message(Heard::Focus(editor::GRID.to_owned(), FOCUS_TRIES))
+                link.send_message(AppMsg::Focus(LOG_GRID.to_owned(), FOCUS_TRIES))
             }));
         } else if matches!(intent, Intent::Edit(Edit::Open | Edit::OpenInitial)) {
-            self.focus(ctx, editor::GRID.to_owned(), FOCUS_TRIES);
+            self.focus(ctx, LOG_GRID.to_owned(), FOCUS_TRIES);
         } else if intent == Intent::BeginNote {
             self.focus(ctx, note::FIELD.to_owned(), FOCUS_TRIES);
         }
-        let mut effects = self.store.dispatch(intent);
-        let language = self.store.language();
-        if language != self.page.frame.language && language != rest::usable(language) {
-            effects.extend(self.store.dispatch(Msg::Speak(Language::ENGLISH)));
-        }
+        let effects = self.store.dispatch(intent);
         if let Some(id) = leaves {
             self.focus(ctx, cluster::name_of(id), FOCUS_TRIES);
         }
-        effects.into_iter().for_each(|effect| self.carry_out(ctx, effect, before.as_ref()));
-        self.refresh()
+        effects.into_iter().for_each(|effect| self.perform(ctx, effect, before.as_ref()));
+        self.refresh(ctx)
     }
 
     /// Computes what there is to show. True if the page must be redrawn.
-    fn refresh(&mut self) -> bool {
+    fn refresh(&mut self, ctx: &Context<Self>) -> bool {
+        self.request_missing_tools(ctx);
         let page = page_of(&mut self.store, self.is_embedded);
+        // An embed is ready once it has all its panels.
+        if page.frame.embed.is_some() && self.host.is_none() && self.store.missing_tools().is_none()
+        {
+            self.host = Some(Host::new(ctx.link().callback(AppMsg::Host)));
+        }
         if let Some(host) = &mut self.host {
             host.tell(&self.store, &page.frame);
         }
@@ -253,10 +257,10 @@ impl App {
             // Other panels are there to be measured.
             self.watch = None;
         }
-        self.film.follow(self.page.frame.dialog.as_ref(), &self.store);
+        self.tools.0.iter().for_each(|tool| tool.prepare(&self.page, &self.store));
         let worn = |frame: &Frame| (frame.language, frame.theme, frame.header.title.clone());
         if worn(&old.frame) != worn(&self.page.frame) {
-            ports::dress(&self.page.frame);
+            ports::apply_frame(&self.page.frame);
         }
         true
     }
@@ -265,7 +269,7 @@ impl App {
     fn answer(&mut self, ctx: &Context<Self>, asked: &Asked) -> bool {
         let msg = asked.msg(&self.store);
         let redraws = match &msg {
-            Ok(Some(msg)) => self.tell(ctx, msg.clone().into()),
+            Ok(Some(msg)) => self.handle(ctx, msg.clone().into()),
             Ok(None) | Err(_) => false,
         };
         let state = (asked.ask == Question::State).then(|| State::of(&self.store));

@@ -1,12 +1,10 @@
 //! The dialogs: lessons, share, keys, branches.
 
-use super::course::course;
-use super::share::{Picture, VERSION, share};
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use crate::panel::part::Part;
 use crate::ports;
+use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use sim::internal::set_manual;
 use std::rc::Rc;
@@ -23,8 +21,7 @@ use yew::prelude::*;
 pub(crate) struct Props {
     pub(crate) dialog: Part<Option<Dialog>>,
     pub(crate) branches: Part<Vec<BranchView>>,
-    /// The picture of the Share dialog.
-    pub(crate) film: Option<Rc<Picture>>,
+    pub(crate) tools: Tools,
     pub(crate) engine: String,
     /// True if the log of another cluster is shown, to which nothing can be done.
     pub(crate) is_log: bool,
@@ -99,12 +96,10 @@ fn heading(dialog: &Dialog, language: Language) -> &'static str {
 
 fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
     match dialog {
-        Dialog::Lessons(view) => course(view, language, &props.dispatch),
-        Dialog::Share { .. } => {
-            let Props { film, engine, dispatch, .. } = props;
-            let options = (&*props.annex, props.sharing);
-            let draw = |picture| share(dialog, picture, engine, language, dispatch, options);
-            film.as_deref().map(draw).unwrap_or_default()
+        Dialog::Lessons(_) | Dialog::Share { .. } => {
+            let Props { annex, engine, sharing, .. } = props;
+            let slot = Slot::Dialog { dialog, annex, engine, sharing: *sharing };
+            props.tools.view(slot, language, &props.dispatch)
         }
         Dialog::Text(text) => refused(text, language),
         Dialog::Help(keys) => help(keys),
@@ -141,7 +136,7 @@ fn menu(props: &Props) -> Html {
     };
     html! {
         <>
-            <p class="hint">{ VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>
+            <p class="hint">{ ports::VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>
             <ul class="choices">
                 if !is_log {
                     { for set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into())) }

@@ -4,7 +4,6 @@
 use super::app::App;
 use super::notice::notice;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
 use crate::panel::pins::pinned;

@@ -4,13 +4,15 @@ use super::host::FromHost;
 use super::panes::Pane;
 use crate::panel::word;
 use crate::ports::{self, Listener};
+use crate::screen::DroppedFile;
 use crate::shell;
+use crate::tools::Factory;
 use std::cell::Cell;
 use std::rc::Rc;
 use view::geometry::Size;
 use view::intent::Intent;
-use view::internal::Edit;
 use view::internal::Route;
+use view::internal::{Edit, ToolGroup};
 use view::msg::Msg;
 use view::stage::Screen;
 use wasm_bindgen::JsCast;
@@ -18,9 +20,9 @@ use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
 /// A message to the root component.
-pub(crate) enum Heard {
+pub(crate) enum AppMsg {
     /// A person, or a link.
-    Told(Intent),
+    Intent(Intent),
     /// The browser draws a frame at this time.
     Frame(f64),
     /// A panel has this size.
@@ -35,19 +37,23 @@ pub(crate) enum Heard {
     BackToCode,
     /// The page around this one says something.
     Host(FromHost),
-    /// A thread of the search died.
-    ThreadDied,
+    /// A group of tools has arrived.
+    Downloaded(ToolGroup, Factory),
+    /// The user does not wait for the missing tools any longer.
+    CancelDownload,
+    /// Files were dropped on the page.
+    Dropped(Vec<DroppedFile>),
 }
 
 /// The listeners of the document and the handler of its keys. Their events go to `told`.
-pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<KeyboardEvent>) {
+pub(super) fn listeners(told: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
     let (pressed, words) = (by_pointer.clone(), told.clone());
     let on_click = move |event: Event| {
         if let Some(word) = word::pressed(&event) {
-            words.emit(Heard::Told(Intent::Explain(word)));
+            words.emit(AppMsg::Intent(Intent::Explain(word)));
         }
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
         pressed.set(is_pointers);
@@ -65,22 +71,22 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<Keyb
     let on_key = move |event: KeyboardEvent| {
         typed.set(false);
         if is_ours(&event) {
-            keys.emit(Heard::Key(event));
+            keys.emit(AppMsg::Key(event));
         } else if (event.ctrl_key() || event.meta_key()) && is_for_editor() {
             let edit = [("z", Edit::Undo), ("Enter", Edit::Run)]
                 .into_iter()
                 .find(|it| it.0 == event.key() && !event.shift_key());
-            edit.into_iter().for_each(|(_, edit)| keys.emit(Heard::Told(Intent::Edit(edit))));
+            edit.into_iter().for_each(|(_, edit)| keys.emit(AppMsg::Intent(Intent::Edit(edit))));
         }
     };
     let pasted = told.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
-            pasted.emit(Heard::Told(Intent::Edit(Edit::Paste(text))));
+            pasted.emit(AppMsg::Intent(Intent::Edit(Edit::Paste(text))));
         }
     };
     let (leave, popped) = (told.clone(), told.clone());
-    let on_leave = move |_: Event| leave.emit(Heard::Follow);
+    let on_leave = move |_: Event| leave.emit(AppMsg::Follow);
     // Back and Forward bring what was kept; an address that a person typed has nothing with it.
     let on_pop = move |_: Event| {
         // The root shows the first screen or an exercise then.
@@ -90,13 +96,13 @@ pub(super) fn listeners(told: &Callback<Heard>) -> ([Listener; 6], Callback<Keyb
         let (_, fragment) = ports::address();
         let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
         let msg = kept.map_or(Msg::Fragment(fragment), |visit| Msg::Return(Box::new(visit)));
-        popped.emit(Heard::Told(msg.into()));
+        popped.emit(AppMsg::Intent(msg.into()));
     };
     // The browser takes Escape for itself in full screen.
     let resized = told.clone();
     let on_screen = move |_: Event| {
         if !ports::is_full_screen() && ports::find(".is-presented").is_some() {
-            resized.emit(Heard::Told(Intent::Screen(Screen::Stage)));
+            resized.emit(AppMsg::Intent(Intent::Screen(Screen::Stage)));
         }
     };
     let window = ports::window();

@@ -1,7 +1,6 @@
 //! The bar on top.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{button, tells};
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;

@@ -28,7 +28,7 @@ impl App {
         });
         intent.is_some_and(|intent| {
             event.prevent_default();
-            self.tell(ctx, intent)
+            self.handle(ctx, intent)
         })
     }
 

@@ -4,13 +4,11 @@ use super::app::App;
 use super::header::Header;
 use super::notice::notice;
 use super::tabs;
-use crate::markup::html;
 use crate::panel::drawing::drawn;
-use crate::panel::editor::LogEditor;
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
-use crate::panel::what_if::what_if;
 use crate::panel::why::why_line;
+use crate::tools::tool::Slot;
 use scenario::say;
 use view::choice::{Panel, Tab};
 use yew::prelude::*;
@@ -42,8 +40,8 @@ impl App {
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };
-        if let Some(view) = self.page.editor.clone() {
-            let editor = drawn(key(2), LogEditor { view, language, dispatch: dispatch() });
+        if let Some(view) = &self.page.editor {
+            let editor = self.tools.view(Slot::Editor(view), language, &self.dispatch);
             return html! { <>{ drawn(key(0), header) }{ editor }{ notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }{ self.dialog() }</> };
         }
         html! {
@@ -61,7 +59,7 @@ impl App {
                     { self.other_panels() }
                     <div class="column talk">
                         { self.panel(Panel::Tab(Tab::Lesson)) }
-                        if let Some(answers) = &self.page.asked { { what_if(answers, language, &self.dispatch) } }
+                        if let Some(answers) = &self.page.asked { { self.tools.view(Slot::Answers(answers), language, &self.dispatch) } }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }

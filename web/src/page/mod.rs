@@ -1,4 +1,4 @@
-//! The page: components that draw slices of a `Page`, and the root that
+//! The page: components that draw slices of a `Page`, and the component that
 //! owns the store.
 //!
 //! Invariant: props go down, and one `Dispatch` goes up.
@@ -8,12 +8,11 @@
 //! security policy forbids both.
 
 mod app;
-mod course;
 mod dialog;
+mod downloads;
 mod effects;
 mod embed;
 mod events;
-mod flight;
 mod header;
 mod host;
 mod keys;
@@ -24,21 +23,37 @@ mod opening;
 mod other;
 mod panels;
 mod panes;
-mod png;
-mod root;
-mod share;
 mod stage;
 mod tabs;
 
-use crate::{finder, own, ports, rest, workers};
+use crate::screen::{DroppedFile, Screen};
+use app::App;
+use events::AppMsg;
+use std::cell::RefCell;
+use view::internal::Route;
+use view::store::Store;
+use web_sys::Element;
+use yew::{AppHandle, Renderer};
 
-/// Starts every playground of the document; in a worker, its task.
-pub fn run() {
-    rest::offer();
-    if workers::run(finder::work, own::work) {
-        return;
+/// Draws the lab, with this state or with what the address names.
+pub(crate) fn open(element: &Element, store: Option<Box<Store>>) -> Box<dyn Screen> {
+    let props = app::Props { playground: element.clone(), store: RefCell::new(store) };
+    Box::new(Renderer::<App>::with_root_and_props(element.clone(), props).render())
+}
+
+impl Screen for AppHandle<App> {
+    fn follow(&self, route: Route) -> bool {
+        route == Route::Lab
     }
-    for playground in ports::playgrounds() {
-        root::keep(&playground);
+
+    fn open_files(&self, files: Vec<DroppedFile>) -> Vec<DroppedFile> {
+        if !files.is_empty() {
+            self.send_message(AppMsg::Dropped(files));
+        }
+        Vec::new()
+    }
+
+    fn close(self: Box<Self>) {
+        self.destroy();
     }
 }

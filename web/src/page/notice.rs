@@ -1,7 +1,6 @@
 //! The notice, until it is dismissed.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::sign_button;
 use scenario::say;
 use view::frame;

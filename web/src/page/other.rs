@@ -2,7 +2,6 @@
 
 use super::app::App;
 use super::motion::{Mover, Scene};
-use crate::markup::html;
 use crate::ports;
 use view::choice::{Panel, Tab};
 use view::frame::Motion;

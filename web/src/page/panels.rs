@@ -2,7 +2,6 @@
 
 use super::app::App;
 use super::dialog::DialogHost;
-use crate::markup::html;
 use crate::panel::broken::Broken;
 use crate::panel::client::Client;
 use crate::panel::cluster::Cluster;
@@ -153,6 +152,7 @@ impl App {
             "drawer",
             Drawer {
                 drawer,
+                tools: self.tools.clone(),
                 is_readonly,
                 has_old_draft,
                 offered,
@@ -178,7 +178,7 @@ impl App {
             <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
                 annex={Rc::clone(&self.page.annex)} sharing={self.page.sharing} is_manual={self.page.pending.is_some()}
-                film={self.film.picture()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
+                tools={self.tools.clone()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
         }
     }
 

@@ -3,7 +3,6 @@
 use super::app::App;
 use super::header::preferences;
 use super::notice::notice;
-use crate::markup::html;
 use crate::panel::button::{button, tells};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::pins::pinned;
@@ -47,7 +46,7 @@ impl App {
                         if !telling.status.is_empty() {
                             <p class="telling-status">{ &telling.status }</p>
                         }
-                        if lesson.is_last && self.page.asks_figure_8 { { crate::panel::what_if::figure_8(language, dispatch) } }
+                        if lesson.is_last && self.page.asks_figure_8 { { crate::panel::lesson::figure_8(language, dispatch) } }
                         { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div class="telling-turn">

@@ -1,7 +1,6 @@
 //! The tabs, for places that have room for one panel.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::tells;
 use crate::panel::term_class;
 use scenario::say;

@@ -4,7 +4,6 @@ use super::drawing::Drawing;
 use super::part::Part;
 use super::term_class;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{button, tells};
 use raft::Term;
 use scenario::say;

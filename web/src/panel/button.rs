@@ -1,7 +1,6 @@
 //! Buttons, and what they have in common.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use view::intent::Intent;
 use yew::prelude::*;
 

@@ -4,7 +4,6 @@ use super::button::{choice, tells};
 use super::drawing::Drawing;
 use super::part::Part;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
 use scenario::{Pin, say};

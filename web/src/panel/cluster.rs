@@ -7,13 +7,12 @@ mod message;
 mod server;
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{button, tells};
 pub(crate) use message::Drawn;
 pub(crate) use server::{arc_of, name_of};
 
-use super::compare::{label, switch, whose};
 use super::drawing::{Drawing, drawn};
+use super::pair::{label, switch, whose};
 use super::part::Part;
 use dock::dock;
 use message::message_of;

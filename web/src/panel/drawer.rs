@@ -1,22 +1,14 @@
 //! The drawer with one tool.
 
-use super::compare::compare;
 use super::drawing::Drawing;
-use super::find::find;
-use super::network::network;
-use super::own_log::own_log;
 use super::part::Part;
-use super::rules::rules;
-use super::settings::settings;
-use super::status::status;
-use super::text::text;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
+use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
-use view::frame::{Annex, Content, DrawerView};
+use view::frame::{Annex, DrawerView};
 use view::internal::LogReport;
 use view::msg::{Ask, Msg};
 use view::words::Language;
@@ -95,6 +87,7 @@ pub(crate) struct Drawer {
     pub(crate) drawer: Part<Option<DrawerView>>,
     /// True if the contents can only be read.
     pub(crate) is_readonly: bool,
+    pub(crate) tools: Tools,
     /// True if the scenario editor can restore an earlier draft.
     pub(crate) has_old_draft: bool,
     /// The tools that can be opened.
@@ -113,11 +106,13 @@ impl Drawing for Drawer {
 
 impl Drawer {
     /// The open drawer, which the first seconds do without.
-    #[inline(never)]
     fn open(&self, view: &DrawerView) -> Html {
         let Self { is_readonly, language, dispatch, .. } = self;
         let (tool, is_wide) = (view.tool, view.is_wide);
         let tell = |msg: Msg| tells(dispatch, msg);
+        let (annex, report, has_old_draft) =
+            (&*self.annex, self.report.as_deref(), self.has_old_draft);
+        let slot = Slot::Drawer { content: &view.content, annex, report, has_old_draft };
         html! {
             <section class="panel drawer" aria-label={language.part("panel", tool.id(), 0)} key={button_of(tool)}>
                 <header>
@@ -129,17 +124,7 @@ impl Drawer {
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(Ask::Shut), dispatch) }
                 </header>
                 { siblings(tool, self.offered, *language, dispatch) }
-                { content(*is_readonly && tool != Tool::Status, match &view.content {
-                    Content::Settings(view) => settings(view, *language, dispatch),
-                    Content::Network(view) => network(view, *language, dispatch),
-                    Content::Rules(view) => rules(view, *language, dispatch),
-                    Content::Text(view) => text(view, self.has_old_draft, *language, dispatch),
-                    Content::Status(Some(view)) => status(view, *language, dispatch),
-                    Content::Status(None) => Html::default(),
-                    Content::Find(view) => find(view, *language, dispatch),
-                    Content::Compare(view) => compare(view, *language, dispatch),
-                    Content::Log(view) => own_log(view, (&self.annex, self.report.as_deref()), *language, dispatch),
-                }) }
+                { content(*is_readonly && tool != Tool::Status, self.tools.view(slot, *language, dispatch)) }
             </section>
         }
     }

@@ -1,6 +1,5 @@
 //! Components that are redrawn only if the shown values have changed.
 
-use crate::markup::html;
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;

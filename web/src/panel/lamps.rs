@@ -2,7 +2,6 @@
 
 use super::button::tells;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use sim::Property;
 use view::frame::{self, Lamp};

@@ -6,13 +6,13 @@ use super::pins;
 use super::question::{goal, question};
 use super::word::told;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{button, sign_button, tells};
 use scenario::{Word, say};
 use std::rc::Rc;
 use view::frame::LessonView;
 use view::intent::Intent;
 use view::internal::{Edit, Pinned};
+use view::internal::{SearchMsg, figure_8_title};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::words::Language;
@@ -93,7 +93,7 @@ impl Drawing for Lesson {
                     if lesson.is_last && *has_initial_logs {
                         <p>{ button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }</p>
                     }
-                    if lesson.is_last && *asks_figure_8 { { super::what_if::figure_8(*language, dispatch) } }
+                    if lesson.is_last && *asks_figure_8 { { figure_8(*language, dispatch) } }
                     { write_it(lesson, exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
                 </div>
@@ -144,4 +144,13 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
         || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
     let class = (!is_open).then_some("primary");
     html! { <button {key} {class} onclick={tells(dispatch, msg)}>{ says }</button> }
+}
+
+/// The buttons with which the lesson on Figure 8 ends.
+pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
+    let ask = |(is_later, part): (bool, &str)| {
+        let onclick = tells(dispatch, Intent::Exhaustive(SearchMsg::Figure8(is_later)));
+        html! { <button class="small" title={figure_8_title(is_later, language)} {onclick}>{ say!(language, "search-ask-figure", part = part) }</button> }
+    };
+    html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }
 }

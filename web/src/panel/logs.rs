@@ -2,15 +2,14 @@
 
 use super::broken::of_kind;
 use super::button::{button, choice, tells};
-use super::compare::{label, whose};
 use super::drawing::Drawing;
+use super::pair::{label, whose};
 use super::part::Part;
 use super::pins;
 use super::sign::sign;
 use super::word::named;
 use super::{standing_class, term_class};
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::say;
 use sim::Standing;
@@ -217,7 +216,6 @@ fn view(
 }
 
 /// The number of a row's entries that are left and right of the table.
-#[inline(never)]
 fn outside([before, after]: [u64; 2], language: Language) -> Html {
     let title = say!(language, "logs-hidden", count = before + after);
     let text = match (before, after) {

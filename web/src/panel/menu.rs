@@ -5,7 +5,6 @@ use super::drawing::Drawing;
 use super::part::Part;
 use super::term_class;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use view::choice::MenuOf;
 use view::frame::{Item, MenuRow, MenuSection, MenuView};

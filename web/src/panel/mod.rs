@@ -6,41 +6,33 @@ pub(crate) mod broken;
 pub(crate) mod button;
 pub(crate) mod client;
 pub(crate) mod cluster;
-mod compare;
-mod diagnosis;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
-pub(crate) mod editor;
-mod find;
 pub(crate) mod handle;
 mod lamps;
 pub(crate) mod lesson;
 pub(crate) mod logs;
 pub(crate) mod menu;
-mod metrics;
-mod network;
 pub(crate) mod note;
-pub(crate) mod own_log;
+mod pair;
 pub(crate) mod part;
 pub(crate) mod pending;
 pub(crate) mod pins;
 pub(crate) mod question;
 pub(crate) mod roles;
-mod rules;
 pub(crate) mod scrubber;
 pub(crate) mod select;
-mod settings;
 pub(crate) mod sign;
-mod status;
-pub(crate) mod text;
 pub(crate) mod timeline;
-pub(crate) mod what_if;
 pub(crate) mod why;
 pub(crate) mod word;
 
 use raft::Term;
 use sim::Standing;
 use web_sys::KeyboardEvent;
+
+/// The name of the log editor's table.
+pub(crate) const LOG_GRID: &str = "log-grid";
 
 /// The class that gives an element the colour of a term. Ten colours cycle; term 0 has none.
 pub(crate) const fn term_class(term: Term) -> &'static str {

@@ -2,7 +2,6 @@
 
 use super::button::button;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use view::intent::Intent;
 use view::words::Language;
@@ -13,7 +12,6 @@ use yew::prelude::*;
 pub(crate) const FIELD: &str = "note-field";
 
 /// The form. Enter saves, because a note is one paragraph.
-#[inline(never)]
 pub(crate) fn note_form(
     (text, moment): &(String, String),
     language: Language,

@@ -4,7 +4,6 @@ use super::button::{button, choice, tells};
 use super::drawing::Drawing;
 use super::term_class;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use raft::{NodeId, Timer};
 use scenario::{Pin, say};
 use sim::internal::set_manual;

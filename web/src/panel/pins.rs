@@ -3,7 +3,6 @@
 use super::button::{choice, sign_button};
 use super::client::outcome_class;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::{Pin, Variable, say};
 use view::intent::Intent;
 use view::internal::{Pinned, PinnedCard, PinnedVariable};
@@ -12,7 +11,6 @@ use view::words::Language;
 use yew::prelude::*;
 
 /// All pinned values as one block, for places without the log table.
-#[inline(never)]
 pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
     let row = |variable: &PinnedVariable| {
         let cells = variable.values.iter().map(|it| html! { <td>{ value(it) }</td> });
@@ -43,7 +41,6 @@ pub(crate) fn value((now, next): &(String, Option<String>)) -> Html {
 }
 
 /// The pinned messages and requests. With `dispatch`, each has a button that unpins it.
-#[inline(never)]
 pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispatch>) -> Html {
     let card = |card: &PinnedCard| {
         html! {

@@ -2,7 +2,6 @@
 
 use super::button::{button, tells};
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use view::frame::{AimView, AnswerView, GoalView, QuestionView};
 use view::msg::{LessonAsk, Msg};

@@ -7,7 +7,6 @@ use super::part::Part;
 use super::term_class;
 use super::word::named;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use sim::Standing;
 use view::frame::{self, EdgeView};

@@ -1,7 +1,6 @@
 //! A choice from a short list, with its name before it.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use view::msg::Msg;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

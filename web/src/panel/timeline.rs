@@ -5,7 +5,6 @@ mod tracks;
 mod transport;
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{button, sign_button, tells};
 use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};

@@ -1,13 +1,11 @@
 //! The explanation of recent events.
 
 use super::button::tells;
-use super::compare::{label, whose};
 use super::drawing::Drawing;
+use super::pair::{label, whose};
 use super::part::Part;
-use super::rules::cited;
 use super::term_class;
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use scenario::say;
 use view::frame::{Frame, Names, Reason, Why};
 use view::msg::{Ask, Msg};
@@ -87,4 +85,9 @@ pub(crate) fn why_line(frame: &Frame, language: Language) -> Html {
             }
         </p>
     }
+}
+
+/// A section with the name of its source in this language.
+pub(crate) fn cited(section: &str, language: Language) -> String {
+    section.replace("thesis", say!(language, "thesis"))
 }

@@ -1,6 +1,5 @@
 //! Words that explain themselves: pointed at, or pressed.
 
-use crate::markup::html;
 use scenario::Word;
 use view::words::Language;
 use yew::prelude::*;

@@ -126,3 +126,6 @@ pub(crate) fn has_room_for_two() -> bool {
 pub(super) fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
+
+/// The page with its version: a copy in one file may be old.
+pub(crate) const VERSION: &str = concat!("Raft Playground ", env!("CARGO_PKG_VERSION"));

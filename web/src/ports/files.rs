@@ -65,6 +65,20 @@ pub(crate) fn read(file: &File, done: impl Fn(Vec<u8>) + 'static) {
     drop(read);
 }
 
+/// The files of a drop, each with its entry in the file system. They can be read only while the event is handled.
+pub(crate) fn dropped_files(event: &Event) -> Vec<(JsValue, JsValue)> {
+    let get = |object: &JsValue, name: &str| js_sys::Reflect::get(object, &name.into()).ok();
+    let call = |item: &JsValue, name| {
+        get(item, name)?.dyn_into::<js_sys::Function>().ok()?.call0(item).ok()
+    };
+    let file = |item: JsValue| {
+        let file = call(&item, "getAsFile").filter(JsValue::is_object)?;
+        Some((file, call(&item, "webkitGetAsEntry").unwrap_or_default()))
+    };
+    let items = get(event, "dataTransfer").and_then(|it| get(&it, "items"));
+    items.map(|it| js_sys::Array::from(&it).iter().filter_map(file).collect()).unwrap_or_default()
+}
+
 /// True if files are dragged over the page, and not a text.
 pub(crate) fn carries_files(event: &Event) -> bool {
     let carried = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);

@@ -2,7 +2,6 @@
 
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
-use crate::rest;
 use view::choice::Theme;
 use view::frame::Frame;
 use view::learned::Learned;
@@ -15,13 +14,13 @@ const LEARNED: &str = "raft-playground.lessons";
 /// The screen that was left last, which the page asks for before it draws anything.
 const PLACE: &str = "raft-playground.place";
 
-/// The language chosen at the last visit, or the browser's first one, which an embed always takes. Its texts are there then.
+/// The language chosen at the last visit, or the browser's first one, which an embed always takes.
 pub(crate) fn language() -> Language {
     let preferred: Vec<String> =
         window().navigator().languages().iter().filter_map(|code| code.as_string()).collect();
     let remembered = if is_embedded() { None } else { recall(LANGUAGE) };
     let codes = remembered.iter().chain(&preferred).map(String::as_str);
-    rest::usable(words::of_codes(codes).unwrap_or_default())
+    words::of_codes(codes).unwrap_or_default()
 }
 
 /// The colour theme chosen at the last visit, or the system's.
@@ -65,9 +64,9 @@ pub(crate) fn keep_learned(learned: &Learned) {
 }
 
 /// Sets the document's language, colour theme and title.
-pub(crate) fn dress(frame: &Frame) {
+pub(crate) fn apply_frame(frame: &Frame) {
     const PAGE: &str = "Raft Playground";
-    wear(frame.language, frame.theme);
+    apply_preferences(frame.language, frame.theme);
     match frame.header.title.as_str() {
         "" => document().set_title(PAGE),
         title => document().set_title(&format!("{title} · {PAGE}")),
@@ -75,7 +74,7 @@ pub(crate) fn dress(frame: &Frame) {
 }
 
 /// Sets the document's language and colour theme.
-pub(crate) fn wear(language: Language, theme: Theme) {
+pub(crate) fn apply_preferences(language: Language, theme: Theme) {
     if let Some(root) = document().document_element() {
         // The two names are valid, so neither can be refused.
         drop(root.set_attribute("lang", language.code()));

@@ -10,8 +10,7 @@ pub(super) const STRIDE: usize = 8;
 /// One side of the lines.
 #[derive(Clone, Copy)]
 pub(super) enum Side {
-    /// The part of a key after its first dot, which is the id of a row. `xtask/src/languages.rs` finds this
-    /// text in the program, to move it out of the first download.
+    /// The part of a key after its first dot, which is the id of a row.
     Key,
     Value,
 }

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Line(pub(super) usize);
 
-/// The files of a language as one text, in the order in which the page loads them.
+/// The files of a language as one text.
 macro_rules! files {
     ($code:literal) => {
         concat!(
@@ -43,8 +43,6 @@ pub(super) use side;
 /// The English lines, whose keys and order all others share.
 pub(super) static ENGLISH: Index = Index::of(files!("en"));
 pub(super) const STARTS: usize = ENGLISH.count.div_ceil(STRIDE);
-/// The number of lines that the page has in its first download.
-static EARLY: usize = Index::of(include_str!("../languages/en/scene.txt")).count;
 static KEYS: Lines = side!(ENGLISH, Side::Key);
 
 /// Lines that a newline ends, and where some of them begin.
@@ -61,18 +59,17 @@ impl Lines {
     }
 
     pub(super) fn get(&self, line: Line) -> &'static str {
-        if line.0 < EARLY {
-            self.text.split('\n').nth(line.0).unwrap_or_default()
-        } else {
-            self.get_late(line)
-        }
+        self.from(line.0).next().unwrap_or_default()
     }
 
-    /// A line that the page downloads later. The call itself loads it, because this function is in the same
-    /// download; that is why it must not be inlined.
-    #[inline(never)]
-    fn get_late(&self, line: Line) -> &'static str {
-        self.from(line.0).next().unwrap_or_default()
+    /// The lines of a text without keys, if it has as many as English.
+    #[cfg(feature = "fetched-texts")]
+    pub(super) fn of_values(text: String) -> Option<Self> {
+        const COUNT: usize = ENGLISH.count;
+        let ends = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
+        let starts: Vec<u32> = core::iter::once(0).chain(ends).collect();
+        let kept = || starts.iter().copied().step_by(STRIDE).collect::<Vec<_>>().leak();
+        (starts.len() == COUNT + 1).then(|| Self { text: text.leak(), starts: kept() })
     }
 
     /// The values of a text that has every English key, in the order of those.

@@ -3,6 +3,8 @@
 //! Invariant: a line that a program names is there, or the program does not compile. What rows name
 //! is looked up; a test asks for all of it in every language.
 
+#[cfg(feature = "fetched-texts")]
+mod fetched;
 mod fill;
 pub(crate) mod glossary;
 mod index;
@@ -27,7 +29,8 @@ pub struct Language(&'static Sheet);
 struct Sheet {
     code: &'static str,
     name: &'static str,
-    lines: Lines,
+    /// The texts; none if they are fetched at run time.
+    lines: Option<Lines>,
 }
 
 /// Names every language: its code, which is its folder's name as well, and its name in itself.
@@ -38,8 +41,11 @@ macro_rules! languages {
                 // A static is evaluated once. A constant is evaluated again in each crate that uses it, which
                 // takes seconds.
                 static FILE: Index = Index::of(lines::files!($code));
-                static SHEET: Sheet =
-                    Sheet { code: $code, name: $name, lines: lines::side!(FILE, Side::Value) };
+                static SHEET: Sheet = {
+                    let is_fetched = cfg!(feature = "fetched-texts") && !index::is_same($code.as_bytes(), b"en");
+                    let lines = if is_fetched { None } else { Some(lines::side!(FILE, Side::Value)) };
+                    Sheet { code: $code, name: $name, lines }
+                };
                 Self(&SHEET)
             };)+
 
@@ -63,7 +69,7 @@ impl Language {
     /// The first line that it lacks.
     pub fn read(code: &'static str, name: &'static str, text: &str) -> Result<Self, &'static str> {
         let lines = Lines::read(text)?;
-        Ok(Self(Box::leak(Box::new(Sheet { code, name, lines }))))
+        Ok(Self(Box::leak(Box::new(Sheet { code, name, lines: Some(lines) }))))
     }
 
     /// The code in scenarios and on the page: `en`, `ko`.
@@ -92,7 +98,15 @@ impl Language {
     /// The text of a line.
     #[must_use]
     pub fn say(self, line: Line) -> &'static str {
-        self.0.lines.get(line)
+        self.lines().or(Self::ENGLISH.lines()).map_or("", |lines| lines.get(line))
+    }
+
+    fn lines(self) -> Option<&'static Lines> {
+        #[cfg(feature = "fetched-texts")]
+        if self.0.lines.is_none() {
+            return fetched::lines(self.place()?);
+        }
+        self.0.lines.as_ref()
     }
 
     /// The text of a line with these values.
@@ -113,6 +127,21 @@ impl Language {
     pub fn part(self, kind: &str, id: &str, part: usize) -> &'static str {
         self.find(kind, id, "").map_or("", |line| nth(line, part))
     }
+}
+
+/// True if the texts of a language are there. Until then it has the English ones.
+#[cfg(feature = "fetched-texts")]
+#[must_use]
+pub fn is_installed(language: Language) -> bool {
+    language.lines().is_some()
+}
+
+/// Gives a language its texts: one on each line, in the order of the English keys. True if their number is right.
+#[cfg(feature = "fetched-texts")]
+#[must_use]
+pub fn install_language(language: Language, texts: String) -> bool {
+    let lines = language.place().zip(Lines::of_values(texts));
+    lines.map(|(place, lines)| fetched::install(place, lines)).is_some()
 }
 
 /// The `part`-th part of a line, from 0.

@@ -62,9 +62,9 @@ impl Annex {
             exercise: play.lesson().and_then(|lesson| exercise_after(lesson.name?)),
             fits_stage: store.fits_stage(),
             has_left: play.log().is_none() && has_left(play.timeline().world()),
-            begins: shares.then_some(!store.dialogs.is_here),
+            begins: shares.then_some(!store.share.is_here),
             clusters: play.log().map_or(Vec::new(), |log| clusters(log, language)),
-            follows: store.follows,
+            follows: store.import.follows,
             exception: internal::faults(play.timeline().world()).first().map(|it| {
                 say!(language, "own-stopped", server = it.server, handler = it.value.handler)
             }),

@@ -4,7 +4,7 @@ pub(crate) use playback::clock::{brief, clock, moment_of, span};
 use sim::{Span, Time};
 
 /// The round times within the window, with as many digits as distinguish them.
-pub(super) fn ticks(from: Time, to: Time, at_most: usize) -> Vec<(Time, String)> {
+pub(crate) fn ticks(from: Time, to: Time, at_most: usize) -> Vec<(Time, String)> {
     let times = crate::geometry::ticks(from, to, at_most);
     let step = match times.as_slice() {
         [first, second, ..] => second.since(*first),

@@ -3,7 +3,6 @@
 use super::composer::Composer;
 use super::lesson::LessonView;
 use super::marks::{self, LinkView, Mark};
-use super::seldom;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -91,7 +90,7 @@ pub struct ServerView {
 }
 
 impl Cluster {
-    pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
+    pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
         let votes_needed = shown.majority.0 as u32;
         let seen = shown.servers.iter().map(|server| seen(store, server, votes_needed));
         let Some(world) = shown.world else {
@@ -116,7 +115,7 @@ impl Cluster {
             },
             can_heal: world.allows(&LinkAct::Heal().into()).is_ok(),
             groups: world.groups().to_vec(),
-            composing: store.composing.as_ref().and_then(|_| seldom(|| Composer::of(store))),
+            composing: store.composing.as_ref().and_then(|_| Composer::of(store)),
             next: world.next_server(),
             joint: joint(world),
         }
@@ -177,7 +176,7 @@ impl Cluster {
 }
 
 /// The number of messages that wait for a frozen server; none if it runs.
-pub(super) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
+pub(crate) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
     let id = server.node().id();
     let waits = |flight: &&InFlight| flight.fate == Fate::Waits && flight.id.to == id;
     server.is_frozen().then(|| world.messages().filter(waits).count())
@@ -213,7 +212,7 @@ fn joint(world: &World) -> Option<Joint> {
 }
 
 /// The role of a server in a word or two. A server that was removed has none.
-pub(super) fn role(world: &World, server: &Server, language: Language) -> &'static str {
+pub(crate) fn role(world: &World, server: &Server, language: Language) -> &'static str {
     let is_member = world.configuration().0.members().contains(server.node().id());
     let standing = server.standing();
     let has_left = standing == Standing::Learner && !is_member;

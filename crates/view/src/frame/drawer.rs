@@ -1,15 +1,14 @@
 //! The drawer: one tool at a time.
 
-use super::compare::CompareView;
-use super::find::FindView;
-use super::log::LogView;
-use super::network::NetworkView;
-use super::rules::RulesView;
-use super::settings::SettingsView;
-use super::status::StatusView;
-use super::text::TextView;
 use crate::state::choice::Tool;
-use crate::state::store::Store;
+use crate::tools::compare::view::CompareView;
+use crate::tools::find::view::FindView;
+use crate::tools::import::view::LogView;
+use crate::tools::scenario::view::TextView;
+use crate::tools::settings::network::NetworkView;
+use crate::tools::settings::rules::RulesView;
+use crate::tools::settings::view::SettingsView;
+use crate::tools::status::view::StatusView;
 
 /// The drawer.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,20 +40,4 @@ pub enum Content {
     Compare(CompareView),
     /// See [`Tool::Log`].
     Log(LogView),
-}
-
-impl DrawerView {
-    pub(super) fn of(store: &Store, tool: Tool) -> Self {
-        let content = match tool {
-            Tool::Settings => Content::Settings(SettingsView::of(store)),
-            Tool::Network => Content::Network(Box::new(NetworkView::of(store))),
-            Tool::Rules => Content::Rules(RulesView::of(store)),
-            Tool::Text => Content::Text(TextView::of(store)),
-            Tool::Status => Content::Status(StatusView::of(store)),
-            Tool::Find => Content::Find(FindView::of(store)),
-            Tool::Compare => Content::Compare(CompareView::of(store)),
-            Tool::Log => Content::Log(LogView::of(store)),
-        };
-        Self { tool, is_wide: store.drawer.is_wide, content }
-    }
 }

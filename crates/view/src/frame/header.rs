@@ -1,6 +1,5 @@
 //! The bar on top.
 
-use super::seldom;
 use crate::state::store::Store;
 use playback::OpenLog;
 use playback::internal::summary;
@@ -32,7 +31,7 @@ pub struct Header {
 impl Header {
     pub(super) fn of(store: &Store) -> Self {
         if let Some(log) = store.play.log() {
-            return seldom(|| of_log(log, store.language));
+            return of_log(log, store.language);
         }
         let world = store.timeline().world();
         // With the rules put back, a run is not what its title says.

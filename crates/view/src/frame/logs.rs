@@ -1,6 +1,5 @@
 //! The log tables.
 
-use super::seldom;
 use super::table::Table;
 use crate::saved::is_safe;
 use crate::state::layout::Layout;
@@ -103,7 +102,7 @@ impl Logs {
                 let servers = world.servers().iter();
                 servers.map(|server| row(world, server, leader, indexes, store.language)).collect()
             }
-            (None, Some(log)) => seldom(|| of_log(log, &shown.servers, indexes)),
+            (None, Some(log)) => of_log(log, &shown.servers, indexes),
             (None, None) => Vec::new(),
         };
         for row in &mut rows {

@@ -1,11 +1,11 @@
 //! The keys of manual mode, notes and the log editor, which need more than the released `Situation`.
 
 use super::pending::{Pending, oldest_first};
-use crate::state::editor::Edit;
-use crate::state::exhaustive::SearchMsg;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
+use crate::tools::exhaustive::state::SearchMsg;
+use crate::tools::table::state::Edit;
 use sim::MessageAct;
 use sim::internal::set_manual;
 

@@ -73,7 +73,7 @@ impl Mark {
 }
 
 /// The mark of a server's disk.
-pub(super) fn disk(server: &Server) -> Option<Mark> {
+pub(crate) fn disk(server: &Server) -> Option<Mark> {
     let disk = server.disk();
     if disk.corrupt().is_some() {
         return Some(Mark::DiskCorrupt);
@@ -89,7 +89,7 @@ pub(super) fn disk(server: &Server) -> Option<Mark> {
 }
 
 /// The mark of a server's clock.
-pub(super) fn clock(server: &Server) -> Option<Mark> {
+pub(crate) fn clock(server: &Server) -> Option<Mark> {
     let clock = server.clock();
     match clock.rate_ppm().cmp(&Clock::USUAL) {
         core::cmp::Ordering::Greater => Some(Mark::ClockFast),
@@ -99,7 +99,7 @@ pub(super) fn clock(server: &Server) -> Option<Mark> {
 }
 
 /// The faults of a server, in words.
-pub(super) fn troubles(server: &Server, waiting: Option<usize>, language: Language) -> Vec<String> {
+pub(crate) fn troubles(server: &Server, waiting: Option<usize>, language: Language) -> Vec<String> {
     let mut said = Vec::new();
     match waiting {
         Some(0) => said.push(say!(language, "frozen").to_owned()),
@@ -139,7 +139,7 @@ pub struct LinkView {
 }
 
 /// The links that are not as most are.
-pub(super) fn links(store: &Store) -> Vec<LinkView> {
+pub(crate) fn links(store: &Store) -> Vec<LinkView> {
     let world = store.timeline().world();
     let servers = world.all();
     let pairs = servers.iter().flat_map(|one| {
@@ -182,7 +182,7 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
 }
 
 /// The most important difference of a link from the default.
-pub(super) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
+pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
     let usual = &settings.link;
     if link.loss_ppm != usual.loss_ppm {
         Some(Mark::LinkLossy)

@@ -45,11 +45,11 @@ impl Motion {
     #[must_use]
     pub fn of(store: &Store) -> Self {
         if let Some(log) = store.play.log() {
-            return super::seldom(|| of_log(log));
+            return of_log(log);
         }
         let mut motion = Self::of_run(store.timeline().world());
         if let Some(number) = store.play.step_number() {
-            motion.clock = super::seldom(|| say!(store.language, "step-number", number = number));
+            motion.clock = say!(store.language, "step-number", number = number);
         }
         motion
     }
@@ -59,7 +59,7 @@ impl Motion {
     pub fn of_run(world: &World) -> Self {
         let now = world.now();
         if let Some(since) = manual_since(world) {
-            return super::seldom(|| of_manual(world, since));
+            return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.
         let on_their_way = world.messages().filter(|flight| flight.fate != Fate::Waits);

@@ -3,7 +3,6 @@
 use super::branches::BranchView;
 use super::clock::ticks;
 use super::header::title;
-use super::seldom;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use playback::OpenLog;
@@ -50,7 +49,7 @@ const MOST_PIECES: usize = 240;
 impl Overview {
     pub(super) fn of(store: &Store) -> Self {
         if let Some(log) = store.play.log() {
-            return seldom(|| of_log(store, log));
+            return of_log(store, log);
         }
         let all = store.timeline().branches();
         let end = all.iter().map(Branch::end).max().unwrap_or_default();

@@ -56,8 +56,7 @@ impl Pinned {
     #[must_use]
     pub fn of(store: &Store) -> Option<Self> {
         let pins = store.play.pins();
-        (!pins.is_empty() && store.play.log().is_none())
-            .then(|| super::seldom(|| Self::with(store, pins)))
+        (!pins.is_empty() && store.play.log().is_none()).then(|| Self::with(store, pins))
     }
 
     fn with(store: &Store, pins: Vec<Pin>) -> Self {

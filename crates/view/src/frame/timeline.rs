@@ -2,10 +2,9 @@
 
 use super::branches::BranchView;
 use super::clock::ticks;
-use super::compare::Names;
 use super::motion::share;
 use super::overview::Overview;
-use super::seldom;
+use super::pair::Names;
 use crate::state::choice::Jump;
 use crate::state::store::Store;
 use crate::state::window::Window;
@@ -174,13 +173,13 @@ impl TimelineView {
             flights: flights(history, window, if is_run { until } else { end }),
             markers: if is_run { markers(store, window) } else { past.markers(window) },
             ticks: if store.play.is_manual() {
-                seldom(|| step_ticks(store))
+                step_ticks(store)
             } else {
                 ticks(window.from, window.to(), 14)
             },
             branches: if is_run { BranchView::all(store) } else { Vec::new() },
             overview: Overview::of(store),
-            beside: store.play.pair().and_then(|_| seldom(|| BesideView::of(store))),
+            beside: store.play.pair().and_then(|_| BesideView::of(store)),
         }
     }
 }
@@ -363,7 +362,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
     let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.act));
     markers.extend(coming.map(|it| to_come(store, it)));
-    markers.extend(store.play.pair().and_then(|_| seldom(|| first_difference(store, window))));
+    markers.extend(store.play.pair().and_then(|_| first_difference(store, window)));
     let until = store.seen_until();
     markers.retain(|marker| marker.time <= until);
     markers

@@ -1,6 +1,6 @@
 //! The explanation of recent events.
 
-use super::{clock, seldom};
+use super::clock;
 use crate::state::store::Store;
 use crate::text::fields::message_fields;
 use playback::{OpenLog, told};
@@ -44,10 +44,10 @@ impl Why {
     /// if it is only a heartbeat.
     pub(super) fn all(store: &Store) -> Vec<Self> {
         if let Some(log) = store.play.log() {
-            return seldom(|| of_log(log, store.language));
+            return of_log(log, store.language);
         }
         if store.play.is_manual() {
-            return seldom(|| of_steps(store));
+            return of_steps(store);
         }
         let current = store.timeline().world().record();
         let is_told = store.is_moving() || current.number == 0 || current.is_notable();

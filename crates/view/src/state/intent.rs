@@ -1,11 +1,11 @@
 //! The input of [`Store::dispatch`](crate::state::store::Store::dispatch). New messages go here, because `Msg` is
 //! exhaustive and released.
 
-use crate::state::editor::Edit;
-use crate::state::exhaustive::SearchMsg;
-use crate::state::load::Load;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
+use crate::tools::exhaustive::state::SearchMsg;
+use crate::tools::import::state::Load;
+use crate::tools::table::state::Edit;
 use raft::NodeId;
 use scenario::{Pin, Word};
 use sim::MessageId;

@@ -1,10 +1,10 @@
 //! The kind of each message: what it needs of what is shown, and what it changes.
 
 use crate::state::choice::{Opening, Tab, Tool};
-use crate::state::editor::Edit;
-use crate::state::exhaustive::SearchMsg;
 use crate::state::intent::Intent;
 use crate::state::msg::{Ask, LessonAsk, Msg};
+use crate::tools::exhaustive::state::SearchMsg;
+use crate::tools::table::state::Edit;
 
 /// The kind of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

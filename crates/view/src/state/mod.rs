@@ -1,22 +1,16 @@
 //! The page's state, its messages, and the types of both.
 
 pub mod choice;
-pub(crate) mod choosing;
 pub mod console;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;
-pub(crate) mod editor;
 pub mod embed;
-pub(crate) mod exhaustive;
-pub mod film;
 pub mod foreign;
 pub(crate) mod groups;
-pub(crate) mod hunt;
 pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;
 pub mod learned;
-pub(crate) mod load;
 pub mod msg;
 pub(crate) mod notice;
 pub(crate) mod past;

@@ -1,11 +1,11 @@
 //! The messages to the page.
 
-use crate::finder::{News, Quest};
 use crate::state::choice::{
     Composed, Jump, Listed, MenuOf, Opening, Place, Shared, Tab, Theme, Tool,
 };
-use crate::state::film::Film;
 use crate::text::words::Language;
+use crate::tools::find::finder::{News, Quest};
+use crate::tools::share::film::Film;
 use playback::Visit;
 use raft::{Index, NodeId, RequestId, Rule};
 use scenario::{Change, Profile};

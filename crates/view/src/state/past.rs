@@ -1,7 +1,7 @@
 //! The past of the page: the runs that others took the place of.
 
-use crate::state::editor::Editor;
 use crate::state::window::Window;
+use crate::tools::table::state::Editor;
 use playback::Playback;
 use raft::NodeId;
 use sim::{Branch, Timeline};

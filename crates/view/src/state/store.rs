@@ -2,15 +2,11 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
-use crate::exhaustive::worker::SearchTask;
-use crate::finder::Task;
 use crate::state::choice::{Place, Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
-use crate::state::editor::Editor;
 use crate::state::embed::Embedded;
-use crate::state::exhaustive::Searches;
 use crate::state::foreign::Foreign;
 use crate::state::groups::Composing;
 use crate::state::layout::Layout;
@@ -23,6 +19,17 @@ use crate::state::selection::Selected;
 use crate::state::staging::{Screen, Staging};
 use crate::state::window::Window;
 use crate::text::words::Language;
+use crate::tools::compare::state::Choosing;
+use crate::tools::exhaustive::state::Searches;
+use crate::tools::exhaustive::worker::SearchTask;
+use crate::tools::find::finder::Task;
+use crate::tools::find::state::FindState;
+use crate::tools::handler::Toolbox;
+use crate::tools::import::state::ImportState;
+use crate::tools::scenario::state::ScenarioState;
+use crate::tools::settings::state::SettingsState;
+use crate::tools::share::state::ShareState;
+use crate::tools::table::state::Editor;
 use playback::{Done, Playback, Remark};
 use raft::NodeId;
 use scenario::link::LinkError;
@@ -51,6 +58,14 @@ pub struct Store {
     pub(crate) opened: Option<Opened>,
     pub(crate) layout: Layout,
     pub(crate) drawer: Drawer,
+    pub(crate) toolbox: Toolbox,
+    pub(crate) settings: SettingsState,
+    pub(crate) scenario: ScenarioState,
+    /// The difference that is being chosen for a second run.
+    pub(crate) choosing: Option<Choosing>,
+    pub(crate) find: FindState,
+    pub(crate) share: ShareState,
+    pub(crate) import: ImportState,
     /// The text of the note that is being written.
     pub(crate) note: Option<String>,
     /// The log editor, while it is open.
@@ -71,10 +86,6 @@ pub struct Store {
     pub(crate) address: String,
     /// The state of an embedded playground, if this is one.
     pub(crate) embedded: Option<Embedded>,
-    /// True if the log is read on while it grows; none if its files cannot be read again.
-    pub(crate) follows: Option<bool>,
-    /// The parser of a log that is followed.
-    pub(crate) reading: Option<Box<playback::internal::Reading>>,
     pub(crate) staging: Staging,
     /// Somebody's code with which the laboratory was opened.
     pub(crate) foreign: Option<Foreign>,
@@ -123,11 +134,24 @@ impl Store {
     /// reason.
     #[must_use]
     pub fn open(address: &str, run: impl AsRef<[u8]>, language: Language, theme: Theme) -> Self {
-        match scenario::open(run.as_ref()) {
-            Ok(opened) => Self::showing(address, opened, language, theme),
+        Self::open_with(address, run.as_ref(), language, theme, Toolbox::all())
+    }
+
+    /// The same with only these tools.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn open_with(
+        address: &str,
+        run: &[u8],
+        language: Language,
+        theme: Theme,
+        tools: Toolbox,
+    ) -> Self {
+        match scenario::open(run) {
+            Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
             Err(error) => {
                 let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new() };
-                let mut store = Self::showing(address, greeting, language, theme);
+                let mut store = Self::showing_with(address, greeting, language, theme, tools);
                 store.notices.show(Notice::NotOpened(error));
                 store
             }
@@ -137,8 +161,18 @@ impl Store {
     /// Shows a run that was opened.
     #[must_use]
     pub fn showing(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
+        Self::showing_with(address, opened, language, theme, Toolbox::all())
+    }
+
+    fn showing_with(
+        address: &str,
+        opened: OpenedRun,
+        language: Language,
+        theme: Theme,
+        tools: Toolbox,
+    ) -> Self {
         let playback::Opened { playback, plays, remark } = Playback::open(opened.run);
-        let mut store = Self::playing(playback, address.to_owned(), language, theme);
+        let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
         store.player.pause();
         store.begin_run(plays);
         store.notices.remark(remark);
@@ -153,6 +187,7 @@ impl Store {
         address: String,
         language: Language,
         theme: Theme,
+        toolbox: Toolbox,
     ) -> Self {
         Self {
             is_start_impossible: is_start_impossible(&play),
@@ -177,8 +212,13 @@ impl Store {
             learned: Learned::default(),
             address,
             embedded: None,
-            follows: None,
-            reading: None,
+            toolbox,
+            settings: SettingsState::default(),
+            scenario: ScenarioState::default(),
+            choosing: None,
+            find: FindState::default(),
+            share: ShareState::default(),
+            import: ImportState::default(),
             foreign: None,
             staging: Staging::default(),
         }
@@ -229,7 +269,7 @@ impl Store {
     /// True if its files are to be read again whenever they grow.
     #[must_use]
     pub fn follows_log(&self) -> bool {
-        self.follows == Some(true)
+        self.import.follows == Some(true)
     }
 
     /// All clusters of that log.

@@ -3,11 +3,12 @@
 use crate::state::choice::{Opening, Tab};
 use crate::state::intent::Intent;
 use crate::state::kind::Kind;
-use crate::state::msg::Msg;
+use crate::state::msg::{LessonAsk, Msg};
 use crate::state::notice::Notice;
 use crate::state::request::Opened;
 use crate::state::selection::Selection;
 use crate::state::store::{Effect, Request, Store};
+use crate::tools::handler::ToolId;
 use playback::Destination;
 use scenario::Pin;
 use sim::{BranchId, MessageId, Time};
@@ -25,7 +26,7 @@ impl Store {
         let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
         effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
         effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
-        effects.extend(self.search_effect());
+        effects.extend(self.notify_tools());
         effects
     }
 
@@ -70,7 +71,7 @@ impl Store {
         if is_stopped && intent == Msg::PlayOrPause.into() {
             self.player.pause();
         } else {
-            self.hear(intent, &mut requests);
+            self.handle_intent(intent, &mut requests);
         }
         draft.into_iter().for_each(|it| self.keep_draft(it));
         // The browser has taken its step in the history already.
@@ -124,7 +125,6 @@ impl Store {
             self.play.keep_pair();
         }
         self.selected.forget_what_is_gone(self.play.timeline().world());
-        self.judge();
         if self.play.reaches_goal() {
             self.player.pause();
         }
@@ -134,19 +134,12 @@ impl Store {
         }
     }
 
-    fn hear(&mut self, intent: Intent, requests: &mut Vec<Request>) {
+    fn handle_intent(&mut self, intent: Intent, requests: &mut Vec<Request>) {
         match intent {
-            Intent::Msg(msg) => self.obey(msg, requests),
+            Intent::Msg(msg) => self.handle_msg(msg, requests),
             Intent::Explain(word) => self.explain(word),
             Intent::Screen(screen) => requests.extend(self.show_screen(screen)),
             Intent::Replay => self.replay(),
-            Intent::ShareFromStart(is_so) => self.dialogs.share_from_start(is_so),
-            Intent::OpenLogs(files) => self.open_logs(files),
-            Intent::Grow(files) => self.grow_log(files),
-            Intent::Load(load) => self.load(load),
-            Intent::CanFollow(can) => self.follows = can.then_some(false),
-            Intent::Follow(does) => self.follow_log(does),
-            Intent::ShowCluster(place) => self.show_cluster(place),
             Intent::Pin(pin) => self.toggle_pin(pin),
             Intent::PinSelected => {
                 self.selected.message().into_iter().for_each(|id| self.toggle_pin(Pin::Message(id)))
@@ -155,20 +148,26 @@ impl Store {
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
-            Intent::RestoreDraft => self.restore_draft(),
-            Intent::ShareInLab(is_so) => {
-                (self.dialogs.in_lab, self.dialogs.copied) = (Some(is_so), false)
-            }
             Intent::LogWidth(width) => self.layout.log_width = Some(width),
             Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
-            Intent::Edit(edit) => self.edit(edit),
-            Intent::Exhaustive(msg) => self.search_exhaustively(msg, requests),
+            Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
+                requests.extend(self.delegate(ToolId::Share, intent))
+            }
+            Intent::OpenLogs(_)
+            | Intent::Grow(_)
+            | Intent::Load(_)
+            | Intent::CanFollow(_)
+            | Intent::Follow(_)
+            | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
+            Intent::RestoreDraft => requests.extend(self.delegate(ToolId::Scenario, intent)),
+            Intent::Edit(_) => requests.extend(self.delegate(ToolId::Table, intent)),
+            Intent::Exhaustive(_) => requests.extend(self.delegate(ToolId::Exhaustive, intent)),
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }
     }
 
-    pub(crate) fn obey(&mut self, msg: Msg, requests: &mut Vec<Request>) {
+    pub(crate) fn handle_msg(&mut self, msg: Msg, requests: &mut Vec<Request>) {
         match msg {
             Msg::Tick(ms) => self.tick(ms),
             Msg::Columns(columns) => self.layout.columns = columns,
@@ -208,7 +207,9 @@ impl Store {
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::NextNote => self.next_note(),
             Msg::PreviousNote => self.previous_note(),
-            Msg::Lesson(ask) => self.learn(ask),
+            Msg::Lesson(LessonAsk::Answer(place)) => self.answer(place),
+            Msg::Lesson(LessonAsk::StartAgain) => self.start_again(),
+            Msg::Lesson(_) => _ = self.delegate(ToolId::Course, msg),
             Msg::CloseLesson => self.close_lesson(),
             Msg::ReopenLesson => self.reopen_lesson(),
             Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
@@ -219,10 +220,8 @@ impl Store {
             Msg::Open(opening) => self.open_dialog(opening),
             Msg::Close => self.dialogs.close(),
             Msg::NotSaved => self.notices.show(Notice::NotSaved),
-            Msg::Copied => self.dialogs.copied = true,
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::ShareAs(shared) => self.dialogs.share_as(shared, &self.play),
-            Msg::Film(film) => self.dialogs.film = Some(film),
+            Msg::Copied | Msg::ShareAs(_) | Msg::Film(_) => _ = self.delegate(ToolId::Share, msg),
             Msg::FocusConsole => self.show_console(),
             Msg::Dismiss => self.dismiss_notice(),
             Msg::Speak(language) => self.language = language,
@@ -234,7 +233,7 @@ impl Store {
             Msg::Undo => self.undo(),
             Msg::CloseAccount => self.play.close_explanation(),
             Msg::PlayAgain => self.play_again(),
-            Msg::Drawer(ask) => requests.extend(self.ask(ask)),
+            Msg::Drawer(ask) => requests.extend(self.handle_drawer_msg(ask)),
             Msg::Rename(id, name) => self.rename(id, name.trim()),
         }
     }
@@ -290,6 +289,7 @@ impl Store {
     fn open_dialog(&mut self, opening: Opening) {
         self.player.pause();
         self.dialogs.open(opening);
+        self.share.reset();
         if opening == Opening::Share
             && let Err(error) = self.link()
         {

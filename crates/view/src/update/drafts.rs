@@ -12,7 +12,7 @@ const MAX_DRAFTS: usize = 10;
 impl Store {
     /// The draft that this intent may replace. Typing, a correction and Run continue it, and Restore keeps it itself.
     pub(crate) fn draft_at_risk(&self, intent: &Intent) -> Option<String> {
-        let draft = self.drawer.draft.as_ref()?;
+        let draft = self.scenario.draft.as_ref()?;
         let continues = matches!(
             intent,
             Intent::RestoreDraft
@@ -22,9 +22,8 @@ impl Store {
     }
 
     /// Keeps an earlier draft, unless the editor still has it or nobody has written it.
-    #[inline(never)]
     pub(crate) fn keep_draft(&mut self, text: String) {
-        let current = self.drawer.draft.as_ref().map(|it| &it.text);
+        let current = self.scenario.draft.as_ref().map(|it| &it.text);
         if current == Some(&text)
             || text.trim().is_empty()
             || text == scenario::template(self.language)
@@ -38,18 +37,5 @@ impl Store {
         if self.notices.shown.is_none() && current.is_none() {
             self.notices.show(Notice::DraftKept);
         }
-    }
-
-    /// Shows the latest kept draft. The one in the editor becomes the oldest, so repeated clicks cycle through all.
-    #[inline(never)]
-    pub(crate) fn restore_draft(&mut self) {
-        let Some(text) = self.past.drafts.pop() else { return };
-        let replaced = self.drawer.draft.take();
-        self.write(text, String::new());
-        let count = self.past.drafts.len();
-        replaced.into_iter().for_each(|it| self.keep_draft(it.text));
-        let added = self.past.drafts.len().saturating_sub(count);
-        self.past.drafts.rotate_right(added);
-        self.notices.dismiss();
     }
 }

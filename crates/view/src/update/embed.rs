@@ -7,6 +7,7 @@ use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::text::words::Language;
+use crate::tools::handler::Toolbox;
 use sim::{Span, Time};
 
 impl Store {
@@ -18,9 +19,22 @@ impl Store {
         (embed, errors): (Embed, Vec<OptionError>),
         preferred: Language,
     ) -> Self {
+        Self::embedded_with(address, fragment, (embed, errors), preferred, Toolbox::all())
+    }
+
+    /// The same with only these tools.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn embedded_with(
+        address: &str,
+        fragment: &str,
+        (embed, errors): (Embed, Vec<OptionError>),
+        preferred: Language,
+        tools: Toolbox,
+    ) -> Self {
         let language = embed.language.unwrap_or(preferred);
         let address = address.split('?').next().unwrap_or(address);
-        let mut store = Self::open(address, fragment, language, embed.theme);
+        let mut store = Self::open_with(address, fragment.as_bytes(), language, embed.theme, tools);
         store.embedded = Some(Embedded { embed, link: String::new() });
         store.begin();
         if !errors.is_empty() && store.embed_error().is_none() {

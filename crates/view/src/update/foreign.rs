@@ -5,6 +5,7 @@ use crate::state::foreign::{Foreign, lacks};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::words::Language;
+use crate::tools::handler::Toolbox;
 use playback::Playback;
 use scenario::Scenario;
 use sim::{Act, Span};
@@ -19,7 +20,20 @@ impl Store {
         language: Language,
         theme: Theme,
     ) -> Self {
-        let mut store = Self::playing(play, address.to_owned(), language, theme);
+        Self::foreign_with(address, (play, foreign), language, theme, Toolbox::all())
+    }
+
+    /// The same with only these tools.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn foreign_with(
+        address: &str,
+        (play, foreign): (Playback, Foreign),
+        language: Language,
+        theme: Theme,
+        tools: Toolbox,
+    ) -> Self {
+        let mut store = Self::playing(play, address.to_owned(), language, theme, tools);
         store.foreign = Some(foreign);
         store.player.pause();
         store.dispatch(Msg::Fit);

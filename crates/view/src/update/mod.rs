@@ -1,21 +1,18 @@
 //! The effect of messages on the state, one file for each subject.
 
+mod address;
 mod compose;
-mod course;
 mod dispatch;
 mod drafts;
+mod drawer;
 mod embed;
-pub(crate) mod exhaustive;
 mod foreign;
-mod hunt;
 mod lesson;
 mod log;
 mod menu;
 mod notes;
 mod pair;
 mod play;
-mod runs;
-mod share;
+pub(crate) mod runs;
 mod stage;
-mod table;
-mod tools;
+mod toolbox;

@@ -41,7 +41,7 @@ impl Store {
         self.note = None;
         self.past.deeds += 1;
         // The scenario's text has changed, although its acts have not.
-        self.drawer.judged = None;
+        self.scenario.judged = None;
         self.plan_stage();
         let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         if !has_notes || !self.play.is_manual() {

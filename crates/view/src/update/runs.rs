@@ -1,19 +1,24 @@
 //! Opening a run, and keeping the runs that it replaces.
 
 use crate::state::choice::{Tab, Tool};
-use crate::state::editor::Editor;
+use crate::state::intent::Intent;
 use crate::state::notice::Notice;
 use crate::state::past::{Past, Question, Replaced};
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::{Store, is_start_impossible};
-use crate::update::tools::BEFORE_IT_BREAKS;
+use crate::tools::exhaustive::state::SearchMsg;
+use crate::tools::handler::ToolId;
+use crate::tools::scenario::state::Draft;
+use crate::tools::table::state::Editor;
 use playback::{GREETING_SEED, Opened, Opening, Playback, Remark, Visit};
 use raft::NodeId;
 use scenario::OpenedRun;
 use scenario::Scenario;
 use sim::{BranchId, Script, Span, Time};
 
+/// The time before a violation at which its run is shown.
+pub(crate) const BEFORE_IT_BREAKS: Time = Time::ms(300);
 /// The time for which a run plays on behind the moment at which it broke without a rule.
 const AFTER_IT_BROKE: Span = Span::ms(20);
 
@@ -27,7 +32,6 @@ impl Store {
     }
 
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
-    #[inline(never)]
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
         self.past.question = Question { entry: self.entry, search: self.search_word() };
         if !self.play.branch_to(&scenario) {
@@ -101,7 +105,8 @@ impl Store {
     /// Replaces the run by one that stands still. The old one can be restored.
     fn replace(&mut self, play: Playback) {
         let address = core::mem::take(&mut self.address);
-        let fresh = Self::playing(play, address, self.language, self.theme);
+        let fresh =
+            Self::playing(play, address, self.language, self.theme, self.toolbox.for_another_run());
         let old = core::mem::replace(self, fresh);
         let Past { replaced, deeds, drafts, .. } = old.past;
         self.past = Past { replaced, drafts, deeds: deeds + 1, ..Past::default() };
@@ -109,9 +114,8 @@ impl Store {
         self.player.set_speed(old.player.speed());
         self.layout = old.layout.for_another_run();
         (self.embedded, self.learned, self.foreign) = (old.embedded, old.learned, old.foreign);
-        (self.drawer.tool, self.drawer.is_wide) = (old.drawer.tool, old.drawer.is_wide);
+        (self.drawer, self.find) = (old.drawer, old.find);
         self.searches = old.searches.for_another_run();
-        (self.drawer.hunt, self.drawer.quest) = (old.drawer.hunt, old.drawer.quest);
         let timeline = old.play.timeline();
         let is_untouched = timeline.branches().len() == 1
             && timeline.branch().script().acts.is_empty()
@@ -138,8 +142,8 @@ impl Store {
                 if returns {
                     let Question { entry, search } = core::mem::take(&mut self.past.question);
                     self.entry = entry;
-                    self.open_what_if();
-                    search.iter().for_each(|it| _ = self.start_named(it));
+                    self.delegate(ToolId::Exhaustive, Intent::Exhaustive(SearchMsg::Open));
+                    search.iter().for_each(|it| self.resume_search(it, false));
                 }
             }
             Ok(false) => self.restore(),
@@ -178,7 +182,7 @@ impl Store {
         if self.code().is_some() {
             visit.fragment = self.shared_link().unwrap_or_default();
         }
-        visit.draft = self.drawer.draft.as_ref().map(|it| it.text.clone());
+        visit.draft = self.scenario.draft.as_ref().map(|it| it.text.clone());
         // Browsers limit the size of a history entry, and the current draft matters more.
         visit.old_drafts =
             self.past.drafts.iter().filter(|it| it.len() <= 100_000).cloned().collect();
@@ -188,6 +192,12 @@ impl Store {
         visit.search = self.search_word();
         visit.is_on_stage = self.screen() != Screen::Lab;
         visit
+    }
+
+    /// The table as a link, and on further lines the text in the field for pasting.
+    fn kept_table(&self, editor: &Editor) -> Option<String> {
+        let link = self.link().ok()?;
+        Some(editor.text.iter().fold(link, |link, text| format!("{link}\n{text}")))
     }
 
     /// Restores a visit. False, without a change, if that is not possible. True if it is shown.
@@ -207,7 +217,7 @@ impl Store {
         self.note.clone_from(&visit.note);
         self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
         if let Some(word) = &visit.search {
-            self.start_named(word);
+            self.resume_search(word, false);
         }
         self.editor = visit.table.as_deref().and_then(Editor::restored);
         if self.past.drafts.is_empty() {
@@ -215,7 +225,8 @@ impl Store {
         }
         if let Some(text) = &visit.draft {
             self.past.drafts.retain(|it| it != text);
-            self.write(text.clone(), String::new());
+            self.scenario.draft = Some(Draft::new(text.clone(), String::new()));
+            self.drawer.tool = Some(Tool::Text);
         }
         self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);
         if visit.is_on_stage && visit.draft.is_none() {

@@ -20,7 +20,10 @@ type Edges = BTreeMap<(Module, Module), BTreeSet<String>>;
 pub(crate) fn check() -> Outcome {
     let (mut count, mut longest) = (0, (String::new(), Vec::new()));
     for source in crates()? {
-        let files = edges(&modules(&source)?);
+        let mut files = edges(&modules(&source)?);
+        // A crate's core holds the state and the interface of its `tools`, which in turn use the core.
+        let is_tool = |module: &Module| module.first().is_some_and(|it| it == "tools");
+        files.retain(|(from, to), _| is_tool(from) || !is_tool(to));
         let folders = folders(&files);
         for edges in [&files, &folders] {
             for circle in circles(edges) {

@@ -22,13 +22,6 @@ pub(super) fn clippy() -> Outcome {
     native.and(run::succeed(wasm.args(strict)))
 }
 
-/// The page's own macro is a part of Yew's: whoever writes with it must not notice.
-pub(super) fn with_yews_macro() -> Outcome {
-    let target = setup::wasm_target()?;
-    let mut check = cargo(&["check", "--package", "web", "--features", "standard-html"]);
-    run::succeed(check.args(["--target", target]))
-}
-
 pub(super) fn lint() -> Outcome {
     setup::node()?;
     setup::test_packages()?;

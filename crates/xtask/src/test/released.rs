@@ -14,7 +14,7 @@ use std::process::Command;
 const COMMIT: &str = include_str!("../../released.txt");
 
 /// The crates that no program of others is written against.
-const OWN: [&str; 5] = ["api", "peers", "xtask", "later", "web"];
+const OWN: [&str; 6] = ["api", "peers", "xtask", "later", "splitter", "web"];
 
 /// Compares today's crates with the last release, if the clone has it.
 pub(super) fn check() -> Outcome<Verdict> {

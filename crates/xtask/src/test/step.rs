@@ -30,8 +30,6 @@ pub(crate) enum Step {
     Tools,
     /// Programs written against the last release still compile.
     Released,
-    /// The page compiles with Yew's own macro, too.
-    Macro,
     /// Licences and sources of the dependencies are among those allowed.
     Deny,
     /// The engine builds for a target that has no std.
@@ -70,7 +68,6 @@ impl Step {
     pub(crate) const BEFORE_RELEASE: &[Step] = &[
         Step::Tools,
         Step::Released,
-        Step::Macro,
         Step::Deny,
         Step::NoStd,
         Step::Parity,
@@ -100,7 +97,6 @@ impl Step {
             Step::Browser => "browser",
             Step::Tools => "tools",
             Step::Released => "released",
-            Step::Macro => "macro",
             Step::Deny => "deny",
             Step::NoStd => "no-std",
             Step::Parity => "parity",
@@ -126,7 +122,6 @@ impl Step {
             Step::Browser => "the tests of dist/ in Chromium, as it is",
             Step::Tools => "fetches what the steps after it need",
             Step::Released => "programs written against the last release compile",
-            Step::Macro => "the page compiles with Yew's own macro",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
             Step::NoStd => "the engine builds where there is no std",
             Step::Parity => "the same digests in release; the engine as wasm, debug and release",
@@ -147,7 +142,7 @@ impl Step {
             Step::Setup | Step::Format | Step::Circles | Step::Words | Step::Native => None,
             Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,
-            Step::Planted | Step::Macro => None,
+            Step::Planted => None,
         }
     }
 
@@ -164,7 +159,6 @@ impl Step {
             Step::Browser => browser::page(counts),
             Step::Tools => setup::for_release(),
             Step::Released => return released::check(),
-            Step::Macro => build::with_yews_macro(),
             Step::Deny => return build::deny(),
             Step::NoStd => build::no_std(),
             Step::Parity => native::parity(counts),

@@ -1,7 +1,6 @@
 //! The area below the ring: the inspector, or the meaning of the shapes.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::sign_button;
 use crate::panel::button::{button, tells};
 use crate::panel::term_class;

@@ -2,7 +2,6 @@
 
 use super::marks::{Seat, mark as seated};
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::broken::number;
 use crate::panel::drawing::Drawing;
 use crate::panel::{standing_class, term_class};

@@ -1,6 +1,5 @@
 //! A role of the diagram, and its servers.
 
-use crate::markup::html;
 use crate::panel::term_class;
 use raft::{NodeId, Term};
 use sim::Standing;

@@ -1,7 +1,6 @@
 //! The whole run in a strip, every branch a line, and the window on it.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::tells;
 use crate::panel::part::Part;
 use crate::panel::term_class;

@@ -1,7 +1,6 @@
 //! The drawing of the timeline: servers' bands, messages' lines, marks.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::broken::number;
 use crate::panel::button::tells;
 use crate::panel::drawing::Drawing;

@@ -1,7 +1,6 @@
 //! The deck: play, step, clock, speed and jumps.
 
 use crate::dispatch::Dispatch;
-use crate::markup::html;
 use crate::panel::button::{sign_button, tells};
 use scenario::say;
 use view::choice::{Jump, Opening};

@@ -1,0 +1,145 @@
+//! Two runs side by side: their names, and the warning about an unfair comparison.
+
+use super::clock;
+use crate::state::store::Store;
+use crate::text::words::Language;
+use raft::Rule;
+use scenario::{Change, Profile, say, say_amount, why_not, written};
+use sim::{Amount, Branch, LeftOut, Refusal, Setting, Settings, World};
+
+/// The names of two runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Names {
+    /// The subject of the difference: `Pre-vote`; empty for a profile.
+    pub subject: &'static str,
+    /// The runs without and with the difference: `off`, `on`.
+    pub sides: [String; 2],
+    /// True if the second one is shown.
+    pub is_changed: bool,
+}
+
+impl Names {
+    /// `Pre-vote off`.
+    #[must_use]
+    pub fn whole(&self, side: usize) -> String {
+        format!("{} {}", self.subject, self.sides[side]).trim().to_owned()
+    }
+
+    /// The name of the run that is shown.
+    #[must_use]
+    pub fn shown(&self) -> String {
+        self.whole(usize::from(self.is_changed))
+    }
+
+    pub(crate) fn of(store: &Store) -> Option<Self> {
+        let pair = store.play.pair()?;
+        let (subject, sides) = named(pair.comparison.change, &pair.settings, store.language);
+        Some(Self { subject, sides, is_changed: pair.is_changed })
+    }
+}
+
+/// The subject of a difference, and the names of the runs without and with it.
+pub(crate) fn named(
+    change: Change,
+    settings: &Settings,
+    language: Language,
+) -> (&'static str, [String; 2]) {
+    let switch = |on: bool| if on { say!(language, "is-on") } else { say!(language, "is-off") };
+    match change {
+        Change::Setting(_, Amount::Rules(off)) => {
+            let before = settings.raft.off;
+            let mut differ =
+                Rule::ALL.iter().filter(|rule| before.contains(**rule) != off.contains(**rule));
+            match (differ.next(), differ.next()) {
+                (Some(rule), None) => (
+                    rule.id(),
+                    [!before.contains(*rule), !off.contains(*rule)].map(|on| switch(on).to_owned()),
+                ),
+                _ => (
+                    language.part("panel", "rules", 0),
+                    [before, off].map(|off| say_amount(Amount::Rules(off))),
+                ),
+            }
+        }
+        Change::Setting(Setting { name: "raft paxos", .. }, Amount::Switch(to)) => {
+            let name = |paxos: bool| if paxos { "Paxos" } else { "Raft" };
+            ("", [name(!to), name(to)].map(str::to_owned))
+        }
+        Change::Setting(setting, amount) => {
+            let says = |amount| match amount {
+                Amount::Switch(on) => switch(on).to_owned(),
+                Amount::Number(_)
+                | Amount::Share(_)
+                | Amount::Span(_)
+                | Amount::Range(_)
+                | Amount::Rules(_) => say_amount(amount),
+            };
+            (language.part("setting", &setting.id(), 0), [setting.get(settings), amount].map(says))
+        }
+        Change::Profile(profile) => {
+            let name = |profile: &Profile| language.part("profile", profile.id, 0).to_owned();
+            let own = Profile::ALL.iter().find(|profile| profile.is_of(settings));
+            (
+                "",
+                [own.map_or_else(|| say!(language, "compare-own").to_owned(), name), name(profile)],
+            )
+        }
+    }
+}
+
+/// The runs without and with the difference.
+pub(crate) fn runs(store: &Store) -> Option<[(&Branch, &World); 2]> {
+    let (pair, timeline) = (store.play.pair()?, store.timeline());
+    let (_, beside) = timeline.beside()?;
+    let worlds = match pair.is_changed {
+        true => [beside, timeline.world()],
+        false => [timeline.world(), beside],
+    };
+    let [own, changed] = pair.branches(timeline)?.map(|id| timeline.branches().get(id.0));
+    Some([(own?, worlds[0]), (changed?, worlds[1])])
+}
+
+/// The actions that were impossible so far, each with the side of its run.
+pub(crate) fn skipped<'a>(
+    runs: [(&'a Branch, &'a World); 2],
+) -> impl Iterator<Item = (usize, &'a LeftOut)> {
+    runs.into_iter().enumerate().flat_map(|(side, (branch, world))| {
+        let all = branch.history().left_out().iter();
+        all.take_while(|it| it.record <= world.record().number).map(move |it| (side, it))
+    })
+}
+
+pub(crate) fn renumbered(store: &Store) -> impl Iterator<Item = String> {
+    sim::internal::renumbered(store.timeline()).map(|cue| {
+        let (act, clock) = (written(&cue.act), clock::clock(cue.at));
+        say!(store.language, "compare-renumbered", act = act, clock = clock)
+    })
+}
+
+/// The warning that the two runs have had different actions, so that their difference has more than one cause.
+pub(crate) fn warning(store: &Store) -> Option<String> {
+    let (names, runs) = (Names::of(store)?, runs(store)?);
+    // A setting that one run has already, and an action that neither can take, leave the comparison fair.
+    let is_unfair = |(side, it): &(usize, &LeftOut)| {
+        let is_same = |(of, other): (usize, &LeftOut)| {
+            of != *side && (other.time, &other.act) == (it.time, &it.act)
+        };
+        !matches!(it.refusal, Refusal::SameSetting(_)) && !skipped(runs).any(is_same)
+    };
+    let first = skipped(runs).find(is_unfair);
+    let first = first.map(|(side, it)| not_done(&names.whole(side), it, store.language) + ".");
+    let parts: Vec<String> = first.into_iter().chain(renumbered(store).take(1)).collect();
+    (!parts.is_empty()).then(|| parts.join(" "))
+}
+pub(crate) fn not_done(name: &str, left_out: &LeftOut, language: Language) -> String {
+    let LeftOut { time, act, refusal, .. } = left_out;
+    let (act, why) = (written(act), why_not(refusal, language));
+    say!(
+        language,
+        "compare-left-out",
+        name = name,
+        act = act,
+        clock = clock::clock(*time),
+        why = why
+    )
+}

@@ -1,0 +1,218 @@
+//! Two runs side by side: the choice of a difference, and what came of it.
+
+use crate::frame::clock;
+use crate::frame::pair::{Names, named, not_done, renumbered, runs, skipped};
+use crate::state::store::Store;
+use crate::text::words::Language;
+use playback::Pair;
+use raft::Rule;
+use scenario::{Change, Profile, say, say_amount, told_apart};
+use sim::{Amount, Bounds, Difference, Figures, Section, Setting, Settings, Span};
+
+/// The compare tool.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CompareView {
+    /// Both runs, if two are compared.
+    pub pair: Option<PairView>,
+    /// Differences to choose from, in groups with a name.
+    pub choices: Vec<(&'static str, Vec<(Change, String)>)>,
+    /// The difference that is being chosen.
+    pub choosing: Option<ChoosingView>,
+}
+
+/// The choice of a difference.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChoosingView {
+    /// `The same with pre-vote on`.
+    pub title: String,
+    /// `The same seed and the same 5 acts.`
+    pub told: String,
+    /// The name of the setting, its value in the other run, and the allowed values; none if there is
+    /// only one other value.
+    pub value: Option<(&'static str, String, String)>,
+    /// True if the typed value is invalid.
+    pub is_wrong: bool,
+    /// `from 0:00.300`; none if a running cluster cannot change so.
+    pub from: Option<String>,
+    /// True if the runs differ from the beginning.
+    pub is_from_start: bool,
+    /// True if there is a difference.
+    pub is_possible: bool,
+}
+
+/// Two runs and their difference.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PairView {
+    /// The subject and the names of the runs.
+    pub names: Names,
+    /// `since 0:00.300`.
+    pub since: String,
+    /// The first difference; none if there is none yet.
+    pub first: Option<FirstView>,
+    /// Each figure with its value in both runs.
+    pub figures: Vec<(&'static str, [String; 2])>,
+    /// The acts that were impossible in one of the runs.
+    pub left_out: Vec<String>,
+}
+
+/// The first difference.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FirstView {
+    /// The time.
+    pub at: String,
+    /// The server's action in each run.
+    pub did: [String; 2],
+    /// The rule that decided, with its section.
+    pub rule: Option<Rule>,
+}
+
+/// The difference that is proposed for a setting: its other value, or one that is far from it.
+pub(in crate::tools) fn other_value(setting: &'static Setting, settings: &Settings) -> Change {
+    let now = setting.get(settings);
+    let twice = |span: Span| Span(span.0.saturating_mul(2).max(1_000));
+    let other = match now {
+        Amount::Switch(on) => Amount::Switch(!on),
+        Amount::Number(number) => Amount::Number(number.saturating_add(2)),
+        Amount::Span(span) => Amount::Span(twice(span)),
+        Amount::Range(range) => {
+            Amount::Range(sim::SpanRange { least: twice(range.least), most: twice(range.most) })
+        }
+        Amount::Share(_) | Amount::Rules(_) => setting.unsaid,
+    };
+    let wished =
+        if matches!(now, Amount::Switch(_)) { [other, now] } else { [setting.unsaid, other] };
+    let other = wished.into_iter().find(|amount| *amount != now && setting.check(*amount).is_ok());
+    Change::Setting(setting, other.unwrap_or(now))
+}
+
+impl ChoosingView {
+    pub(in crate::tools) fn of(store: &Store) -> Option<Self> {
+        let open = store.choosing.as_ref()?;
+        let (language, world) = (store.language, store.timeline().world());
+        let (subject, [_, other]) = named(open.change, world.settings(), language);
+        let acts = store.timeline().branch().script().acts.len();
+        let value = match open.change {
+            Change::Setting(setting, amount)
+                if !matches!(amount, Amount::Switch(_) | Amount::Rules(_)) =>
+            {
+                let typed = open.wrong.clone().unwrap_or_else(|| say_amount(amount));
+                Some((
+                    subject,
+                    typed,
+                    scenario::bounds(setting.bounds, open.wrong.is_some(), language),
+                ))
+            }
+            Change::Setting(..) | Change::Profile(_) => None,
+        };
+        let with = format!("{subject} {other}");
+        let clock = clock::clock(store.timeline().now());
+        Some(Self {
+            title: say!(language, "compare-same", with = with.trim()),
+            told: match acts {
+                0 => say!(language, "compare-told-alone").to_owned(),
+                _ => say!(language, "compare-told", count = acts),
+            },
+            value,
+            is_wrong: open.wrong.is_some(),
+            from: open.change.is_live().then(|| say!(language, "compare-from", clock = clock)),
+            is_from_start: open.is_from_start,
+            is_possible: open.wrong.is_none() && !open.change.amounts(world.settings()).is_empty(),
+        })
+    }
+}
+
+impl CompareView {
+    pub(in crate::tools) fn of(store: &Store) -> Self {
+        let pair = store.play.pair().and_then(|pair| PairView::of(store, pair));
+        Self {
+            choices: if pair.is_none() { choices(store) } else { Vec::new() },
+            pair,
+            choosing: ChoosingView::of(store),
+        }
+    }
+}
+
+/// The differences that people ask for most: the mechanisms, the number of servers, real systems.
+fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
+    let (language, settings) = (store.language, store.timeline().world().settings());
+    let says = |change: Change| {
+        let (subject, [_, other]) = named(change, settings, language);
+        (change, format!("{subject} {other}").trim().to_owned())
+    };
+    let rows = |section: Section| Setting::ALL.iter().filter(move |row| row.section == section);
+    let mechanisms = rows(Section::Mechanisms).filter(|row| row.bounds == Bounds::Switch);
+    let servers = Setting::ALL.iter().filter(|row| row.name == "servers");
+    let profiles = Profile::ALL.iter().filter(|profile| !profile.is_of(settings));
+    let other = |row| other_value(row, settings);
+    vec![
+        (
+            language.part("section", Section::Mechanisms.id(), 0),
+            mechanisms.map(other).map(says).collect(),
+        ),
+        (
+            language.part("section", Section::Cluster.id(), 0),
+            servers.map(other).map(says).collect(),
+        ),
+        (
+            say!(language, "profiles"),
+            profiles.map(|profile| says(Change::Profile(profile))).collect(),
+        ),
+    ]
+}
+
+impl PairView {
+    fn of(store: &Store, pair: &Pair) -> Option<Self> {
+        let (language, names, runs) = (store.language, Names::of(store)?, runs(store)?);
+        let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
+        let since = match pair.comparison.from {
+            Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
+            None => say!(language, "compare-start").to_owned(),
+        };
+        Some(Self {
+            since,
+            first: pair.parting.found().map(|found| first(found, language)),
+            figures: figures(
+                runs.map(|(branch, world)| Figures::of(branch, world, &pair.since)),
+                language,
+            ),
+            left_out: left_out.chain(renumbered(store)).collect(),
+            names,
+        })
+    }
+}
+
+fn first(found: &Difference, language: Language) -> FirstView {
+    let nothing = || say!(language, "compare-nothing", server = found.server);
+    let [own, changed] = found.decisive();
+    FirstView {
+        at: clock::clock(found.at),
+        did: told_apart(found, language).map(|did| did.unwrap_or_else(nothing)),
+        rule: changed.or(own).map(raft::Fired::rule),
+    }
+}
+
+fn figures(runs: [Figures; 2], language: Language) -> Vec<(&'static str, [String; 2])> {
+    let row = |name, of: &dyn Fn(&Figures) -> String| (name, runs.each_ref().map(of));
+    let each = |sum: u64, commands: u64| match sum.checked_div(commands) {
+        Some(each) => each.to_string(),
+        None => "–".to_owned(),
+    };
+    let mut rows = vec![
+        row(say!(language, "figure-leaderless"), &|it| clock::span(it.leaderless)),
+        row(say!(language, "figure-elections"), &|it| it.elections.to_string()),
+    ];
+    if runs.iter().any(|run| 0 < run.commands) {
+        rows.push(row(say!(language, "figure-messages-each"), &|it| {
+            each(it.messages, it.commands)
+        }));
+        rows.push(row(say!(language, "figure-bytes-each"), &|it| each(it.bytes, it.commands)));
+    } else {
+        rows.push(row(say!(language, "figure-messages"), &|it| it.messages.to_string()));
+        rows.push(row(say!(language, "figure-bytes"), &|it| it.bytes.to_string()));
+    }
+    if runs.iter().any(|run| 0 < run.requests) {
+        let of = |it: &Figures| say!(language, "figure-of", count = it.answered, all = it.requests);
+        rows.push(row(say!(language, "figure-answered"), &of));
+    }
+    rows
+}

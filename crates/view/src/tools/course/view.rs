@@ -1,0 +1,141 @@
+//! The list of lessons, as a course.
+
+use crate::state::store::Store;
+use scenario::lessons::{self, Chapter, Lesson};
+use scenario::say;
+
+/// The list of lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Course {
+    /// `21 lessons · 76 minutes · 8 done`.
+    pub told: String,
+    /// The lesson to go on with; none after the last.
+    pub next: Option<NextLesson>,
+    /// The chapters.
+    pub chapters: Vec<ChapterRows>,
+    /// The reader's own lessons: title and minutes, 0 if unknown.
+    pub own: Vec<(String, u32)>,
+    /// The title of the one that was just taken off the list.
+    pub dropped: Option<String>,
+    /// The reader's own scenario, if its notes are not shown.
+    pub closed: Option<String>,
+}
+
+/// The lesson to go on with.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NextLesson {
+    /// The row.
+    pub row: LessonRow,
+    /// The number of the note at which it stands, from 1; 0 if it was not begun.
+    pub place: usize,
+    /// The number of its notes.
+    pub of: usize,
+    /// `step 3 of 7 · 2 min left`.
+    pub told: String,
+}
+
+/// A chapter and its lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChapterRows {
+    /// The title.
+    pub title: &'static str,
+    /// The minutes that are left, `3 / 5`, or nothing if all is done.
+    pub left: Option<String>,
+    /// True if the next lesson is in it.
+    pub is_current: bool,
+    /// The lessons.
+    pub lessons: Vec<LessonRow>,
+}
+
+/// A lesson in the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonRow {
+    /// The name in addresses.
+    pub name: &'static str,
+    /// The number in the course, from 1.
+    pub number: usize,
+    /// The title.
+    pub title: String,
+    /// The subject in a sentence; may be empty.
+    pub about: String,
+    /// The minutes that it takes.
+    pub minutes: u32,
+    /// True if it was read to the end.
+    pub is_done: bool,
+}
+
+impl Course {
+    pub(in crate::tools) fn of(store: &Store) -> Self {
+        let (learned, language) = (&store.learned, store.language);
+        let row = |(lesson, number): (&Lesson, usize)| {
+            let scenario = lesson.scenario();
+            let row = LessonRow {
+                name: lesson.name,
+                number,
+                title: scenario.title.read(language).to_owned(),
+                about: scenario.teaching.about.read(language).to_owned(),
+                minutes: scenario.teaching.minutes,
+                is_done: learned.has_finished(lesson.name),
+            };
+            (lesson.chapter, scenario.notes.len(), row)
+        };
+        let rows: Vec<_> = lessons::ALL.iter().zip(1..).map(row).collect();
+        let is_begun = |name: &str| learned.reading.as_ref().filter(|(begun, _)| begun == name);
+        let begun = rows.iter().find(|(_, _, row)| is_begun(row.name).is_some());
+        let next = begun.or_else(|| rows.iter().find(|(_, _, row)| !row.is_done));
+        let current = next.map(|(chapter, _, _)| *chapter);
+        let next = next.map(|(_, of, row)| {
+            let place = is_begun(row.name).map_or(0, |(_, place)| place + 1);
+            // Rounded up: the last note takes its time too.
+            let left = (u64::from(row.minutes) * (of - place.min(*of)) as u64).div_ceil(*of as u64);
+            let told = match place {
+                0 => row.about.clone(),
+                _ => say!(language, "course-place", place = place, of = of, minutes = left.max(1)),
+            };
+            NextLesson { row: row.clone(), place, of: *of, told }
+        });
+        let done = rows.iter().filter(|(_, _, row)| row.is_done).count();
+        let minutes: u32 = rows.iter().map(|(_, _, row)| row.minutes).sum();
+        let chapter = |chapter: Chapter| {
+            let of_it = rows.iter().filter(|(of, _, _)| *of == chapter);
+            let lessons: Vec<LessonRow> = of_it.map(|(_, _, row)| row.clone()).collect();
+            let done = lessons.iter().filter(|row| row.is_done).count();
+            let minutes: u32 = lessons.iter().map(|row| row.minutes).sum();
+            let left = match done {
+                0 => Some(say!(language, "course-minutes", minutes = minutes)),
+                _ if done < lessons.len() => Some(format!("{done} / {}", lessons.len())),
+                _ => None,
+            };
+            let is_current = current == Some(chapter);
+            ChapterRows { title: chapter.title(language), left, is_current, lessons }
+        };
+        Self {
+            told: say!(
+                language,
+                "course-told",
+                lessons = rows.len(),
+                minutes = minutes,
+                done = done
+            ),
+            next,
+            chapters: Chapter::ALL.map(chapter).into(),
+            own: learned.titles(language),
+            dropped: store.dialogs.dropped.as_ref().map(|(_, text)| {
+                scenario::parse(text)
+                    .map(|it| it.title.read(language).to_owned())
+                    .unwrap_or_default()
+            }),
+            closed: closed_scenario(store),
+        }
+    }
+}
+
+/// The name of the reader's own scenario, if it has notes and its panel is closed.
+fn closed_scenario(store: &Store) -> Option<String> {
+    let lesson = store.play.lesson().filter(|lesson| lesson.is_closed)?;
+    lesson.scenario.notes.first()?;
+    Some(match lesson.scenario.title.read(store.language) {
+        "" => say!(store.language, "own-scenario-untitled").to_owned(),
+        title => say!(store.language, "own-scenario", title = title),
+    })
+}

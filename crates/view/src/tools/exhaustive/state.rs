@@ -1,0 +1,90 @@
+//! The exhaustive searches about the moment that is shown.
+
+use crate::tools::exhaustive::story::Story;
+use crate::tools::exhaustive::worker::SearchProgress;
+use explore::internal::{Bounds, Goal, Report};
+use sim::BranchId;
+
+/// A message about the What if panel.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SearchMsg {
+    /// Opens the panel.
+    Open,
+    /// Starts a search, or continues it with more time.
+    Start(Goal),
+    /// Starts the search that a word of an address names. With `is_typed`, a word that names none is an error.
+    Resume {
+        /// The word, such as `search.loss`.
+        word: String,
+        /// True if the word comes from an address, and not from the browser's history.
+        is_typed: bool,
+    },
+    /// Stops the search, also if its thread has died.
+    Stop,
+    /// The thread has made progress, so many milliseconds after its start.
+    Progress(Box<SearchProgress>, f64),
+    /// Opens the run that was found.
+    Play(Goal),
+    /// Asks about the rules that are chosen in the find tool.
+    FromFind,
+    /// Starts the random search from this moment.
+    Random,
+    /// Asks about Figure 8 (c), or about (e) if true.
+    Figure8(bool),
+}
+
+/// The lesson on Figure 8.
+pub(crate) const FIGURE_8: &str = "old-entry";
+
+/// One search.
+#[derive(Clone, Debug)]
+pub(crate) struct Search {
+    pub(crate) goal: Goal,
+    pub(crate) report: Report<Story>,
+    /// The bounds at which it continues an earlier search.
+    pub(crate) from: Option<Bounds>,
+}
+
+/// The number of changes of the run so far, its branch and its record.
+pub(crate) type Moment = (u64, BranchId, u64);
+
+/// The searches, of which at most one runs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Searches {
+    /// True if the panel is open, even without a selected entry.
+    pub(crate) is_open: bool,
+    /// The moment that they are about.
+    moment: Option<Moment>,
+    /// One for each goal, the latest last.
+    pub(crate) all: Vec<Search>,
+    /// The number of the latest search, while it runs.
+    pub(crate) running: Option<u32>,
+    /// The number of the search that the browser runs.
+    pub(crate) sent: Option<u32>,
+    /// The number of searches so far.
+    pub(crate) count: u32,
+}
+
+impl Searches {
+    /// Forgets the answers unless they are about this moment.
+    pub(crate) fn follow(&mut self, moment: Moment) {
+        if self.moment.replace(moment) != Some(moment) {
+            self.all.clear();
+            self.running = None;
+        }
+    }
+
+    /// The state for another run.
+    pub(crate) fn for_another_run(self) -> Self {
+        Self { sent: self.sent, count: self.count, ..Self::default() }
+    }
+
+    pub(crate) fn of(&self, goal: Goal) -> Option<&Search> {
+        self.all.iter().find(|it| it.goal == goal)
+    }
+
+    /// True if the search for this goal runs.
+    pub(crate) fn runs(&self, goal: Goal) -> bool {
+        self.running.is_some() && self.all.last().is_some_and(|it| it.goal == goal)
+    }
+}

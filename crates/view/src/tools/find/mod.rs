@@ -1,0 +1,45 @@
+//! The Find tab: the random search for a counterexample.
+
+pub mod finder;
+pub mod found;
+pub(crate) mod state;
+mod update;
+pub(crate) mod view;
+
+use super::handler::{Handler, ToolId, Views};
+use crate::frame::Content;
+use crate::state::choice::Tool;
+use crate::state::intent::Intent;
+use crate::state::msg::{Ask, Copied, Msg};
+use crate::state::store::{Request, Store};
+use view::FindView;
+
+#[derive(Debug)]
+pub(super) struct Find;
+
+impl Handler for Find {
+    fn id(&self) -> ToolId {
+        ToolId::Find
+    }
+
+    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
+        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+        match msg {
+            Ask::Find(rule) => store.hunt(rule),
+            Ask::Quest(options) => store.choose_quest(options),
+            Ask::StopFinding => store.stop_hunt(),
+            Ask::Hear(news, ms) => store.hear_of_hunt(&news, ms),
+            Ask::OpenFound => store.open_found(),
+            Ask::Copy(Copied::Found) => {
+                Some(Request::Copy(format!("{}#{}", store.address, store.link_to_found())))
+            }
+            _ => None,
+        }
+    }
+
+    fn view(&self, store: &Store, views: &mut Views) {
+        if store.shown_tool() == Some(Tool::Find) {
+            views.drawer = Some(Content::Find(FindView::of(store)));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! A search for a run that breaks, as the page shows it.
+
+use crate::tools::find::finder::{News, Quest, Task};
+use explore::{Fault, Share};
+use raft::{Rule, RuleSet};
+use scenario::Scenario;
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct FindState {
+    /// The latest search.
+    pub(crate) search: Option<Hunt>,
+    /// The options for the next search.
+    pub(crate) options: Quest,
+}
+
+/// A search for a run that fails with some rules disabled.
+#[derive(Clone, Debug)]
+pub(crate) struct Hunt {
+    /// The rules that are off.
+    pub(crate) off: RuleSet,
+    /// The number of the search: news of another one count for nothing.
+    pub(crate) number: u32,
+    /// True if threads search now.
+    pub(crate) is_running: bool,
+    /// The real time since its start, in milliseconds.
+    pub(crate) ms: f64,
+    pub(crate) worlds: u64,
+    /// The rules that decided something in them.
+    pub(crate) rules: BTreeSet<Rule>,
+    /// The shortest run.
+    pub(crate) shortest: Option<Scenario>,
+    /// The times at which a shorter run was found, each with the number of its acts.
+    pub(crate) steps: Vec<(f64, usize)>,
+}
+
+impl Hunt {
+    /// The time after which a search ends by itself, in milliseconds.
+    pub(crate) const LONGEST_MS: f64 = 30_000.0;
+
+    pub(crate) const fn new(number: u32, off: RuleSet) -> Self {
+        Self {
+            off,
+            number,
+            is_running: true,
+            ms: 0.0,
+            worlds: 0,
+            rules: BTreeSet::new(),
+            shortest: None,
+            steps: Vec::new(),
+        }
+    }
+
+    /// The task of its threads. Each run begins anew, or goes on from the end of `begin`.
+    pub(crate) fn task(&self, quest: Quest, begin: Option<String>) -> Task {
+        let place = |fault| Share::ALL.iter().position(|share| *share == quest.mix.share(fault));
+        Task {
+            search: self.number,
+            off: self.off.iter().map(|rule| rule.id().to_owned()).collect(),
+            property: quest.property.map(|property| property.id().to_owned()),
+            mix: Fault::ALL.into_iter().map(|fault| place(fault).unwrap_or(0) as u8).collect(),
+            begin,
+            seed: 0,
+        }
+    }
+
+    /// Takes over the news of a thread, and keeps the shortest run.
+    pub(crate) fn hear(&mut self, news: &News, ms: f64) {
+        self.ms = ms;
+        self.worlds += u64::from(news.worlds);
+        self.rules.extend(news.rules.iter().filter_map(|id| Rule::from_id(id)));
+        let found = news.found.as_ref().and_then(|text| scenario::parse(text).ok());
+        let Some(found) = found else { return };
+        let length = |it: &Scenario| explore::internal::run_length(&it.script, it.end);
+        if self.shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
+            self.steps.push((ms, found.script.acts.len()));
+            self.shortest = Some(found);
+        }
+    }
+}

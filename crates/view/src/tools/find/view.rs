@@ -1,0 +1,129 @@
+//! The find tool: a search for the shortest run that breaks without a rule.
+
+use crate::frame::clock;
+use crate::state::store::Store;
+use crate::tools::find::finder::Quest;
+use crate::tools::find::state::Hunt;
+use raft::Rule;
+use scenario::say;
+use sim::Time;
+
+/// The find tool.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FindView {
+    /// The rules that are off, each with the behaviour of servers without it.
+    pub off: Vec<(&'static str, &'static str)>,
+    /// The rules that can be off, to choose one.
+    pub choices: Vec<(Rule, &'static str)>,
+    /// The choices for the search.
+    pub quest: Quest,
+    /// True if a search can go on from the moment that is shown.
+    pub can_go_on: bool,
+    /// True if threads search now.
+    pub is_running: bool,
+    /// `9120 clusters, 3800 a second`; empty before the first search.
+    pub progress: String,
+    /// The number of rules that decided something in these clusters: what never happened was not searched.
+    pub reached: String,
+    /// The shortest run that was found.
+    pub found: Option<FoundView>,
+}
+
+/// A found run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FoundView {
+    /// The broken property, or that the servers never agree.
+    pub breaks: String,
+    /// `found after 0.8 s`.
+    pub after: String,
+    /// The acts with their times, as in a scenario.
+    pub acts: Vec<(String, String)>,
+    /// The steps in which it became shorter; none if it was as short from the beginning.
+    pub steps: Option<StepsView>,
+}
+
+/// The number of acts of the shortest run over time, as a line that falls in steps.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StepsView {
+    /// The line.
+    pub line: String,
+    /// The numbers of acts, each where its step begins.
+    pub counts: Vec<(u32, u32, usize)>,
+}
+
+impl StepsView {
+    /// The size of the drawing.
+    pub const SIZE: (u32, u32) = (340, 44);
+    /// The least time that it shows, in milliseconds.
+    const LEAST_MS: f64 = 5_000.0;
+    /// The width of a number.
+    const COUNT: u32 = 18;
+
+    fn of(hunt: &Hunt) -> Option<Self> {
+        let ((_, most), (_, least)) = (hunt.steps.first()?, hunt.steps.last()?);
+        let (width, height) = (f64::from(Self::SIZE.0 - Self::COUNT), Self::SIZE.1);
+        let across = |ms: f64| (ms * width / hunt.ms.max(Self::LEAST_MS)) as u32;
+        // The first step has room for its number above it.
+        let down =
+            |acts: usize| height - 2 - (acts * (height as usize - 16) / (*most).max(1)) as u32;
+        let (mut line, mut counts) = (String::new(), Vec::new());
+        for (ms, acts) in &hunt.steps {
+            let (x, y) = (across(*ms), down(*acts));
+            let verb = if line.is_empty() { format!("M{x} {y}") } else { format!("H{x}V{y}") };
+            line.push_str(&verb);
+            // A run with fewer servers or an earlier end has as many acts.
+            if counts.last().is_some_and(|(_, _, last)| last == acts) {
+                continue;
+            }
+            let room = counts.last().is_none_or(|(last, _, _)| last + Self::COUNT <= x);
+            if !room && acts == least {
+                counts.pop();
+            }
+            if room || acts == least {
+                counts.push((x, y - 4, *acts));
+            }
+        }
+        line.push_str(&format!("H{}", across(hunt.ms)));
+        (least < most).then_some(Self { line, counts })
+    }
+}
+
+impl FindView {
+    pub(in crate::tools) fn of(store: &Store) -> Self {
+        let language = store.language;
+        let hunt = store.find.search.as_ref();
+        let off = hunt.map_or(store.timeline().world().settings().raft.off, |hunt| hunt.off);
+        let rules = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
+        let off = rules.clone().filter(|rule| off.contains(*rule));
+        let progress = |hunt: &Hunt| {
+            let rate = (hunt.worlds as f64 * 1_000.0 / hunt.ms.max(1.0)) as u64;
+            say!(language, "find-progress", worlds = hunt.worlds, rate = rate)
+        };
+        Self {
+            off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
+            quest: store.find.options,
+            can_go_on: store.can_hunt_from_now(),
+            choices: rules.map(|rule| (rule, language.part("keeps", rule.id(), 0))).collect(),
+            is_running: hunt.is_some_and(|hunt| hunt.is_running),
+            progress: hunt.map_or(String::new(), progress),
+            reached: hunt.map_or(String::new(), |hunt| {
+                say!(language, "find-reached", rules = hunt.rules.len())
+            }),
+            found: hunt.and_then(|hunt| found(hunt, store)),
+        }
+    }
+}
+
+fn found(hunt: &Hunt, store: &Store) -> Option<FoundView> {
+    let language = store.language;
+    let (scenario, (ms, _)) = hunt.shortest.as_ref().zip(hunt.steps.last())?;
+    let broken = crate::tools::find::found::broken(scenario).map(|(_, property)| property);
+    let act = |cue: &sim::Cue| (clock::brief(cue.at), scenario::written(&cue.act));
+    let tenths = (ms / 100.0) as u64;
+    Some(FoundView {
+        breaks: crate::tools::find::found::failure(broken, language),
+        after: say!(language, "find-after", span = Time(tenths * 100_000)),
+        acts: scenario.script.acts.iter().map(act).collect(),
+        steps: StepsView::of(hunt),
+    })
+}

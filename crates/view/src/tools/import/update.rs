@@ -1,0 +1,293 @@
+//! Reading the log of another cluster.
+
+use crate::state::choice::Tool;
+use crate::state::notice::Notice;
+use crate::state::store::{Request, Store};
+use crate::tools::import::state::Load;
+use playback::OpenLog;
+use playback::internal::{Chunk, Position, Reading};
+use sim::{Span, Time};
+use trace::Unit;
+use trace::internal::{Details, Limit, Note, Options};
+
+impl Store {
+    /// Shows a log in the place of the run, which comes back when the log is closed.
+    pub(in crate::tools) fn open_logs(&mut self, files: Vec<(String, Vec<u8>)>) {
+        let chunks = files.into_iter().map(|(path, bytes)| Chunk::whole(path, bytes));
+        self.load(Load::Open(chunks.collect(), Vec::new(), None));
+    }
+
+    /// Replaces the files of the log with their grown versions.
+    pub(in crate::tools) fn grow_log(&mut self, files: Vec<(String, Vec<u8>)>) {
+        let chunks =
+            files.into_iter().map(|(path, bytes)| Chunk { path, bytes, ..Chunk::default() });
+        self.import.reading = None;
+        self.load(Load::Append(chunks.collect(), Vec::new()));
+    }
+
+    pub(in crate::tools) fn load(&mut self, load: Load) {
+        let result = match load {
+            Load::Open(chunks, skipped, follows) => self.open_log(chunks, &skipped, follows),
+            Load::Append(chunks, skipped) => self.append_log(chunks, &skipped),
+            Load::TooLong => Err(Limit::Bytes),
+        };
+        if let Err(limit) = result {
+            (self.import.follows, self.import.reading) = (None, None);
+            self.notices.show(Notice::LogRefused(limit));
+        }
+    }
+
+    fn open_log(
+        &mut self,
+        chunks: Vec<Chunk>,
+        skipped: &[Note],
+        follows: Option<bool>,
+    ) -> Result<(), Limit> {
+        let log = Reading::new(chunks, skipped, Options::default()).open()?;
+        (self.import.follows, self.import.reading) = (follows, None);
+        self.notices.dismiss();
+        self.leave_run();
+        self.drawer.tool = Some(Tool::Log);
+        self.play.open_log(log);
+        self.fit_log();
+        if follows == Some(true) {
+            self.follow_log(true);
+        }
+        Ok(())
+    }
+
+    /// Reads more of each file. The newest moment stays shown if it was.
+    fn append_log(&mut self, chunks: Vec<Chunk>, skipped: &[Note]) -> Result<(), Limit> {
+        let Some(log) = self.play.log() else { return Ok(()) };
+        let position = Position::of(log);
+        let reading = match &mut self.import.reading {
+            Some(reading) => {
+                skipped.iter().for_each(|note| reading.skip(note));
+                chunks.into_iter().enumerate().for_each(|(file, chunk)| reading.push(file, chunk));
+                reading
+            }
+            none => none.insert(Box::new(Reading::new(chunks, skipped, options(log)))),
+        };
+        let grown = reading.open()?;
+        self.play.change_log(|_| position.restore(grown));
+        Ok(())
+    }
+
+    pub(in crate::tools) fn follow_log(&mut self, does: bool) {
+        self.import.follows = self.import.follows.map(|_| does);
+        if does {
+            let end = self.play.last_moment();
+            self.seek(end);
+        }
+    }
+
+    /// Shows another cluster of the log that is open, by its place in [`Store::open_traces`].
+    pub fn show_cluster(&mut self, place: usize) {
+        self.change_log(|log| log.with(place));
+    }
+
+    pub(in crate::tools) fn type_patterns(&mut self, patterns: String) {
+        self.play.change_log(|log| OpenLog { patterns, wrong: None, ..log });
+    }
+
+    pub(in crate::tools) fn choose_unit(&mut self, unit: Unit) {
+        self.play.change_log(|log| OpenLog { unit: Some(unit), ..log });
+        self.read_again();
+    }
+
+    /// Reads the same text with the typed patterns.
+    pub(in crate::tools) fn read_again(&mut self) {
+        self.change_log(OpenLog::read_again);
+        if let Some((reading, log)) = self.import.reading.as_mut().zip(self.play.log()) {
+            reading.resume(&log.trace, options(log));
+        }
+    }
+
+    fn change_log(&mut self, change: impl FnOnce(OpenLog) -> OpenLog) {
+        self.play.change_log(change);
+        if self.play.log().is_some_and(|log| log.wrong.is_none()) {
+            self.fit_log();
+        }
+    }
+
+    fn fit_log(&mut self) {
+        let (now, end) = (self.play.now(), self.play.known_end());
+        self.window.fit(end);
+        if MOST_AT_FIRST < end.since(Time::ZERO) {
+            let half = Span(MOST_AT_FIRST.0 / 2);
+            self.window.length = MOST_AT_FIRST;
+            self.window.from = Time(now.since(Time::ZERO + half).0);
+        }
+    }
+
+    pub(in crate::tools) fn save_log(&self) -> Option<Request> {
+        self.play.log().map(|_| Request::SaveLog)
+    }
+}
+
+/// The choices with which a log was read.
+fn options(log: &OpenLog) -> Options {
+    Options { patterns: log.trace.own_patterns().into(), unit: log.unit, ..Options::default() }
+}
+
+/// The longest part of a log that the timeline shows at first.
+const MOST_AT_FIRST: Span = Span::ms(6_000);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::frame::Annex;
+    use crate::frame::Frame;
+    use crate::state::choice::{Jump, Theme};
+    use crate::state::intent::Intent;
+    use crate::state::msg::{Ask, Msg};
+    use crate::text::words::Language;
+    use sim::ServerAct;
+
+    const LOG: &str = "{'t':100,'node':1,'role':'leader','term':1}\n\
+        {'t':300,'node':2,'role':'leader','term':2}\n\
+        nothing\n\
+        {'t':700,'node':3,'role':'leader','term':2}\n";
+
+    fn open() -> Store {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        store.update(Msg::Drawer(Ask::OpenLog("lab.log".to_owned(), LOG.into())));
+        store
+    }
+
+    fn now(store: &Store) -> (u64, Time) {
+        let log = store.play.log().expect("a log");
+        (log.record, log.now)
+    }
+
+    #[test]
+    fn a_log_opens_at_the_first_broken_property_and_is_travelled_like_a_run() {
+        let mut store = open();
+        assert_eq!(now(&store), (3, Time::ms(700)));
+        assert!(Frame::of(&store).broken.is_some());
+        store.update(Msg::StepBack);
+        assert_eq!(now(&store), (2, Time::ms(300)));
+        assert!(Frame::of(&store).broken.is_none());
+        store.update(Msg::Jump(Jump::Election, false));
+        assert_eq!(now(&store), (1, Time::ms(100)));
+        store.update(Msg::Seek(Time::ms(400)));
+        assert_eq!(now(&store), (2, Time::ms(400)));
+        store.update(Msg::Speed(30));
+        store.update(Msg::PlayOrPause);
+        (0..100).for_each(|_| drop(store.update(Msg::Tick(16.0))));
+        assert_eq!(now(&store), (3, Time::ms(700)), "it stops where a property breaks");
+        assert!(!store.is_moving());
+    }
+
+    #[test]
+    fn the_run_stays_as_it_was_and_comes_back() {
+        let mut store = open();
+        let before = (store.timeline().now(), store.timeline().branch().script().clone());
+        let server = raft::NodeId::new(1).expect("a server");
+        store.update(Msg::Act(ServerAct::Crash(server).into()));
+        store.update(Msg::Seek(Time::ms(200)));
+        store.update(Msg::Undo);
+        assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
+        store.update(Msg::Drawer(Ask::CloseLog));
+        assert!(store.play.log().is_none());
+        assert_eq!(Frame::of(&store).header.servers, 5);
+    }
+
+    #[test]
+    fn several_files_are_one_log_and_each_of_its_clusters_can_be_shown() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let line = |group: &str, node: u8, term: u8| {
+            format!(
+                "{{\"t\":100,\"group\":\"{group}\",\"node\":{node},\"role\":\"leader\",\"term\":{term}}}\n"
+            )
+        };
+        let one = [line("a", 1, 1), line("b", 1, 1)].concat();
+        let other = [line("a", 2, 1), line("b", 2, 2)].concat();
+        let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
+        store.intend(Intent::OpenLogs(files));
+        let view = Annex::of(&store);
+        let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
+        assert_eq!(
+            view.clusters.iter().map(of).collect::<Vec<_>>(),
+            [(true, true), (false, false)]
+        );
+        store.intend(Intent::ShowCluster(1));
+        assert!(Annex::of(&store).clusters[1].is_shown);
+    }
+
+    #[test]
+    fn a_log_that_grows_shows_its_newest_moment_unless_somebody_looks_back() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let line = |t: u32, node: u32, term: u32| {
+            format!("{{'t':{t},'node':{node},'role':'leader','term':{term}}}\n")
+        };
+        let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
+        let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
+        store.intend(Intent::OpenLogs(files(&lines)));
+        assert_eq!(Annex::of(&store).follows, None);
+        store.intend(Intent::CanFollow(true));
+        store.intend(Intent::Follow(true));
+        assert!(store.follows_log());
+        lines.push(line(300, 3, 3));
+        store.intend(Intent::Grow(files(&lines)));
+        assert_eq!(now(&store), (3, Time::ms(300)));
+        store.update(Msg::Seek(Time::ms(100)));
+        lines.push(line(400, 1, 4));
+        store.intend(Intent::Grow(files(&lines)));
+        assert_eq!(now(&store), (1, Time::ms(100)));
+        store.update(Msg::ToEnd);
+        // A broken property is shown, also when more comes after it.
+        lines.extend([line(500, 2, 4), line(600, 3, 5)]);
+        store.intend(Intent::Grow(files(&lines)));
+        assert_eq!(now(&store), (5, Time::ms(500)));
+    }
+
+    #[test]
+    fn a_property_with_a_warning_is_not_shown_as_holding() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let log = "alice became leader in term 4\nbob became leader in term 4\n";
+        store.update(Msg::Drawer(Ask::OpenLog("a.log".to_owned(), log.into())));
+        let frame = Frame::of(&store);
+        assert_eq!((frame.header.raft.as_str(), frame.header.is_standard), ("1 warning", false));
+        let lamps = &frame.lamps.named;
+        assert!(lamps.iter().all(|it| it.property != sim::Property::ElectionSafety), "{lamps:?}");
+    }
+
+    #[test]
+    fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
+        store.update(Msg::Drawer(Ask::OpenLog("a.log".to_owned(), log.into())));
+        assert_eq!(now(&store).0, 2);
+        assert_eq!(Frame::of(&store).roles.majority, (0, 0));
+    }
+
+    #[test]
+    fn the_lesson_about_a_crash_is_not_suggested_if_the_old_leader_logs_on() {
+        let lesson = |more: &str| {
+            let log = "S1 became leader in term 1\nS2 became candidate in term 2\nS2 became leader in term 2\n";
+            let trace = trace::Trace::read(format!("{log}{more}"), &[], None);
+            playback::internal::lesson(&trace, &trace.outages()[0])
+        };
+        assert_eq!(lesson(""), "leader-crashes");
+        assert_eq!(lesson("S1 became follower in term 2\n"), "newer-leader");
+    }
+
+    #[test]
+    fn a_lesson_takes_the_place_of_a_log() {
+        let mut store = open();
+        store.update(Msg::OpenLesson("cut-off-leader"));
+        assert!(store.play.log().is_none() && store.play.lesson().is_some());
+    }
+
+    #[test]
+    fn typed_patterns_are_read_or_told_to_be_wrong() {
+        let mut store = open();
+        store.update(Msg::Drawer(Ask::Patterns("{server} {role".to_owned())));
+        store.update(Msg::Drawer(Ask::ReadAgain));
+        assert!(store.play.log().is_some_and(|log| log.wrong.is_some()));
+        store.update(Msg::Drawer(Ask::Patterns("{server}hing".to_owned())));
+        store.update(Msg::Drawer(Ask::ReadAgain));
+        assert!(store.play.log().is_some_and(|log| log.wrong.is_none()));
+    }
+}

@@ -1,0 +1,57 @@
+//! The scenario editor.
+
+pub(crate) mod state;
+mod update;
+pub(crate) mod view;
+
+use super::handler::{Handler, ToolId, Views};
+use crate::frame::Content;
+use crate::state::choice::Tool;
+use crate::state::intent::Intent;
+use crate::state::msg::{Ask, Copied, Msg};
+use crate::state::store::{Effect, Request, Store};
+use view::TextView;
+
+#[derive(Debug)]
+pub(super) struct Scenario;
+
+impl Handler for Scenario {
+    fn id(&self) -> ToolId {
+        ToolId::Scenario
+    }
+
+    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
+        if intent == Intent::RestoreDraft {
+            store.restore_draft();
+        }
+        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+        match msg {
+            Ask::Write(text, line) => store.write(text, line),
+            Ask::File(bytes) => store.read_file(&bytes),
+            Ask::Run => store.run(),
+            Ask::Correct(place) => store.correct(place),
+            Ask::NewLesson => store.write(scenario::template(store.language), String::new()),
+            Ask::Reread => store.scenario.draft = None,
+            Ask::Save => return Some(store.saved()),
+            Ask::Copy(Copied::Text) => {
+                let scenario = store.with_code(store.play.judged_scenario());
+                return Some(Request::Copy(store.text_of(&scenario)));
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn after_message(&self, store: &mut Store) -> Option<Effect> {
+        if store.play.log().is_none() {
+            store.judge();
+        }
+        None
+    }
+
+    fn view(&self, store: &Store, views: &mut Views) {
+        if store.shown_tool() == Some(Tool::Text) {
+            views.drawer = Some(Content::Text(TextView::of(store)));
+        }
+    }
+}

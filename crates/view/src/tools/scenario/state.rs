@@ -1,0 +1,41 @@
+//! The text in the scenario editor.
+
+use scenario::{ParseError, Verdict};
+use sim::BranchId;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ScenarioState {
+    /// The scenario that is being edited, if it differs from the run.
+    pub(crate) draft: Option<Draft>,
+    /// The text that the user wrote for this run, with its comments.
+    pub(crate) written: Option<String>,
+    /// The results of the expectations.
+    pub(crate) judged: Option<Judged>,
+}
+
+/// A scenario that is being written.
+#[derive(Clone, Debug)]
+pub(crate) struct Draft {
+    pub(crate) text: String,
+    /// The mistakes, in the order of their lines.
+    pub(crate) mistakes: Vec<ParseError>,
+    /// The line up to where one writes.
+    pub(crate) line: String,
+}
+
+impl Draft {
+    pub(crate) fn new(text: String, line: String) -> Self {
+        let errors = scenario::parse_all(&text).err();
+        Self { mistakes: errors.iter().flat_map(|it| it.iter()).cloned().collect(), text, line }
+    }
+}
+
+/// The results of a run's expectations.
+#[derive(Clone, Debug)]
+pub(crate) struct Judged {
+    /// Of which run: which branch, with how many acts.
+    pub(crate) of: (BranchId, usize),
+    /// The run as text.
+    pub(crate) text: String,
+    pub(crate) verdicts: Vec<Verdict>,
+}

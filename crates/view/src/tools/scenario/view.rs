@@ -1,0 +1,118 @@
+//! The scenario tool: the text of the run, and the results of its expectations.
+
+use crate::state::store::Store;
+use crate::text::words::Language;
+use scenario::{Completion, ParseError, Verdict, complete, say};
+use sim::Time;
+
+/// The scenario as text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TextView {
+    /// The scenario, as it was typed or as the run gives it.
+    pub text: String,
+    /// True if it is a draft.
+    pub is_draft: bool,
+    /// The mistakes, in the order of their lines.
+    pub mistakes: Vec<Mistake>,
+    /// Words that could end the one that is being written.
+    pub completions: Vec<Completion>,
+    /// The number of expectations that hold, failed and wait, and their total.
+    pub tally: String,
+    /// The state of each expectation, failed ones first.
+    pub verdicts: Vec<VerdictView>,
+}
+
+/// Something that is wrong with a scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mistake {
+    /// The line, from 1.
+    pub line: u32,
+    /// The column, from 1.
+    pub column: u32,
+    /// The mistake in a sentence.
+    pub says: String,
+    /// A guess at the intended text.
+    pub hint: Option<String>,
+    /// The correction that a press applies: `Write 1.5s`.
+    pub correction: Option<String>,
+}
+
+/// The state of one expectation.
+#[derive(Clone, Debug, PartialEq)]
+pub struct VerdictView {
+    /// The expectation.
+    pub expected: String,
+    /// The state at this moment.
+    pub state: State,
+    /// The time at which it is or will be decided.
+    pub at: Time,
+    /// The expectation in words, with the actual state if it failed.
+    pub says: String,
+}
+
+/// The state of an expectation at one moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    /// The expectation is not decided yet.
+    Waits,
+    /// The expectation was met.
+    Holds,
+    /// The expectation was not met.
+    Failed,
+}
+
+impl TextView {
+    pub(crate) fn of(store: &Store) -> Self {
+        let language = store.language;
+        let draft = store.scenario.draft.as_ref();
+        let judged = store.scenario.judged.as_ref();
+        let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
+        let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
+        let mistakes = mistakes.iter().map(|error| mistake(error, language)).collect();
+        let completions = draft.map_or(Vec::new(), |draft| complete(&draft.line, language));
+        let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
+        let verdicts = verdicts.iter().map(|verdict| view(store, verdict));
+        let (mut verdicts, others): (Vec<_>, Vec<_>) =
+            verdicts.partition(|verdict| verdict.state == State::Failed);
+        verdicts.extend(others);
+        let count = |state| verdicts.iter().filter(|it| it.state == state).count();
+        let (holds, failed, waits) =
+            (count(State::Holds), count(State::Failed), count(State::Waits));
+        let mut tally =
+            say!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
+        if draft.is_some() {
+            tally = format!("{tally} {}", say!(language, "verdict-stale"));
+        }
+        Self {
+            text: draft.map_or_else(run, |draft| draft.text.clone()),
+            is_draft: draft.is_some(),
+            mistakes,
+            completions,
+            tally,
+            verdicts,
+        }
+    }
+}
+
+fn mistake(error: &ParseError, language: Language) -> Mistake {
+    let correction = error.correction().map(|it| match it.with.trim() {
+        "" => say!(language, "correct-delete").to_owned(),
+        with => say!(language, "correct", with = with),
+    });
+    // The text of the button needs no second line.
+    let hint = error.say_hint(language).filter(|_| correction.is_none());
+    Mistake { line: error.line, column: error.column, says: error.say(language), hint, correction }
+}
+
+fn view(store: &Store, verdict: &Verdict) -> VerdictView {
+    let language = store.language;
+    let at = verdict.at;
+    let (state, says) = match &verdict.found {
+        _ if store.timeline().now() < at => {
+            (State::Waits, say!(language, "verdict-waits", at = at))
+        }
+        None => (State::Holds, say!(language, "verdict-holds").to_owned()),
+        Some(found) => (State::Failed, say!(language, "verdict-failed", at = at, found = found)),
+    };
+    VerdictView { expected: verdict.expected.clone(), state, at, says }
+}

@@ -1,0 +1,69 @@
+//! The Settings, Network and Rules tabs.
+
+pub(crate) mod network;
+pub(crate) mod rules;
+pub(crate) mod state;
+pub(super) mod update;
+pub(crate) mod view;
+
+use super::handler::{Handler, ToolId, Views};
+use crate::frame::Content;
+use crate::state::choice::Tool;
+use crate::state::intent::Intent;
+use crate::state::msg::{Ask, Msg};
+use crate::state::store::{Request, Store};
+use network::NetworkView;
+use rules::RulesView;
+use state::RuleList;
+use view::SettingsView;
+
+#[derive(Debug)]
+pub(super) struct Settings;
+
+impl Handler for Settings {
+    fn id(&self) -> ToolId {
+        ToolId::Settings
+    }
+
+    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
+        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+        match msg {
+            Ask::Set(setting, amount) => store.set(setting, amount),
+            Ask::Type(setting, typed) => store.type_setting(setting, typed),
+            Ask::Way(from, to) => store.choose_way(from, to),
+            Ask::Dial(ways, dial, typed) => store.turn(ways, dial, typed),
+            Ask::Same(ways) => store.set_the_same(ways),
+            Ask::Profile(profile) => {
+                profile.in_full().for_each(|(setting, amount)| store.set(setting, amount));
+            }
+            Ask::List(listed) => store.settings.rules.listed = listed,
+            Ask::Words(words) => store.settings.rules.words = words,
+            Ask::ShowRule(rule) => {
+                store.settings.rules =
+                    RuleList { words: rule.id().to_owned(), ..RuleList::default() };
+                store.drawer.tool = Some(Tool::Rules);
+            }
+            Ask::Fold(chapter) => store.settings.rules.turn(chapter),
+            Ask::RunWithout(rule) => store.show_run(scenario::corpus::run_without(rule)),
+            Ask::RunNamed(name) => store.show_run(scenario::corpus::named(name)),
+            Ask::Trouble(trouble) => store.wish_trouble(trouble),
+            Ask::TroubleEvery(typed) => store.space_trouble(&typed),
+            Ask::Seed(seed) => store.plan_seed(seed),
+            Ask::TypeSeed(typed) => store.type_seed(typed),
+            Ask::PutBack => store.put_back(),
+            Ask::Discard => store.discard(),
+            Ask::Start => store.start_run(),
+            _ => {}
+        }
+        None
+    }
+
+    fn view(&self, store: &Store, views: &mut Views) {
+        views.drawer = Some(match store.shown_tool() {
+            Some(Tool::Settings) => Content::Settings(SettingsView::of(store)),
+            Some(Tool::Network) => Content::Network(Box::new(NetworkView::of(store))),
+            Some(Tool::Rules) => Content::Rules(RulesView::of(store)),
+            _ => return,
+        });
+    }
+}

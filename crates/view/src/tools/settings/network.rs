@@ -1,0 +1,202 @@
+//! The network tool: the reachability of servers, and the properties of each link.
+
+use crate::frame::marks::{self, Mark};
+use crate::state::msg::{Ask, Msg};
+use crate::state::store::Store;
+use raft::NodeId;
+use scenario::{say, say_amount};
+use sim::{Amount, Faults, LinkAct, Section, Setting, Settings, Trouble, TroubleAct, Ways};
+
+/// The network tool.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NetworkView {
+    /// The servers, ascending.
+    pub servers: Vec<NodeId>,
+    /// A row for each sender and a cell for each receiver; none for the server itself.
+    pub rows: Vec<Vec<Option<WayCell>>>,
+    /// The selected link; none with a single server.
+    pub chosen: Option<WayView>,
+    /// The number of links that differ or are cut: `3 links differ, 1 is cut`.
+    pub tally: String,
+    /// True if there is anything to heal.
+    pub can_heal: bool,
+    /// The faults that happen by themselves.
+    pub trouble: TroubleView,
+}
+
+/// The faults that happen by themselves.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TroubleView {
+    /// True if random faults are on.
+    pub is_on: bool,
+    /// The number of random faults so far, if there were any.
+    pub count: Option<String>,
+    /// The average time between them, as text.
+    pub every: String,
+    /// The message that switches them on or off.
+    pub switch: Msg,
+    /// The kinds of faults, each with its switch and its state.
+    pub kinds: Vec<(&'static str, Msg, bool)>,
+}
+
+/// A link in the matrix.
+#[derive(Clone, Debug, PartialEq)]
+pub struct WayCell {
+    /// The sender and the receiver.
+    pub way: (NodeId, NodeId),
+    /// The most important difference from the default.
+    pub mark: Option<Mark>,
+    /// True if no message passes.
+    pub is_cut: bool,
+    /// The first figure that is its own.
+    pub figure: String,
+    /// The name for screen readers.
+    pub name: String,
+    /// True if it is selected.
+    pub is_chosen: bool,
+}
+
+/// The selected link with its settings.
+#[derive(Clone, Debug, PartialEq)]
+pub struct WayView {
+    /// `S1 → S4`.
+    pub title: String,
+    /// True if it is cut.
+    pub is_cut: bool,
+    /// The messages that select it and cut it.
+    pub open: Msg,
+    /// See there.
+    pub cut: Msg,
+    /// The properties that can be changed.
+    pub dials: Vec<DialView>,
+    /// The other links that can be set to the same values.
+    pub same: Vec<(String, Msg)>,
+}
+
+/// A setting of the selected link.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DialView {
+    /// The setting.
+    pub dial: &'static Setting,
+    /// The link.
+    pub ways: Ways,
+    /// The name.
+    pub name: &'static str,
+    /// The explanation.
+    pub means: &'static str,
+    /// The value as text, or the invalid text that was typed.
+    pub text: String,
+    /// The value.
+    pub amount: Amount,
+    /// The allowed values, if the typed text is invalid.
+    pub wrong: Option<String>,
+    /// True if the link has a value of its own.
+    pub is_own: bool,
+}
+
+/// The rows that are dials.
+pub(crate) fn dials() -> impl Iterator<Item = &'static Setting> {
+    Setting::ALL.iter().filter(|row| row.section == Section::Network)
+}
+
+impl NetworkView {
+    pub(in crate::tools) fn of(store: &Store) -> Self {
+        let (world, language) = (store.timeline().world(), store.language);
+        let servers: Vec<NodeId> = world.all().iter().collect();
+        let chosen = store.chosen_way();
+        let row = |from: &NodeId| {
+            servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
+        };
+        let rows: Vec<Vec<Option<WayCell>>> = servers.iter().map(row).collect();
+        let all = || rows.iter().flatten().flatten();
+        let differ = all().filter(|cell| !cell.figure.is_empty()).count();
+        let cut = all().filter(|cell| cell.is_cut).count();
+        Self {
+            chosen: chosen.map(|(from, to)| way(store, from, to)),
+            tally: say!(language, "network-tally", differ = differ, cut = cut),
+            can_heal: world.allows(&LinkAct::Heal().into()).is_ok(),
+            trouble: trouble(store),
+            servers,
+            rows,
+        }
+    }
+}
+
+fn trouble(store: &Store) -> TroubleView {
+    let (world, language) = (store.timeline().world(), store.language);
+    let (made, count) = world.trouble();
+    let wished = store.wished_trouble();
+    let kind = |(place, id): (usize, &&'static str)| {
+        let faults = wished.faults.switched(place);
+        let msg = Msg::Drawer(Ask::Trouble(Trouble { faults, ..wished }));
+        (language.part("choice", id, 0), msg, wished.faults.has(place))
+    };
+    let make = TroubleAct::Make(wished.every, wished.faults);
+    TroubleView {
+        is_on: made.is_some(),
+        count: (0 < count).then(|| say!(language, "troubles", count = count)),
+        every: wished.every.to_string(),
+        switch: Msg::Act(if made.is_some() { TroubleAct::Calm() } else { make }.into()),
+        kinds: Faults::IDS.iter().enumerate().map(kind).collect(),
+    }
+}
+
+fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> WayCell {
+    let (world, language) = (store.timeline().world(), store.language);
+    let is_cut = !world.connects(from, to);
+    let own = world.dials(from, to);
+    let figure = own.first().map(|(_, amount)| match amount {
+        // The table has no room for both ends.
+        Amount::Range(range) => say_amount(Amount::Span(range.most)),
+        Amount::Number(_)
+        | Amount::Share(_)
+        | Amount::Span(_)
+        | Amount::Switch(_)
+        | Amount::Rules(_) => say_amount(*amount),
+    });
+    let figure = figure.unwrap_or_default();
+    let mark = marks::kind(world.link(from, to), world.settings());
+    let mut name = format!("{from} → {to}: ");
+    name += language.part("menu", if is_cut { "cut" } else { "open" }, 0);
+    for (dial, amount) in own {
+        name += &format!(", {} {}", language.part("setting", &dial.id(), 0), say_amount(*amount));
+    }
+    WayCell { way: (from, to), mark, is_cut, figure, name, is_chosen: chosen == Some((from, to)) }
+}
+
+fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
+    let (world, language) = (store.timeline().world(), store.language);
+    let ways = Ways::one(from, to);
+    let settings = Settings { link: *world.link(from, to), ..*world.settings() };
+    let wrong = store.settings.invalid.as_ref();
+    let dial = |dial: &'static Setting| {
+        let amount = dial.get(&settings);
+        let wrong = wrong.filter(|(which, _)| *which == Some(dial));
+        DialView {
+            dial,
+            ways,
+            name: language.part("setting", &dial.id(), 0),
+            means: language.part("setting", &dial.id(), 1),
+            text: wrong.map_or_else(|| say_amount(amount), |(_, typed)| typed.clone()),
+            amount,
+            wrong: wrong.map(|_| scenario::bounds(dial.bounds, true, language)),
+            is_own: world.dials(from, to).iter().any(|(own, _)| *own == dial),
+        }
+    };
+    let same = [
+        Ways::one(to, from),
+        Ways { from: Some(from), to: None, both: false },
+        Ways { from: None, to: Some(to), both: false },
+        Ways::ALL,
+    ];
+    WayView {
+        title: format!("{from} → {to}"),
+        is_cut: world.is_cut(from, to),
+        open: Msg::Act(LinkAct::Mend(ways).into()),
+        cut: Msg::Act(LinkAct::Cut(ways).into()),
+        dials: dials().map(dial).collect(),
+        same: same
+            .map(|same| (scenario::shown(same, language), Msg::Drawer(Ask::Same(same))))
+            .into(),
+    }
+}

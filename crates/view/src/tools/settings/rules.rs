@@ -1,0 +1,302 @@
+//! The rules tool: the rules by chapter, their counts in this run, and those that can be off.
+
+use crate::frame::clock;
+use crate::state::choice::Listed;
+use crate::state::store::Store;
+use crate::text::words::Language;
+use crate::tools::compare::view::ChoosingView;
+use raft::{Guarantee, Rule, RuleSet, Term};
+use scenario::{Change, Word, corpus, say};
+use sim::{Amount, Bounds, Firing, Setting};
+
+/// The rules.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RulesView {
+    /// `88 sentences, 30 can be off`.
+    pub told: String,
+    /// The filter of the list.
+    pub listed: Listed,
+    /// Words that each of them has.
+    pub words: String,
+    /// The listed chapters.
+    pub chapters: Vec<ChapterView>,
+    /// Runs with partial connectivity, by name and title.
+    pub runs: Vec<Runs>,
+    /// The number of rules that are off, and the setting that switches them all on.
+    pub off: Option<(String, &'static Setting, Amount)>,
+}
+
+/// The rules of a chapter.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChapterView {
+    /// `§5.2`, `thesis §4.1`.
+    pub section: &'static str,
+    /// The name.
+    pub name: &'static str,
+    /// `14 rules, fired ×61`.
+    pub told: String,
+    /// The listed rules; none if the chapter is folded.
+    pub rules: Vec<RuleRow>,
+    /// True if the chapter is unfolded.
+    pub is_open: bool,
+}
+
+/// One rule.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RuleRow {
+    /// The rule.
+    pub rule: Rule,
+    /// A short name of the protection that it gives, if it can be off.
+    pub keeps: &'static str,
+    /// The behaviour of servers while it is off; empty if it cannot be.
+    pub instead: &'static str,
+    /// The number of times it fired: `fired ×3`, `not fired yet`, `disregarded ×2`.
+    pub fired: String,
+    /// The record in which it last fired, with its time, server and term.
+    pub last: Option<(u64, String, Term)>,
+    /// The property that it protects, if it can be off.
+    pub guards: Option<String>,
+    /// The setting that switches it, if it can be off.
+    pub switch: Option<(&'static Setting, Amount)>,
+    /// True if it is off.
+    pub is_off: bool,
+    /// The choice of a second run with this rule switched, if it is open here.
+    pub choosing: Option<ChoosingView>,
+}
+
+impl RulesView {
+    /// The words of Raft that are sought, with their meanings.
+    #[must_use]
+    pub fn explained(&self, language: Language) -> Vec<(&'static str, &'static str)> {
+        explained(&self.words, language)
+    }
+
+    pub(in crate::tools) fn of(store: &Store) -> Self {
+        let (language, list) = (store.language, &store.settings.rules);
+        let off = store.timeline().world().settings().raft.off;
+        let setting = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules);
+        let of_raft = || Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§'));
+        let mut chapters: Vec<ChapterView> = Vec::new();
+        for rule in of_raft().filter(|rule| is_listed(store, *rule)) {
+            let section = chapter_of(rule);
+            let at = chapters.iter().position(|chapter| chapter.section == section);
+            let at = at.unwrap_or_else(|| {
+                chapters.push(chapter(store, section));
+                chapters.len() - 1
+            });
+            let Some(chapter) = chapters.get_mut(at) else { continue };
+            if chapter.is_open || off.contains(rule) {
+                chapter.rules.push(row(store, rule, off, setting));
+            }
+        }
+        sim::ascend(&mut chapters, |chapter| order(chapter.section));
+        let count = off.iter().count();
+        Self {
+            told: say!(
+                language,
+                "rules-told",
+                count = of_raft().count(),
+                some = of_raft().filter(|rule| rule.can_be_off()).count()
+            ),
+            listed: list.listed,
+            words: list.words.clone(),
+            chapters,
+            runs: runs(store),
+            off: setting.filter(|_| 0 < count).map(|setting| {
+                (say!(language, "rules-off", count = count), setting, Amount::Rules(RuleSet::NONE))
+            }),
+        }
+    }
+}
+
+/// The words that are sought by one of their forms, or by its beginning.
+fn explained(sought: &str, language: Language) -> Vec<(&'static str, &'static str)> {
+    let sought = sought.trim().to_lowercase();
+    let is_it = |word: &Word| {
+        2 <= sought.chars().count()
+            && word.forms(language).any(|form| form.to_lowercase().starts_with(&sought))
+    };
+    let words = Word::ALL.iter().copied().filter(is_it);
+    words.map(|it| (it.forms(language).next().unwrap_or_default(), it.says(language))).collect()
+}
+
+/// A heading, its explanation, and runs by name and title.
+pub type Runs = (&'static str, &'static str, Vec<(&'static str, &'static str)>);
+
+/// The runs that show the limits of Raft and the effect of settings. They are no rules, so a search
+/// omits them.
+fn runs(store: &Store) -> Vec<Runs> {
+    let (list, language) = (&store.settings.rules, store.language);
+    if list.listed != Listed::All || !list.words.trim().is_empty() {
+        return Vec::new();
+    }
+    let titles = |runs: &[(&'static str, &'static str)]| {
+        runs.iter().map(|(name, text)| (*name, corpus::title(text, language))).collect()
+    };
+    vec![
+        (
+            say!(language, "runs-partial"),
+            say!(language, "runs-partial-hint"),
+            titles(corpus::PARTIAL),
+        ),
+        (say!(language, "runs-flow"), say!(language, "runs-flow-hint"), titles(corpus::FLOW)),
+    ]
+}
+
+/// True if the rule matches the filter and the search.
+fn is_listed(store: &Store, rule: Rule) -> bool {
+    let list = &store.settings.rules;
+    let Firing { count, missed, .. } = store.timeline().world().firing(rule);
+    let is_kind = match list.listed {
+        Listed::All => true,
+        Listed::CanBeOff => rule.can_be_off(),
+        Listed::Fired => 0 < count + missed,
+    };
+    if !is_kind || list.words.trim().is_empty() {
+        return is_kind;
+    }
+    let said = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
+    let keeps = keeps(store.language, rule);
+    let texts = [
+        rule.sentence(),
+        rule.id(),
+        keeps,
+        rule.section(),
+        said("off"),
+        said("rule"),
+        said("tells"),
+    ];
+    let texts = texts.map(str::to_lowercase);
+    let words = list.words.to_lowercase();
+    // Each word may stand anywhere.
+    words.split_whitespace().all(|word| texts.iter().any(|text| text.contains(word)))
+}
+
+fn keeps(language: Language, rule: Rule) -> &'static str {
+    if rule.can_be_off() { language.part("keeps", rule.id(), 0) } else { "" }
+}
+
+fn chapter(store: &Store, section: &'static str) -> ChapterView {
+    let list = &store.settings.rules;
+    let (language, world) = (store.language, store.timeline().world());
+    let rules = Rule::ALL.iter().copied().filter(|rule| chapter_of(*rule) == section);
+    let fired: u32 = rules.clone().map(|rule| world.fired(rule)).sum();
+    ChapterView {
+        section,
+        name: language.part("chapter", section.replace(" §", "-").trim_start_matches('§'), 0),
+        told: match rules.count() {
+            1 => say!(language, "chapter-told.one", fired = fired),
+            count => say!(language, "chapter-told", count = count, fired = fired),
+        },
+        rules: Vec::new(),
+        is_open: list.is_open(section),
+    }
+}
+
+fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting>) -> RuleRow {
+    let (language, world) = (store.language, store.timeline().world());
+    let Firing { count, missed, last: (record, time, server) } = *world.firing(rule);
+    let is_off = off.contains(rule);
+    let fired = match (count, missed) {
+        (0, 0) => say!(language, "fired-not").to_owned(),
+        (_, missed) if is_off => say!(language, "fired-missed", count = missed),
+        (count, _) => say!(language, "fired", count = count),
+    };
+    let last = server.map(|server| {
+        let term = world.server(server).map(|server| server.node().current_term());
+        let clock = clock::brief(time);
+        (
+            record,
+            say!(language, "rule-last", clock = clock, server = server),
+            term.unwrap_or_default(),
+        )
+    });
+    let switched = if is_off { off.without(rule) } else { off.with(rule) };
+    let switch = setting.filter(|_| rule.can_be_off()).map(|it| (it, Amount::Rules(switched)));
+    let change = switch.map(|(setting, amount)| Change::Setting(setting, amount));
+    let open = store.choosing.as_ref().map(|open| open.change);
+    RuleRow {
+        rule,
+        keeps: keeps(language, rule),
+        instead: if rule.can_be_off() { language.part("off", rule.id(), 0) } else { "" },
+        fired,
+        last,
+        guards: rule.property().map(|property| {
+            let property = language.part("property", checked(property), 0);
+            say!(language, "guards", property = property)
+        }),
+        switch,
+        is_off,
+        choosing: if open.is_some() && open == change { ChoosingView::of(store) } else { None },
+    }
+}
+
+/// The name of the check that reports when this property breaks.
+const fn checked(property: Guarantee) -> &'static str {
+    match property {
+        Guarantee::ElectionSafety
+        | Guarantee::LogMatching
+        | Guarantee::LeaderCompleteness
+        | Guarantee::StateMachineSafety => property.id(),
+        Guarantee::Linearizability => "reads-are-current",
+        Guarantee::Liveness => "leader-in-time",
+    }
+}
+
+/// `§5.4` of `§5.4.1`: of several the first, and no deeper than two levels.
+fn chapter_of(rule: Rule) -> &'static str {
+    let section = rule.section();
+    let first = section.split(',').next().unwrap_or(section);
+    let mut dots = first.match_indices('.').map(|(at, _)| at);
+    let end = dots.nth(1).unwrap_or(first.len());
+    &first[..end]
+}
+
+/// The paper first, then the thesis, by their numbers.
+fn order(section: &str) -> (bool, u32, u32) {
+    let (work, numbers) = section.split_once('§').unwrap_or_default();
+    let (chapter, part) = numbers.split_once('.').unwrap_or((numbers, "0"));
+    (!work.is_empty(), chapter.parse().unwrap_or(0), part.parse().unwrap_or(0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::choice::Theme;
+
+    #[test]
+    fn every_rule_of_raft_has_a_chapter_with_a_name_in_every_language() {
+        for rule in Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§')) {
+            let section = chapter_of(rule);
+            for language in Language::ALL.iter().copied() {
+                let id = section.replace(" §", "-");
+                let name = language.part("chapter", id.trim_start_matches('§'), 0);
+                assert!(!name.is_empty(), "{section}");
+            }
+        }
+        assert_eq!(chapter_of(Rule::OldTermNotCounted), "§5.4");
+        assert!(order("§8") < order("thesis §3.8") && order("thesis §9.6") < order("thesis §10.2"));
+    }
+
+    #[test]
+    fn a_rule_is_found_by_what_happens_without_it() {
+        let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
+        store.settings.rules.words = "only the lengths".to_owned();
+        let found: Vec<Rule> =
+            Rule::ALL.iter().copied().filter(|rule| is_listed(&store, *rule)).collect();
+        assert_eq!(found, [Rule::LogNotUpToDate]);
+        store.settings.rules.words = "counting replicas".to_owned();
+        assert!(is_listed(&store, Rule::OldTermNotCounted), "as the lessons say it");
+    }
+
+    #[test]
+    fn a_word_that_is_sought_is_explained() {
+        let names = |sought| {
+            let words = explained(sought, Language::ENGLISH);
+            words.into_iter().map(|(name, _)| name).collect::<Vec<_>>()
+        };
+        assert_eq!(names("no-op"), ["noop"]);
+        assert_eq!(names("Terms"), ["term"]);
+        assert_eq!(names("t"), [""; 0]);
+    }
+}

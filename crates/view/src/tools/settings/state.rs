@@ -1,0 +1,54 @@
+//! The choices and the typed texts in the Settings, Network and Rules tabs.
+
+use crate::state::choice::Listed;
+use raft::NodeId;
+use sim::{Amount, Setting, Trouble};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SettingsState {
+    /// The filter of the rules' list.
+    pub(crate) rules: RuleList,
+    /// The selected link.
+    pub(crate) link: Option<(NodeId, NodeId)>,
+    /// The random faults that start when they are switched on.
+    pub(crate) faults: Option<Trouble>,
+    /// The settings that wait for the next run.
+    pub(crate) planned: Vec<(&'static Setting, Amount)>,
+    /// The seed that waits for the next run.
+    pub(crate) seed: Option<u64>,
+    /// The invalid text that was typed, with its setting; none for the seed.
+    pub(crate) invalid: Option<(Option<&'static Setting>, String)>,
+}
+
+/// The filter of the rules' list.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RuleList {
+    pub(crate) listed: Listed,
+    /// Words that each of them has.
+    pub(crate) words: String,
+    /// The chapters that a person unfolded in the whole list.
+    pub(crate) unfolded: Vec<&'static str>,
+    /// The chapters that a person folded while something is sought; the others are open.
+    pub(crate) folded: Vec<&'static str>,
+}
+
+impl RuleList {
+    fn is_sought(&self) -> bool {
+        self.listed == Listed::CanBeOff || !self.words.trim().is_empty()
+    }
+
+    /// True if the rules of this chapter are shown.
+    pub(crate) fn is_open(&self, chapter: &str) -> bool {
+        let is_in = |list: &[&str]| list.contains(&chapter);
+        if self.is_sought() { !is_in(&self.folded) } else { is_in(&self.unfolded) }
+    }
+
+    /// Folds an open chapter, and unfolds another.
+    pub(crate) fn turn(&mut self, chapter: &'static str) {
+        let turned = if self.is_sought() { &mut self.folded } else { &mut self.unfolded };
+        match turned.iter().position(|it| *it == chapter) {
+            Some(place) => drop(turned.remove(place)),
+            None => turned.push(chapter),
+        }
+    }
+}

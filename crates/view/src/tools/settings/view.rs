@@ -1,0 +1,192 @@
+//! The settings tool, generated from the rows of settings.
+
+use crate::state::foreign::is_ours;
+use crate::state::store::Store;
+use crate::tools::compare::view::{ChoosingView, other_value};
+use scenario::{Change, Profile, say, say_amount};
+use sim::{Amount, Bounds, Mutability, Section, Setting, Settings, Span};
+
+/// The settings.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SettingsView {
+    /// The real system that the cluster is like.
+    pub profile: Option<&'static Profile>,
+    /// The groups.
+    pub groups: Vec<GroupView>,
+    /// The changes that wait for a new run, if any.
+    pub waits: Vec<String>,
+    /// The number of settings that differ from the default; none if all have it.
+    pub changed: Option<String>,
+}
+
+/// The settings of one part of the world.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GroupView {
+    /// The name.
+    pub name: &'static str,
+    /// The settings of the group.
+    pub rows: Vec<RowView>,
+}
+
+/// One setting, or the seed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RowView {
+    /// The setting; none for the seed.
+    pub setting: Option<&'static Setting>,
+    /// The name.
+    pub name: &'static str,
+    /// The explanation.
+    pub means: &'static str,
+    /// The section of the paper or thesis.
+    pub refers: &'static str,
+    /// The allowed values.
+    pub bounds: String,
+    /// The value, or the one that the next run will have.
+    pub amount: Amount,
+    /// The value as text, or the invalid text that was typed.
+    pub text: String,
+    /// True if the typed text is invalid.
+    pub is_wrong: bool,
+    /// The default, or the value of this run, if it differs.
+    pub was: Option<(Amount, String)>,
+    /// True if a change takes effect in a new run only.
+    pub takes_new_run: bool,
+    /// A fact to know about it.
+    pub hint: Option<String>,
+    /// A second run can have this instead.
+    pub differs: Option<Change>,
+    /// The choice of that run, if it is open here.
+    pub choosing: Option<ChoosingView>,
+}
+
+/// The rules have a tool of their own.
+const SECTIONS: [Section; 7] = [
+    Section::Cluster,
+    Section::Timing,
+    Section::Network,
+    Section::Disk,
+    Section::Log,
+    Section::Mechanisms,
+    Section::Clients,
+];
+
+impl SettingsView {
+    /// True if profiles can be chosen: they need the settings of our algorithm.
+    #[must_use]
+    pub fn has_profiles(&self) -> bool {
+        self.groups.iter().flat_map(|it| &it.rows).filter_map(|it| it.setting).any(is_ours)
+    }
+
+    pub(crate) fn of(store: &Store) -> Self {
+        let settings = store.next_run().settings;
+        let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));
+        let group = |section: &Section| {
+            let rows = Setting::ALL.iter().filter(|row| row.section == *section);
+            let rows = rows.filter(|row| store.code().is_none() || !is_ours(row));
+            let mut rows: Vec<RowView> = rows.map(|row| view(store, row, &settings)).collect();
+            if *section == Section::Cluster {
+                rows.push(seed(store));
+            }
+            GroupView { name: store.language.part("section", section.id(), 0), rows }
+        };
+        let changed = Setting::ALL.iter().filter(|row| !row.is_usual(&settings)).count();
+        Self {
+            profile,
+            groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
+            waits: waits(store),
+            changed: (0 < changed).then(|| say!(store.language, "changed", count = changed)),
+        }
+    }
+}
+
+fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowView {
+    let language = store.language;
+    let (id, amount) = (setting.id(), setting.get(settings));
+    let wrong = store.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
+    // Values for a new run are compared with this one, all others with the usual ones.
+    let now = setting.get(store.timeline().world().settings());
+    let was = if now == amount { setting.unsaid } else { now };
+    let chosen = store.choosing.as_ref().and_then(|open| open.change.setting());
+    RowView {
+        setting: Some(setting),
+        name: language.part("setting", &id, 0),
+        means: language.part("setting", &id, 1),
+        refers: language.part("setting", &id, 2),
+        bounds: scenario::bounds(setting.bounds, wrong.is_some(), language),
+        amount,
+        text: wrong.map_or_else(|| say_amount(amount), |(_, typed)| typed.clone()),
+        is_wrong: wrong.is_some(),
+        was: (was != amount && setting.bounds != Bounds::Rules)
+            .then(|| (was, say!(language, "was", value = say_amount(was)))),
+        takes_new_run: setting.change == Mutability::NewRun,
+        hint: hint(store, setting, settings),
+        differs: Some(other_value(setting, store.timeline().world().settings())),
+        choosing: if chosen == Some(setting) { ChoosingView::of(store) } else { None },
+    }
+}
+
+fn seed(store: &Store) -> RowView {
+    let language = store.language;
+    let now = store.timeline().branch().script().seed;
+    let seed = store.settings.seed.unwrap_or(now);
+    let wrong = store.settings.invalid.as_ref().filter(|(which, _)| which.is_none());
+    RowView {
+        setting: None,
+        name: language.part("setting", "seed", 0),
+        means: language.part("setting", "seed", 1),
+        refers: "",
+        bounds: "0…2⁶⁴−1".to_owned(),
+        amount: Amount::Number(0),
+        text: wrong.map_or_else(|| seed.to_string(), |(_, typed)| typed.clone()),
+        is_wrong: wrong.is_some(),
+        was: None,
+        takes_new_run: true,
+        hint: None,
+        differs: None,
+        choosing: None,
+    }
+}
+
+fn waits(store: &Store) -> Vec<String> {
+    let language = store.language;
+    let now = store.timeline().world().settings();
+    let planned = store.settings.planned.iter().map(|(setting, amount)| {
+        let name = language.part("setting", &setting.id(), 0);
+        let (from, to) = (say_amount(setting.get(now)), say_amount(*amount));
+        say!(language, "waits", name = name, from = from, to = to)
+    });
+    let seed = store.settings.seed.map(|to| {
+        let name = language.part("setting", "seed", 0);
+        say!(
+            language,
+            "waits",
+            name = name,
+            from = store.timeline().branch().script().seed,
+            to = to
+        )
+    });
+    planned.chain(seed).collect()
+}
+
+/// A fact that a person who changes this setting should know. It forbids nothing.
+fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String> {
+    let language = store.language;
+    let servers = settings.servers;
+    match setting.name {
+        "servers" if servers.is_multiple_of(2) => {
+            let (fewer, failures) = (servers - 1, (servers - 1) / 2);
+            Some(say!(language, "hint-even", servers = servers, fewer = fewer, failures = failures))
+        }
+        "election timeout" if settings.election_timeout.least <= settings.heartbeat => {
+            Some(say!(language, "hint-heartbeat").to_owned())
+        }
+        // §5.6: broadcastTime ≪ electionTimeout. A vote takes a way there, a sync, and a way back.
+        "election timeout" => {
+            let Settings { link, disk_sync, .. } = settings;
+            let round = Span(2 * link.latency.most.0 + 2 * disk_sync.most.0);
+            let is_near = settings.election_timeout.least.0 < 2 * round.0;
+            is_near.then(|| say!(language, "hint-broadcast", round = round))
+        }
+        _ => None,
+    }
+}

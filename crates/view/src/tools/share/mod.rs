@@ -1,0 +1,57 @@
+//! The Share dialog.
+
+pub mod film;
+pub(crate) mod state;
+pub(crate) mod view;
+
+use super::handler::{Handler, ToolId, Views};
+use crate::frame::Dialog;
+use crate::state::choice::{Opening, Shared};
+use crate::state::intent::Intent;
+use crate::state::msg::Msg;
+use crate::state::store::{Request, Store};
+use film::Film;
+
+#[derive(Debug)]
+pub(super) struct Share;
+
+impl Handler for Share {
+    fn id(&self) -> ToolId {
+        ToolId::Share
+    }
+
+    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
+        let share = &mut store.share;
+        match intent {
+            Intent::ShareFromStart(is_so) => (share.is_here, share.is_copied) = (!is_so, false),
+            Intent::ShareInLab(is_so) => (share.in_lab, share.is_copied) = (Some(is_so), false),
+            Intent::Msg(Msg::Copied) => share.is_copied = true,
+            Intent::Msg(Msg::Film(film)) => share.animation = Some(film),
+            Intent::Msg(Msg::ShareAs(form)) => {
+                (share.form, share.is_copied) = (form, false);
+                if form == Shared::Moving {
+                    share.animation.get_or_insert_with(|| Film::of(&store.play));
+                }
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn view(&self, store: &Store, views: &mut Views) {
+        views.sharing.has_draft = store.scenario.draft.is_some();
+        if store.dialogs.open != Some(Opening::Share) {
+            return;
+        }
+        views.dialog = Some(Dialog::Share {
+            said: view::said(store),
+            shared: store.share.form,
+            copied: store.share.is_copied,
+            text: scenario::print(&store.shared_scenario()),
+            film: view::film(store),
+            page: (store.share.form == Shared::Page).then(|| view::page(store)),
+        });
+        views.sharing.in_lab = store.fits_stage().then(|| store.shares_lab());
+        views.sharing.has_other_notes = store.play.shares_other_notes();
+    }
+}

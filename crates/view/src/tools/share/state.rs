@@ -1,0 +1,23 @@
+//! The choices in the Share dialog.
+
+use super::film::Film;
+use crate::state::choice::Shared;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ShareState {
+    pub(crate) form: Shared,
+    /// True if the link was copied since the last choice.
+    pub(crate) is_copied: bool,
+    /// True if a lesson is shared at this moment, and not from its beginning.
+    pub(crate) is_here: bool,
+    /// True if the link opens in the lab; none until the user chooses.
+    pub(crate) in_lab: Option<bool>,
+    pub(crate) animation: Option<Film>,
+}
+
+impl ShareState {
+    /// Forgets all choices but the form.
+    pub(crate) fn reset(&mut self) {
+        *self = Self { form: self.form, ..Self::default() };
+    }
+}

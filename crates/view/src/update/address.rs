@@ -1,0 +1,261 @@
+//! The additions to a shared link: the selection and the open panels. `LINK;S2;roles;rules` shows
+//! S2's fields, the role diagram, and the rules in the drawer.
+
+use crate::state::choice::{Tab, Tool};
+use crate::state::intent::Intent;
+use crate::state::notice::Notice;
+use crate::state::selection::Selection;
+use crate::state::staging::Screen;
+use crate::state::store::Store;
+use crate::tools::handler::ToolId;
+use crate::tools::table::state::Edit;
+use raft::NodeId;
+use scenario::Pin;
+use scenario::link::LinkError;
+
+/// Between the link and each word.
+const BETWEEN: char = ';';
+/// The word that opens a lesson in the laboratory, with nothing else.
+const LAB: &str = "lab";
+/// The start of a word that pins a value.
+const PIN: &str = "pin.";
+/// The words that open the log editor, and the answer about an entry.
+const EDIT: &str = "edit";
+const ENTRY: &str = "entry";
+/// The start of a word that starts an exhaustive search.
+const SEARCH: &str = "search";
+
+fn with_words(mut link: String, words: &[String]) -> String {
+    for word in words {
+        link.push(BETWEEN);
+        link.push_str(word);
+    }
+    link
+}
+
+impl Store {
+    /// The link to this moment, with the selection and the open panels.
+    ///
+    /// # Errors
+    /// What of it no link can hold.
+    pub fn shared_link(&self) -> Result<String, LinkError> {
+        Ok(with_words(self.link()?, &self.shown()))
+    }
+
+    /// The link to the beginning of the open lesson, on the chosen screen.
+    pub(crate) fn link_to_beginning(&self) -> Option<String> {
+        if self.editor.is_some() || self.asks_what_if() {
+            return None;
+        }
+        let mut words = self.pin_words();
+        if self.fits_stage() && self.shares_lab() {
+            words.insert(0, LAB.to_owned());
+        }
+        Some(with_words(self.play.first_fragment()?, &words))
+    }
+
+    /// True if a shared link opens in the lab.
+    pub(crate) fn shares_lab(&self) -> bool {
+        let chosen = self.share.in_lab.filter(|_| self.dialogs.open.is_some());
+        !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab)
+    }
+
+    fn pin_words(&self) -> Vec<String> {
+        match self.play.chosen_pins() {
+            Some([]) => vec![format!("{PIN}none")],
+            pins => {
+                pins.unwrap_or_default().iter().map(|it| format!("{PIN}{}", it.option())).collect()
+            }
+        }
+    }
+
+    /// The differences from the initial view. A selected message is named only in manual mode, where it waits.
+    fn shown(&self) -> Vec<String> {
+        if let Some((id, index)) = self.editor.as_ref().map(|it| it.cursor) {
+            return vec![if (id.number(), index) == (1, 1) {
+                EDIT.to_owned()
+            } else {
+                format!("{EDIT}.{id}.{index}")
+            }];
+        }
+        if !self.shares_lab() {
+            return self.pin_words();
+        }
+        let selected = match self.selected.what {
+            Some(Selection::Server(id)) => Some(id.to_string()),
+            Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
+            Some(Selection::Message(id)) => {
+                self.play.is_manual().then(|| Pin::Message(id).option())
+            }
+            None => None,
+        };
+        let first = if self.play.lesson().is_some() { Tab::Lesson } else { Tab::Why };
+        let tab = (self.layout.tab != first && !(self.play.is_manual() && self.play.is_at_note()))
+            .then(|| self.layout.tab.id().to_owned());
+        // The text of a lesson has its answers.
+        let tells = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
+        let tool = self.drawer.tool.filter(|tool| !tells(tool)).map(|tool| tool.id().to_owned());
+        let mut words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
+        if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
+            words.push(LAB.to_owned());
+        }
+        words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
+        words.extend(self.search_word());
+        words.extend(self.pin_words());
+        words
+    }
+
+    /// Shows the panels and selections that the words name. Unknown words are reported. Without
+    /// words a lesson is on the stage.
+    pub fn show_words(&mut self, words: &[String]) {
+        if words.iter().all(|word| word.starts_with(PIN)) {
+            self.enter(Screen::Stage);
+        }
+        let mut pins: Option<Vec<Pin>> = None;
+        for word in words.iter().filter(|word| *word != LAB) {
+            let word = word.as_str();
+            if self.show_table_word(word) {
+                continue;
+            }
+            let pin = word
+                .strip_prefix(PIN)
+                .and_then(|it| Pin::of_option(it, self.timeline().world().all()));
+            if pin.is_some() || word.strip_prefix(PIN) == Some("none") {
+                pins.get_or_insert_default().extend(pin);
+                continue;
+            }
+            if let Some(Pin::Message(id)) = Pin::of_option(word, self.timeline().world().all()) {
+                self.preview(id);
+                continue;
+            }
+            let tab = Tab::ALL.iter().copied().find(|tab| tab.id() == word);
+            let tool = Tool::ALL.iter().copied().chain([Tool::Log]).find(|tool| tool.id() == word);
+            let selection = self.named(word);
+            match (tab, tool, selection) {
+                (Some(tab), ..) => self.show_panel(tab),
+                (_, Some(tool), _) => self.drawer.tool = Some(tool),
+                (.., Some(selection)) => self.selected.select(selection),
+                (None, None, None) => self.notices.show(Notice::BadWord(word.to_owned())),
+            }
+        }
+        pins.into_iter().for_each(|pins| self.play.set_pins(pins));
+    }
+
+    /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask, or starts
+    /// the search. True if the word is one of those.
+    fn show_table_word(&mut self, word: &str) -> bool {
+        let (name, cell) =
+            word.split_once('.').map_or((word, None), |(name, cell)| (name, Some(cell)));
+        let cell = cell.map(|it| {
+            let (server, index) = it.split_once('.')?;
+            let Selection::Server(id) = self.named(server)? else { return None };
+            Some((id, index.parse().ok()?))
+        });
+        match (name, cell) {
+            _ if self.embedded.is_some() => return [EDIT, ENTRY, SEARCH].contains(&name),
+            (EDIT, None | Some(Some(_))) => {
+                _ = self.delegate(ToolId::Table, Intent::Edit(Edit::Open))
+            }
+            (ENTRY, Some(Some(_))) => {}
+            (SEARCH, _) => {
+                self.resume_search(word, true);
+                return true;
+            }
+            _ => return false,
+        }
+        if let Some((id, index)) = cell.flatten() {
+            self.delegate(ToolId::Table, Intent::Edit(Edit::Select(id, index)));
+        }
+        true
+    }
+
+    /// The server `S2`, or the links between `S1-S2`, if the servers exist.
+    fn named(&self, word: &str) -> Option<Selection> {
+        let server = |name: &str| {
+            let id = NodeId::new(name.strip_prefix('S')?.parse().ok()?)?;
+            self.timeline().world().server(id).map(|_| id)
+        };
+        match word.split_once('-') {
+            None => server(word).map(Selection::Server),
+            Some((one, other)) => {
+                let (one, other) = (server(one)?, server(other)?);
+                (one != other).then(|| Selection::Link(one.min(other), one.max(other)))
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::frame::Frame;
+    use crate::state::choice::{MenuOf, Theme};
+    use crate::state::msg::{Ask, Msg};
+    use crate::text::words::Language;
+
+    fn open(fragment: &str) -> Store {
+        Store::open("https://a.example/", fragment, Language::ENGLISH, Theme::System)
+    }
+
+    #[test]
+    fn who_opens_a_shared_link_sees_what_was_shown() {
+        let mut store = open("lesson/cut-off-leader");
+        store.update(Msg::Seek(sim::Time::ms(1_100)));
+        assert_eq!(store.shared_link(), store.link());
+        store.update(Msg::Select(NodeId::new(2).unwrap()));
+        store.update(Msg::Show(Tab::Roles));
+        store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
+        let link = store.shared_link().unwrap();
+        assert!(link.ends_with(";S2;roles;rules"), "{link}");
+        let other = open(&link);
+        assert_eq!(other.timeline().world().digest(), store.timeline().world().digest());
+        assert_eq!(other.shared_link().unwrap(), link);
+        assert!(other.notices.shown.is_none());
+        let frame = Frame::of(&other);
+        assert_eq!(frame.inspector.unwrap().title, "S2");
+    }
+
+    #[test]
+    fn the_link_of_a_lesson_never_opens_its_text() {
+        for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
+            let mut store = open(run);
+            store.update(Msg::Drawer(Ask::Open(Tool::Text)));
+            assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
+        }
+    }
+
+    #[test]
+    fn words_may_stand_behind_whatever_opens_a_run() {
+        for run in [
+            "",
+            "lesson/clean-election",
+            "servers=3&seed=7",
+            "scenario/raft-scenario%201%0Atitle%20a;b",
+        ] {
+            let store = open(&format!("{run};S1-S3;logs;network"));
+            assert!(store.notices.shown.is_none(), "{run}: {:?}", store.notices.shown);
+            assert_eq!(store.shown(), ["S1-S3", "logs", "network"], "{run}");
+        }
+    }
+
+    #[test]
+    fn a_word_that_names_nothing_is_said_and_the_others_hold() {
+        for word in ["S9", "S1-S1", "S0", "Snow", "clutser", "S1-"] {
+            let store = open(&format!("servers=3;{word};S2"));
+            let notice = Frame::of(&store).notice.unwrap();
+            assert!(notice.text.contains(&format!("“{word}”")), "{}", notice.text);
+            assert_eq!(store.shown(), ["S2"]);
+            assert_eq!(store.timeline().world().servers().len(), 3);
+        }
+    }
+
+    #[test]
+    fn a_message_is_not_named_since_it_is_gone_when_the_reader_comes() {
+        let mut store = open("");
+        store.update(Msg::PlayOrPause);
+        let id = store.timeline().world().messages().next().unwrap().id;
+        store.update(Msg::SelectMessage(id));
+        store.update(Msg::Menu(MenuOf::Nothing));
+        assert_eq!(store.shared_link(), store.link());
+    }
+}

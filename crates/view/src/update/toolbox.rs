@@ -1,0 +1,114 @@
+//! The player's side of the interface to the tools, which the page installs one download at a time.
+
+use crate::state::choice::{Opening, Tool};
+use crate::state::intent::Intent;
+use crate::state::store::{Effect, Request, Store};
+use crate::tools::exhaustive::state::SearchMsg;
+use crate::tools::handler::{ToolGroup, ToolId, Toolbox, Views};
+
+impl Store {
+    /// Passes a message to its tool, or keeps it until that is installed.
+    pub(crate) fn delegate(&mut self, id: ToolId, intent: impl Into<Intent>) -> Option<Request> {
+        let Some(tool) = self.toolbox.get(id) else {
+            let message = (id, intent.into());
+            // A second click on a button that seems to do nothing means the same as the first.
+            if self.toolbox.waiting.last() != Some(&message) {
+                self.toolbox.waiting.push(message);
+            }
+            return None;
+        };
+        tool.handle(self, intent.into())
+    }
+
+    /// Adds tools, and returns the messages that have waited for them. The caller dispatches those.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn install(&mut self, tools: Toolbox) -> Vec<Intent> {
+        let is_new = |it: &&dyn crate::tools::handler::Handler| self.toolbox.get(it.id()).is_none();
+        let added: Vec<_> = tools.installed.into_iter().filter(is_new).collect();
+        self.toolbox.installed.extend(&added);
+        // A tool that has only now arrived has nothing to ask of the browser.
+        added.iter().for_each(|tool| _ = tool.after_message(self));
+        let waiting = core::mem::take(&mut self.toolbox.waiting).into_iter();
+        let (ready, others): (Vec<_>, _) = waiting.partition(|it| self.toolbox.get(it.0).is_some());
+        self.toolbox.waiting = others;
+        ready.into_iter().map(|(_, intent)| intent).collect()
+    }
+
+    /// The group of a tool that is open or has a waiting message, but is not installed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn missing_tools(&self) -> Option<ToolGroup> {
+        let open = [
+            self.shown_tool().map(owner),
+            self.editor.as_ref().map(|_| ToolId::Table),
+            self.asks_what_if().then_some(ToolId::Exhaustive),
+            (self.dialogs.open == Some(Opening::Share)).then_some(ToolId::Share),
+            (self.dialogs.open == Some(Opening::Lessons)).then_some(ToolId::Course),
+        ];
+        let mut needed =
+            self.toolbox.waiting.iter().map(|it| it.0).chain(open.into_iter().flatten());
+        needed.find(|id| self.toolbox.get(*id).is_none()).map(ToolId::group)
+    }
+
+    /// Gives up on the missing tools. A draft and an edited table are kept.
+    #[doc(hidden)]
+    pub fn cancel_missing_tools(&mut self) {
+        self.toolbox.waiting.clear();
+        self.drawer.tool.take_if(|it| self.toolbox.get(owner(*it)).is_none());
+        if self.toolbox.get(ToolId::Exhaustive).is_none() {
+            (self.entry, self.searches.is_open) = (None, false);
+            self.dialogs.close();
+        }
+    }
+
+    /// The tool in the drawer. Beside an imported log, only the import has a meaning.
+    pub(crate) fn shown_tool(&self) -> Option<Tool> {
+        self.drawer.tool.filter(|tool| self.play.log().is_none() || *tool == Tool::Log)
+    }
+
+    pub(crate) fn tool_views(&self) -> Views {
+        let mut views = Views::default();
+        self.toolbox.installed.iter().for_each(|tool| tool.view(self, &mut views));
+        views
+    }
+
+    pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {
+        let tools = self.toolbox.installed.clone();
+        tools.into_iter().filter_map(|tool| tool.after_message(self)).collect()
+    }
+
+    /// The effect that starts the search which a link or a reload has begun, for a page that has only now been created.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn initial_effect(&mut self) -> Option<Effect> {
+        self.searches.sent = None;
+        self.notify_tools().pop()
+    }
+
+    /// Starts the exhaustive search that a word of an address names.
+    pub(crate) fn resume_search(&mut self, word: &str, is_typed: bool) {
+        let msg = SearchMsg::Resume { word: word.to_owned(), is_typed };
+        self.delegate(ToolId::Exhaustive, Intent::Exhaustive(msg));
+    }
+
+    /// The word of the exhaustive search that is shown, or that waits for its tool.
+    pub(crate) fn search_word(&self) -> Option<String> {
+        let waiting = self.toolbox.waiting.iter().find_map(|(_, intent)| {
+            let Intent::Exhaustive(SearchMsg::Resume { word, .. }) = intent else { return None };
+            Some(word.clone())
+        });
+        waiting.or_else(|| self.toolbox.get(ToolId::Exhaustive)?.save(self))
+    }
+}
+
+const fn owner(tool: Tool) -> ToolId {
+    match tool {
+        Tool::Settings | Tool::Network | Tool::Rules => ToolId::Settings,
+        Tool::Text => ToolId::Scenario,
+        Tool::Compare => ToolId::Compare,
+        Tool::Status => ToolId::Status,
+        Tool::Find => ToolId::Find,
+        Tool::Log => ToolId::Import,
+    }
+}

@@ -1,0 +1,126 @@
+//! The division of the page's program into downloads, at the points in `web/src/split.rs`.
+//!
+//! The splitter must run before wasm-bindgen, where Trunk has no hook. So this step takes Cargo's output, does the
+//! work of both tools again, and replaces Trunk's files.
+
+use crate::{Outcome, minify, offline, project, run, setup};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+/// Set for a build that is split, to the folder with `wasm-opt`. Trunk itself gets a stand-in.
+pub(crate) const WASM_OPT: &str = "RAFT_PLAYGROUND_WASM_OPT";
+const NAME: &str = "raft-playground";
+/// The features that rustc uses, which a part does not declare itself.
+const FEATURES: [&str; 6] = [
+    "bulk-memory",
+    "multivalue",
+    "mutable-globals",
+    "nontrapping-float-to-int",
+    "reference-types",
+    "sign-ext",
+];
+
+/// Splits the program of the build that Trunk has staged, if it was compiled for that.
+pub(crate) fn write() -> Outcome {
+    let Some(wasm_opt) = std::env::var_os(WASM_OPT) else { return Ok(()) };
+    let (stage, folder) = (offline::stage()?, project::root().join("target/split"));
+    let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
+    if folder.exists() {
+        fs::remove_dir_all(&folder).map_err(failed)?;
+    }
+    let parts = split(&folder)?;
+    let script = bind(&folder)?;
+    let mut files = vec![(format!("{NAME}_bg.wasm"), "_bg.wasm".to_owned())];
+    files.extend(parts.iter().map(|(part, users)| (format!("{part}.wasm"), suffix(users))));
+    let modules = optimize(&Path::new(&wasm_opt).join("wasm-opt"), &folder, &files)?;
+
+    let stem =
+        format!("{NAME}-{:08x}", offline::sum(&[modules.concat(), script.clone().into()].concat()));
+    let mut page = fs::read_to_string(stage.join("index.html")).map_err(failed)?;
+    for entry in fs::read_dir(&stage).map_err(failed)? {
+        let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();
+        if name.starts_with(NAME) {
+            fs::remove_file(stage.join(&name)).map_err(failed)?;
+            let ending = if name.ends_with(".js") { ".js" } else { "_bg.wasm" };
+            page = page.replace(&name, &format!("{stem}{ending}"));
+        }
+    }
+    fs::write(stage.join("index.html"), page).map_err(failed)?;
+    fs::write(stage.join(format!("{stem}.js")), script).map_err(failed)?;
+    for ((_, ending), bytes) in files.iter().zip(modules) {
+        fs::write(stage.join(format!("{stem}{ending}")), bytes).map_err(failed)?;
+    }
+    let mut users: Vec<_> = parts.values().collect();
+    users.sort();
+    users
+        .into_iter()
+        .try_for_each(|it| list_download(&it.join(" "), &format!("{stem}{}", suffix(it))))
+}
+
+/// Tells the loader that these downloads, separated by spaces, need a file.
+pub(crate) fn list_download(downloads: &str, file: &str) -> Outcome {
+    let page = offline::stage()?.join("index.html");
+    let failed = |why: std::io::Error| format!("{}: {why}", page.display());
+    let tag = format!("<meta data-download=\"{downloads}\" content=\"./{file}\"></head>");
+    fs::write(&page, fs::read_to_string(&page).map_err(failed)?.replacen("</head>", &tag, 1))
+        .map_err(failed)
+}
+
+/// The end of the name of the part that these downloads share.
+fn suffix(users: &[String]) -> String {
+    format!("_{}.wasm", users.join("-"))
+}
+
+/// Writes the parts, and returns the downloads that need each.
+fn split(folder: &Path) -> Outcome<BTreeMap<String, Vec<String>>> {
+    let target = project::root().join("target").join(setup::wasm_target()?);
+    let mut splitter = run::cargo(&["run", "--quiet", "--package", "splitter", "--"]);
+    splitter.arg(target.join(format!("release/{NAME}.wasm"))).arg(folder);
+    let mut parts: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (download, part) in run::answer(&mut splitter)?.lines().filter_map(|it| it.split_once(' '))
+    {
+        parts.entry(part.to_owned()).or_default().push(download.to_owned());
+    }
+    Ok(parts)
+}
+
+/// Runs wasm-bindgen on the main part, and returns its script together with `web/parts.js`.
+fn bind(folder: &Path) -> Outcome<String> {
+    let mut bindgen = run::program(setup::wasm_bindgen()?.join("wasm-bindgen"));
+    bindgen.args([
+        "--target",
+        "web",
+        "--no-demangle",
+        "--keep-lld-exports",
+        "--no-typescript",
+        "--out-name",
+        NAME,
+    ]);
+    run::succeed(bindgen.arg("--out-dir").arg(folder).arg(folder.join("main.wasm")))?;
+    let copied = fs::copy(project::root().join("web/parts.js"), folder.join("parts.js"));
+    copied.map_err(|why| format!("web/parts.js: {why}"))?;
+    minify::bundle(&folder.join(format!("{NAME}.js")))
+}
+
+/// Runs `wasm-opt` on each file, in parallel, and returns the results.
+fn optimize(wasm_opt: &Path, folder: &Path, files: &[(String, String)]) -> Outcome<Vec<Vec<u8>>> {
+    let optimize = |name: &str| {
+        let (file, output) = (folder.join(name), folder.join(name).with_extension("opt"));
+        let mut command = run::program(wasm_opt);
+        command.args(FEATURES.map(|it| format!("--enable-{it}")));
+        command.args([
+            "--one-caller-inline-max-function-size=0",
+            "--reorder-functions",
+            "-Oz",
+            "-lmu",
+        ]);
+        run::succeed(command.arg(&file).arg("-o").arg(&output))?;
+        fs::read(&output).map_err(|why| format!("{}: {why}", output.display()))
+    };
+    std::thread::scope(|scope| {
+        let threads: Vec<_> =
+            files.iter().map(|(name, _)| scope.spawn(|| optimize(name))).collect();
+        threads.into_iter().map(|it| it.join().map_err(|_| "wasm-opt's thread panicked")?).collect()
+    })
+}

@@ -1,0 +1,110 @@
+//! The lab's downloads: the tools, and the texts of another language.
+
+use super::app::App;
+use super::events::AppMsg;
+use crate::downloads::{self, Request};
+use crate::screen::DroppedFile;
+use crate::tools::{self, Factory};
+use gloo_timers::callback::Timeout;
+use view::intent::Intent;
+use view::internal::ToolGroup;
+use view::msg::Msg;
+use view::words;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The time that the first frames have to themselves before the tools are prefetched, in milliseconds.
+const PREFETCH_MS: u32 = 100;
+
+/// The state of the tools' downloads.
+#[derive(Default)]
+pub(super) struct Downloads {
+    installed: Vec<ToolGroup>,
+    /// The download for which the user waits.
+    request: Option<(ToolGroup, Request)>,
+    prefetch: Option<Timeout>,
+    /// The files that wait for the log import.
+    pub(super) dropped: Vec<DroppedFile>,
+}
+
+impl App {
+    /// Downloads all tools in the background. A failure shows only when a tool is needed.
+    pub(super) fn prefetch_tools(&mut self, ctx: &Context<Self>) {
+        let link = ctx.link().clone();
+        let prefetch = async move {
+            for group in [ToolGroup::Tools, ToolGroup::Import] {
+                if let Ok(factory) = tools::load(group).await {
+                    link.send_message(AppMsg::Downloaded(group, factory));
+                }
+            }
+        };
+        self.downloads.prefetch = Some(Timeout::new(PREFETCH_MS, || spawn_local(prefetch)));
+    }
+
+    /// Starts or ends the download of the tools that are needed now.
+    pub(super) fn request_missing_tools(&mut self, ctx: &Context<Self>) {
+        let Downloads { installed, request, dropped, .. } = &mut self.downloads;
+        if installed.contains(&ToolGroup::Import) && !dropped.is_empty() {
+            let files = core::mem::take(dropped);
+            self.tools.0.iter().for_each(|tool| tool.open_files(&files, &self.dispatch));
+        }
+        let missing = self.store.missing_tools().or(dropped.first().map(|_| ToolGroup::Import));
+        if missing == request.as_ref().map(|it| it.0) {
+            return;
+        }
+        let start = |group| {
+            let (link, cancel) = (ctx.link().clone(), ctx.link().clone());
+            let load = move || {
+                let link = link.clone();
+                async move {
+                    link.send_message(AppMsg::Downloaded(group, tools::load(group).await?));
+                    Ok(())
+                }
+            };
+            let done = move |has_arrived: bool| {
+                if !has_arrived {
+                    cancel.send_message(AppMsg::CancelDownload);
+                }
+            };
+            Some((group, Request::new(load, done)?))
+        };
+        *request = missing.and_then(start);
+    }
+
+    /// Installs a group of tools, and handles the messages that have waited for it.
+    pub(super) fn install(&mut self, ctx: &Context<Self>, group: ToolGroup, factory: Factory) {
+        if self.downloads.installed.contains(&group) {
+            return;
+        }
+        let (toolbox, components) = factory();
+        self.downloads.installed.push(group);
+        self.tools.0.extend(components);
+        for intent in self.store.install(toolbox) {
+            self.handle(ctx, intent);
+        }
+    }
+
+    pub(super) fn cancel_download(&mut self) {
+        (self.downloads.request, self.downloads.dropped) = (None, Vec::new());
+        self.store.cancel_missing_tools();
+    }
+
+    /// Sends a message again later if it chooses a language that has yet to arrive. True if it does.
+    pub(super) fn waits_for_language(&self, intent: &Intent) -> bool {
+        let language = if let Intent::Msg(Msg::Speak(language)) = intent {
+            Some(*language)
+        } else if let Intent::Msg(Msg::Option(name, value)) = intent {
+            words::of_codes([&*value.to_ascii_lowercase()]).filter(|_| name == "lang")
+        } else {
+            None
+        };
+        let Some(language) = language else { return false };
+        let waits = downloads::usable(language) != language;
+        // A choice that needs no download still ends the wait for an earlier one.
+        let (again, dispatch) = (waits.then(|| intent.clone()), self.dispatch.clone());
+        downloads::with_language(language, move || {
+            again.iter().for_each(|it| dispatch.emit(it.clone()))
+        });
+        waits
+    }
+}

@@ -1,0 +1,198 @@
+//! The choice between the first screen, the lab and the exercises, by the address.
+
+use crate::downloads::{Failure, Request};
+use crate::front::{self, Front};
+use crate::ports::{self, Listener};
+use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
+use crate::split::split;
+use crate::{flight, own, page, shell, tools, workers};
+use gloo_timers::callback::Timeout;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use view::internal::Route;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, Event};
+use yew::{AppHandle, Callback, Renderer};
+
+split!(
+    player,
+    fn lab() -> Entry {
+        |element, _| page::open(element, None)
+    }
+);
+split!(
+    exercises,
+    fn exercises() -> Entry {
+        own::open
+    }
+);
+split!(
+    exercises,
+    fn user_server() -> workers::Work {
+        own::work
+    }
+);
+split!(
+    tools,
+    fn search() -> workers::Work {
+        tools::search
+    }
+);
+
+/// Starts every playground of the document; in a worker, its task.
+pub fn run() {
+    if let Some(worker) = workers::Scope::current() {
+        return spawn_local(async move {
+            let work = if worker.has_engine() { user_server().await } else { search().await };
+            worker.run(work.ok());
+        });
+    }
+    for element in ports::playgrounds() {
+        let root = Rc::new(Root {
+            element,
+            screen: RefCell::default(),
+            lab: Cell::default(),
+            exercises: Cell::default(),
+            request: RefCell::default(),
+            dropped: RefCell::default(),
+        });
+        root.follow_address();
+        for name in ["popstate", "dragover", "drop"] {
+            let root = Rc::clone(&root);
+            let handle = move |event| root.handle(name, &event);
+            core::mem::forget(Listener::new(ports::window().into(), name, handle));
+        }
+    }
+}
+
+/// A playground of the document, which lives as long as the page.
+struct Root {
+    element: Element,
+    screen: RefCell<Option<Box<dyn Screen>>>,
+    /// The screens that have been downloaded.
+    lab: Cell<Option<Entry>>,
+    exercises: Cell<Option<Entry>>,
+    /// The download of the screen that the address asks for. The previous screen stays meanwhile.
+    request: RefCell<Option<Request>>,
+    /// The files that wait for the lab.
+    dropped: RefCell<Vec<DroppedFile>>,
+}
+
+impl Root {
+    fn handle(self: &Rc<Self>, name: &str, event: &Event) {
+        if name == "popstate" {
+            return self.follow_address();
+        }
+        // The editors take their files themselves.
+        if !ports::carries_files(event) || event.default_prevented() {
+            return;
+        }
+        // Otherwise the browser would leave the page and show the file itself.
+        event.prevent_default();
+        if name == "drop" {
+            self.dropped.replace(ports::dropped_files(event));
+            if !self.pass_files() {
+                ports::go_to("lab");
+                self.follow_address();
+            }
+        }
+    }
+
+    /// Offers the dropped files to the screen. True if none is left.
+    fn pass_files(&self) -> bool {
+        if let Some(screen) = &*self.screen.borrow() {
+            self.dropped.replace(screen.open_files(self.dropped.take()));
+        }
+        self.dropped.borrow().is_empty()
+    }
+
+    fn follow_address(self: &Rc<Self>) {
+        self.request.take();
+        let route = shell::route();
+        if self.screen.borrow().as_ref().is_some_and(|it| it.follow(route)) {
+            return;
+        }
+        let entry = match route {
+            Route::Front => return self.show(self.front()),
+            Route::Lab => self.lab.get(),
+            Route::Exercise => self.exercises.get(),
+        };
+        let Some(entry) = entry else { return self.download(route) };
+        let root = Rc::clone(self);
+        let replace = Callback::from(move |next: OpenScreen| {
+            let root = Rc::clone(&root);
+            // The screen that asks is still handling its message.
+            Timeout::new(0, move || root.show(next)).forget();
+        });
+        self.show(Box::new(move |element| entry(element, replace)));
+    }
+
+    fn show(&self, open: OpenScreen) {
+        if let Some(old) = self.screen.take() {
+            old.close();
+        }
+        self.screen.replace(Some(open(&self.element)));
+        self.pass_files();
+    }
+
+    async fn load(self: Rc<Self>, route: Route) -> Result<(), Failure> {
+        match route {
+            Route::Front => {}
+            Route::Lab => self.lab.set(Some(lab().await?)),
+            Route::Exercise => self.exercises.set(Some(exercises().await?)),
+        }
+        Ok(())
+    }
+
+    fn download(self: &Rc<Self>, route: Route) {
+        let (loader, root) = (Rc::clone(self), Rc::clone(self));
+        let done = move |has_arrived| {
+            root.request.take();
+            if has_arrived {
+                root.follow_address();
+            } else if root.screen.borrow().is_some() {
+                // Forward returns to the address that could not be shown.
+                root.dropped.take();
+                drop(ports::window().history().and_then(|it| it.back()));
+            } else {
+                ports::go_to("start");
+            }
+        };
+        self.request.replace(Request::new(move || Rc::clone(&loader).load(route), done));
+    }
+
+    /// The first screen. The lab is prefetched behind it.
+    fn front(self: &Rc<Self>) -> OpenScreen {
+        ports::keep_place(false);
+        let (loader, root) = (Rc::clone(self), Rc::clone(self));
+        spawn_local(async move { _ = loader.load(Route::Lab).await });
+        let leave = Callback::from(move |()| {
+            let root = Rc::clone(&root);
+            let open = move || {
+                if root.lab.get().is_some() {
+                    flight::take_off();
+                }
+                root.follow_address();
+            };
+            // The screen is still handling its message.
+            Timeout::new(0, open).forget();
+        });
+        Box::new(|element| {
+            let props = front::Props { leave };
+            Box::new(Renderer::<Front>::with_root_and_props(element.clone(), props).render())
+        })
+    }
+}
+
+impl Screen for AppHandle<Front> {
+    fn follow(&self, route: Route) -> bool {
+        if route == Route::Front {
+            self.send_message(front::Heard::Address);
+        }
+        route == Route::Front
+    }
+
+    fn close(self: Box<Self>) {
+        self.destroy();
+    }
+}

@@ -1,0 +1,129 @@
+//! The compare tool: the choice of a difference, and what came of it.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::{choice, tells};
+use scenario::{Change, say};
+use view::frame::{ChoosingView, CompareView, FirstView, PairView};
+use view::msg::{Ask, Msg};
+use view::words::Language;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The button beside a setting or a rule that opens the choice of a second run.
+pub(crate) fn differ(
+    change: Change,
+    is_open: bool,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let says = say!(language, "compare-with");
+    let onclick = tells(dispatch, Msg::Drawer(Ask::Differ(change)));
+    html! {
+        <button class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))} aria-expanded={is_open.to_string()}
+            aria-label={says} title={says} {onclick}>{ "≠" }</button>
+    }
+}
+
+/// The open choice: the other value, and from when on.
+pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispatch) -> Html {
+    let tell = |ask: Ask| Msg::Drawer(ask);
+    let onchange = dispatch.reform(|event: Event| {
+        Msg::Drawer(Ask::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
+    });
+    html! {
+        <div class="choosing" role="group" aria-label={view.title.clone()}>
+            <p key={view.title.clone()} class="headline">{ &view.title }</p>
+            if let Some((name, value, bounds)) = &view.value {
+                <p class={classes!("other-value", view.is_wrong.then_some("is-wrong"))}>
+                    <input type="text" aria-label={*name} value={value.clone()} aria-invalid={view.is_wrong.to_string()}
+                        spellcheck="false" autocomplete="off" translate="no" {onchange} />
+                    <code translate="no">{ bounds }</code>
+                </p>
+            }
+            <p key={view.told.clone()}>{ &view.told }</p>
+            <p class="deeds">
+                <span class="seek">
+                    <span role="group">
+                        if let Some(from) = &view.from {
+                            { choice("", from.clone(), !view.is_from_start, tell(Ask::DifferFromStart(false)), dispatch) }
+                        }
+                        { choice("", say!(language, "compare-start"), view.is_from_start, tell(Ask::DifferFromStart(true)), dispatch) }
+                    </span>
+                </span>
+                <button class="primary" disabled={!view.is_possible} onclick={tells(dispatch, tell(Ask::Compare))}>
+                    { say!(language, "compare-begin") }
+                </button>
+            </p>
+        </div>
+    }
+}
+
+/// The tool: differences to choose from, or the two runs.
+pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
+    let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
+        let one = |(change, says): &(Change, String)| {
+            let onclick = tells(dispatch, Msg::Drawer(Ask::Differ(*change)));
+            html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
+        };
+        html! { <section key={*name}><h3>{ *name }</h3><p class="differences">{ for choices.iter().map(one) }</p></section> }
+    };
+    html! {
+        <div class="drawer-body compare">
+            if let Some(pair) = &view.pair { { runs(pair, language, dispatch) } } else {
+                if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
+                { for view.choices.iter().map(group) }
+                <p class="hint">{ say!(language, "compare-hint") }</p>
+            }
+        </div>
+    }
+}
+
+fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
+    let [own, changed] = [0, 1].map(|side| pair.names.sides[side].clone());
+    let shown = |side: usize| (pair.names.is_changed == (side == 1)).then_some("is-shown");
+    let figure = |(name, [own, changed]): &(&'static str, [String; 2])| {
+        html! {
+            <tr key={*name}><th scope="row">{ *name }</th>
+                <td key={format!("own {own}")} class={classes!(shown(0))}>{ own }</td>
+                <td key={format!("changed {changed}")} class={classes!(shown(1))}>{ changed }</td></tr>
+        }
+    };
+    let left_out = |says: &String| html! { <p key={says.clone()} class="hint">{ says }</p> };
+    html! {
+        <>
+            <p class="two-runs">
+                <span key={pair.since.clone()}>{ pair.names.subject }{ " " }{ &pair.since }</span>
+                <button class="small" title={say!(language, "compare-end")} onclick={tells(dispatch, Msg::Drawer(Ask::EndComparison))}>
+                    { say!(language, "compare-stop") }</button>
+            </p>
+            if let Some(first) = &pair.first { { difference(pair, first, language, dispatch) } } else {
+                <p class="hint">{ say!(language, "compare-none") }</p>
+            }
+            <table>
+                <thead><tr><th scope="col">{ say!(language, "compare-counts") }</th>
+                    <th scope="col" class={classes!(shown(0))}>{ own }</th>
+                    <th scope="col" class={classes!(shown(1))}>{ changed }</th></tr></thead>
+                <tbody>{ for pair.figures.iter().map(figure) }</tbody>
+            </table>
+            { for pair.left_out.iter().map(left_out) }
+        </>
+    }
+}
+
+/// The first difference: what the server did in each run, and the rule that decided.
+fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: &Dispatch) -> Html {
+    let did = |side: usize| {
+        let says = &first.did[side];
+        html! { <p key={format!("{side} {says}")}><span class="whose">{ pair.names.whole(side) }</span>{ " " }<b>{ says }</b></p> }
+    };
+    html! {
+        <section class="first-difference">
+            <h3>{ say!(language, "compare-first") }
+                <button key={first.at.clone()} class="link" onclick={tells(dispatch, Msg::Drawer(Ask::ToDifference))}>{ &first.at }</button></h3>
+            { did(0) }{ did(1) }
+            if let Some(rule) = first.rule {
+                <button class="section link" onclick={tells(dispatch, Msg::Drawer(Ask::ShowRule(rule)))}>{ rule.section() }</button>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,116 @@
+//! The list of lessons, as a course.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, tells};
+use crate::ports;
+use crate::tools::scenario::editor::open_file;
+use scenario::say;
+use view::frame::{ChapterRows, Course, LessonRow, NextLesson};
+use view::msg::{Ask, LessonAsk, Msg};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The lesson to go on with, the chapters, and the reader's own lessons.
+pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+    let current = course.next.as_ref().map(|next| next.row.name);
+    html! {
+        <div class="course">
+            <p class="hint">{ &course.told }{ " " }<a href="#start">{ say!(language, "new-here") }</a></p>
+            if let Some(next) = &course.next { { go_on(next, language, dispatch) } }
+            <div class="chapters">
+                { for course.chapters.iter().map(|it| chapter(it, current, language, dispatch)) }
+                { own(course, language, dispatch) }
+            </div>
+        </div>
+    }
+}
+
+fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
+    let LessonRow { name, number, title, .. } = &next.row;
+    let part = |place: usize| {
+        let class = match place.cmp(&next.place) {
+            std::cmp::Ordering::Less => "is-done",
+            std::cmp::Ordering::Equal => "is-here",
+            std::cmp::Ordering::Greater => "",
+        };
+        html! { <i {class} /> }
+    };
+    let says = if next.place == 0 {
+        say!(language, "course-begin")
+    } else {
+        say!(language, "course-continue")
+    };
+    html! {
+        <div class="go-on">
+            <b class="number">{ number.to_string() }</b>
+            <b key={title.clone()}>{ title }</b>
+            if 0 < next.place { <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span> }
+            <span key={next.told.clone()} class="told">{ &next.told }</span>
+            <button key={says} class="primary" autofocus=true onclick={tells(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ says }</button>
+        </div>
+    }
+}
+
+/// A chapter. A phone shows the lessons of the current one only, until another is opened.
+fn chapter(
+    chapter: &ChapterRows,
+    current: Option<&'static str>,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let row = |row: &LessonRow| {
+        let (name, is_current) = (row.name, current == Some(row.name));
+        let sign = if row.is_done { "✓".to_owned() } else { row.number.to_string() };
+        let about = (!row.about.is_empty()).then(|| row.about.clone());
+        html! {
+            <li key={name}>
+                <button class={classes!("choice", row.is_done.then_some("is-done"))} aria-current={is_current.then_some("true")}
+                    title={about} onclick={tells(dispatch, Msg::OpenLesson(name))}>
+                    <span class="number">{ sign }</span><span>{ &row.title }</span>
+                    if 0 < row.minutes { <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small> }
+                </button>
+                if let Some(address) = view::foreign::exercise_after(name) {
+                    <a class="write-it" href={address} title={say!(language, "own-write")} aria-label={format!("{}: {}", say!(language, "own-write"), row.title)} />
+                }
+            </li>
+        }
+    };
+    html! {
+        <details key={chapter.title} open={chapter.is_current || ports::has_room()} class={classes!("unit", chapter.is_current.then_some("is-current"))}>
+            <summary><h3>{ chapter.title }</h3><small>{ chapter.left.as_deref().unwrap_or("✓") }</small></summary>
+            <ol>{ for chapter.lessons.iter().map(row) }</ol>
+        </details>
+    }
+}
+
+/// The reader's own lessons, and the ways to get one more.
+fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+    let row = |(place, (title, minutes)): (usize, &(String, u32))| {
+        let forget = say!(language, "forget-lesson", title = title);
+        html! {
+            <li key={format!("{place} {title}")}>
+                <button class="choice" onclick={tells(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}>
+                    <span class="number" /><span>{ title }</span>
+                    if 0 < *minutes { <small>{ say!(language, "course-minutes", minutes = minutes) }</small> }
+                </button>
+                <button class="plain icon small" aria-label={forget.clone()} title={forget} onclick={tells(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}>{ "×" }</button>
+            </li>
+        }
+    };
+    html! {
+        <section class="unit is-own">
+            <header><h3>{ say!(language, "course-own") }</h3></header>
+            if let Some(closed) = &course.closed {
+                <button class="choice" onclick={tells(dispatch, Msg::ReopenLesson)}>{ closed.clone() }</button>
+            }
+            <ol>{ for course.own.iter().enumerate().map(row) }</ol>
+            if let Some(title) = &course.dropped {
+                <button key={title.clone()} onclick={tells(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}>{ say!(language, "course-undo", title = title) }</button>
+            }
+            <div class="text-tools">
+                { button("", say!(language, "new-lesson"), Msg::Drawer(Ask::NewLesson), dispatch) }
+                { open_file(language, dispatch) }
+            </div>
+        </section>
+    }
+}

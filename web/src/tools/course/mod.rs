@@ -1,0 +1,18 @@
+//! The list of lessons.
+
+mod dialog;
+
+use super::tool::{Slot, Tool};
+use crate::dispatch::Dispatch;
+use view::frame::Dialog;
+use view::words::Language;
+use yew::Html;
+
+pub(super) struct Course;
+
+impl Tool for Course {
+    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
+        let Slot::Dialog { dialog: Dialog::Lessons(view), .. } = slot else { return None };
+        Some(dialog::course(view, language, dispatch))
+    }
+}

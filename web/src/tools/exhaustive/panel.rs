@@ -1,0 +1,97 @@
+//! The What if panel: the answers about a moment, a server and an entry.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, sign_button};
+use scenario::say;
+use view::intent::Intent;
+use view::internal::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The answers, each with the button that plays it.
+pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch) -> Html {
+    let answer = |answer: &Option<(String, bool)>, claim: Claim| {
+        html! {
+            if let Some((text, has_run)) = answer {
+                <p key={text.clone()}>
+                    { text }{ " " }
+                    if *has_run { { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) } }
+                </p>
+            }
+        }
+    };
+    let vote = |(is_granted, servers, reason): &(bool, String, &'static str)| {
+        html! {
+            <li key={format!("{servers}{reason}")} class={is_granted.then_some("is-granted")}>
+                <b translate="no">{ if *is_granted { "✓ " } else { "✕ " } }{ servers }</b>{ " " }<span class="hint">{ *reason }</span>
+            </li>
+        }
+    };
+    let searches = |of_entry: bool| {
+        let those = answers.searches.iter().filter(|it| it.is_about_entry() == of_entry);
+        html! { <div>{ for those.map(|it| search(it, language, dispatch)) }</div> }
+    };
+    html! {
+        <div class="answers-of-logs" tabindex="0" role="group" aria-label={say!(language, "table-what-if")} aria-live="polite">
+            if let Some((question, word)) = &answers.heading {
+                <div key={question.clone()} class={classes!("search", answers.fate.as_ref().filter(|it| it.1).map(|_| "is-found"))}>
+                    <div class="search-head"><h3>{ question }</h3><span class="verdict"><b>{ *word }</b></span></div>
+                </div>
+            }
+            { answer(&answers.fate, Claim::Lost) }
+            { searches(true) }
+            { answer(&answers.election, Claim::Elected) }
+            <ul>{ for answers.votes.iter().map(vote) }</ul>
+            if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
+            { searches(false) }
+        </div>
+    }
+}
+
+/// The panel with the answers about a moment of a run.
+pub(crate) fn what_if(all: &Answers, language: Language, dispatch: &Dispatch) -> Html {
+    html! {
+        <section class="panel what-if" aria-label={say!(language, "table-what-if")}>
+            <div class="panel-head">
+                <h2>{ say!(language, "table-what-if") }</h2>
+                { sign_button("plain icon small", say!(language, "close"), "×", Intent::Edit(Edit::Close), dispatch) }
+            </div>
+            { answers(all, language, dispatch) }
+        </section>
+    }
+}
+
+/// A question for the exhaustive search, with its answer so far.
+fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
+    let offer = |offer: Offer| {
+        let ask = Intent::Exhaustive;
+        let (class, name, intent) = match offer {
+            Offer::Start => {
+                ("small", say!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
+            }
+            Offer::Further => {
+                ("small", say!(language, "search-further"), ask(SearchMsg::Start(view.goal)))
+            }
+            Offer::Stop => ("small", say!(language, "find-stop"), ask(SearchMsg::Stop)),
+            Offer::Play => {
+                ("small primary", say!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
+            }
+            Offer::Random => ("small", say!(language, "search-random"), ask(SearchMsg::Random)),
+        };
+        button(class, name, intent, dispatch)
+    };
+    html! {
+        <div key={view.question.clone()} class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), view.verdict.as_ref().filter(|_| view.offer != Some(Offer::Stop)).map(|_| "is-over"))}>
+            <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
+            if let Some((word, rest)) = &view.verdict {
+                <p key={format!("{word}{rest}")} class="verdict"><b>{ *word }</b>{ " " }{ rest }</p>
+            }
+            <ol>{ for view.steps.iter().enumerate().map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> }) }</ol>
+            <div>{ for view.sentences.iter().map(|it| html! { <p key={it.clone()}>{ it }</p> }) }</div>
+            if let Some(rest) = &view.rest { <p key={rest.clone()} class="hint" aria-live="off">{ rest }</p> }
+            if view.assumes {
+                <details><summary>{ say!(language, "search-assumptions") }</summary><p class="hint">{ say!(language, "search-assumes") }</p></details>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,34 @@
+//! The exhaustive search, in one worker.
+
+use crate::dispatch::Dispatch;
+use crate::workers::{News, Pool};
+use std::rc::Rc;
+use view::intent::Intent;
+use view::internal::{SearchMsg, SearchTask};
+use wasm_bindgen::JsValue;
+
+/// Starts a search, which ends when the pool is dropped.
+pub(super) fn start(task: &SearchTask, dispatch: &Dispatch) -> Pool {
+    let (mut pool, start_ms, dispatch) = (Pool::new(), js_sys::Date::now(), dispatch.clone());
+    let on_news = move |news| {
+        let progress = match news {
+            News::Message(it) => serde_wasm_bindgen::from_value(it).ok(),
+            News::Silent | News::Failed => None,
+        };
+        let ms = js_sys::Date::now() - start_ms;
+        dispatch.emit(Intent::Exhaustive(
+            progress.map_or(SearchMsg::Stop, |it| SearchMsg::Progress(it, ms)),
+        ));
+    };
+    pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(on_news));
+    pool
+}
+
+/// Searches until the page ends this worker. False if the task is of another kind.
+pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) -> bool {
+    let Ok(task) = serde_wasm_bindgen::from_value::<SearchTask>(task) else { return false };
+    task.run(&mut |news| send(serde_wasm_bindgen::to_value(&news).unwrap_or_default()));
+    // Without an answer, the page would wait for ever.
+    send(JsValue::NULL);
+    true
+}

@@ -1,0 +1,137 @@
+//! The find tool: a search for the shortest run that breaks without a rule.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, tells};
+use crate::panel::select::select;
+use scenario::say;
+use sim::Property;
+use view::finder::{Fault, Quest, Share};
+use view::frame::{FindView, FoundView, StepsView};
+use view::intent::Intent;
+use view::internal::SearchMsg;
+use view::msg::{Ask, Copied, Msg};
+use view::words::Language;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+pub(crate) fn find(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+    let chosen = view.off.first().map(|(id, _)| *id);
+    let rules = view.choices.clone();
+    let onchange = dispatch.reform(move |event: Event| {
+        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        // The first place asks for a choice.
+        let place = usize::try_from(place).unwrap_or(0).checked_sub(1);
+        let rule = place.and_then(|place| rules.get(place)).map(|(rule, _)| *rule);
+        Msg::Drawer(rule.map_or(Ask::StopFinding, |rule| Ask::Find(Some(rule))))
+    });
+    let option = |(rule, keeps): &(raft::Rule, &'static str)| {
+        html! { <option value={rule.id()} selected={chosen == Some(rule.id())}>{ rule.id() }{ ": " }{ *keeps }</option> }
+    };
+    let off = |(id, instead): &(&'static str, &'static str)| {
+        html! { <p key={*id}><b class="is-modified" translate="no">{ *id }</b>{ " " }{ say!(language, "is-off") }{ ": " }{ *instead }</p> }
+    };
+    html! {
+        <>
+            <div class="drawer-body find">
+                <select aria-label={say!(language, "find-choose")} {onchange}>
+                    <option selected={chosen.is_none()}>{ say!(language, "find-choose") }</option>
+                    { for view.choices.iter().map(option) }
+                </select>
+                { for view.off.iter().map(off) }
+                { quest(view, language, dispatch) }
+                <p>{ button("small", say!(language, "search-find"), Intent::Exhaustive(SearchMsg::FromFind), dispatch) }</p>
+                if let Some(run) = &view.found { { found(run, language, dispatch) } } else {
+                    <p class="hint">{ say!(language, "find-hint") }</p>
+                    <p key={view.reached.clone()} class="hint">{ &view.reached }</p>
+                }
+            </div>
+            if !view.off.is_empty() || !view.progress.is_empty() {
+                <footer>
+                    <p key={view.progress.clone()} role="status">{ &view.progress }</p>
+                    if view.is_running {
+                        { button("", say!(language, "find-stop"), Msg::Drawer(Ask::StopFinding), dispatch) }
+                    } else {
+                        { start(view, language, dispatch) }
+                    }
+                </footer>
+            }
+        </>
+    }
+}
+
+/// The button that starts the search, or starts it again.
+fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+    let says = match view.progress.is_empty() {
+        true => say!(language, "find-start"),
+        false => say!(language, "find-again"),
+    };
+    let off = view.off.first().map(|(id, _)| *id);
+    let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
+    let onclick = tells(dispatch, Msg::Drawer(Ask::Find(rule.filter(|_| view.off.len() == 1))));
+    html! { <button key={says} class="primary" {onclick}>{ says }</button> }
+}
+
+fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
+    let act = |(place, (time, says)): (usize, &(String, String))| {
+        html! { <li key={format!("{place} {time} {says}")}><time>{ time }</time><code translate="no">{ says }</code></li> }
+    };
+    html! {
+        <section class="found">
+            <p key={format!("{} {}", run.breaks, run.after)} class="breaks"><b>{ "✗ " }{ &run.breaks }</b><span>{ &run.after }</span></p>
+            if let Some(shown) = &run.steps { { steps(shown, language) } }
+            <p class="deeds">
+                { button("primary", say!(language, "find-open"), Msg::Drawer(Ask::OpenFound), dispatch) }
+                { button("", say!(language, "copy-link"), Msg::Drawer(Ask::Copy(Copied::Found)), dispatch) }
+            </p>
+            if run.acts.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
+            <ol>{ for run.acts.iter().enumerate().map(act) }</ol>
+        </section>
+    }
+}
+
+/// The steps in which the run became shorter.
+fn steps(steps: &StepsView, language: Language) -> Html {
+    let (width, height) = StepsView::SIZE;
+    let (first, last) = (steps.counts.first(), steps.counts.last());
+    let acts = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, acts)| *acts);
+    let says = say!(language, "find-acts", first = acts(first), last = acts(last));
+    let count = |(x, y, acts): &(u32, u32, usize)| {
+        html! { <text x={x.to_string()} y={y.to_string()}>{ *acts }</text> }
+    };
+    html! {
+        <svg class="chain" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={says}>
+            <path d={steps.line.clone()} />
+            { for steps.counts.iter().map(count) }
+        </svg>
+    }
+}
+
+/// The choices for a search: what may go wrong and how often, which property, and from where.
+fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+    let (quest, asks) = (view.quest, |quest| Msg::Drawer(Ask::Quest(quest)));
+    let shares = Share::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
+    let share = |fault: Fault| {
+        let choose = move |share| asks(Quest { mix: quest.mix.with(fault, share), ..quest });
+        let says = language.part("choice", fault.id(), 0);
+        select(says, &shares, quest.mix.share(fault), choose, dispatch)
+    };
+    let name =
+        |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());
+    let any = core::iter::once((None, say!(language, "find-any").into()));
+    let properties: Vec<_> = any.chain(Property::ALL.iter().map(name)).collect();
+    let property = move |property| asks(Quest { property, ..quest });
+    let from = move |is_from_now| asks(Quest { is_from_now, ..quest });
+    let places =
+        [(false, say!(language, "find-new").into()), (true, say!(language, "find-now").into())];
+    let places = if view.can_go_on { &places[..] } else { &places[..1] };
+    html! {
+        <details class="quest">
+            <summary>{ say!(language, "find-mix") }</summary>
+            <div>
+                { for Fault::ALL.into_iter().map(share) }
+                { select(say!(language, "find-property"), &properties, quest.property, property, dispatch) }
+                { select(say!(language, "find-from"), places, quest.is_from_now, from, dispatch) }
+            </div>
+        </details>
+    }
+}

@@ -1,0 +1,77 @@
+//! The random search, with a worker for each processor.
+
+use crate::dispatch::Dispatch;
+use crate::workers::{self, Pool};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use view::finder::{Finder, Task};
+use view::msg::{Ask, Msg};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
+
+/// The most workers of one search, including those that replace one that died.
+const MAX_STARTED: u32 = 16;
+
+/// The workers of a search. They end when it is dropped.
+pub(super) struct Search {
+    pool: RefCell<Pool>,
+    task: Task,
+    /// The number of workers started so far, from which each has its seed.
+    started: Cell<u32>,
+    start_ms: f64,
+    dispatch: Dispatch,
+}
+
+impl Search {
+    pub(super) fn start(task: Task, dispatch: &Dispatch) -> Rc<Self> {
+        let (pool, dispatch) = (RefCell::new(Pool::new()), dispatch.clone());
+        let search = Rc::new(Self {
+            pool,
+            task,
+            started: Cell::new(0),
+            start_ms: js_sys::Date::now(),
+            dispatch,
+        });
+        (0..workers::count()).for_each(|_| search.add_worker());
+        search
+    }
+
+    fn add_worker(self: &Rc<Self>) {
+        let seed = self.started.get() + 1;
+        if MAX_STARTED < seed {
+            return;
+        }
+        self.started.set(seed);
+        let task = serde_wasm_bindgen::to_value(&Task { seed, ..self.task.clone() });
+        let search = Rc::downgrade(self);
+        let on_news = move |news| {
+            if let Some(search) = search.upgrade() {
+                search.receive(news);
+            }
+        };
+        self.pool.borrow_mut().start(task.unwrap_or_default(), None, Rc::new(on_news));
+    }
+
+    fn receive(self: Rc<Self>, news: workers::News) {
+        match news {
+            workers::News::Message(news) => {
+                if let Ok(news) = serde_wasm_bindgen::from_value(news) {
+                    let ms = js_sys::Date::now() - self.start_ms;
+                    self.dispatch.emit(Msg::Drawer(Ask::Hear(news, ms)));
+                }
+            }
+            // A worker can fail while the pool is starting it.
+            workers::News::Silent | workers::News::Failed => {
+                spawn_local(async move { self.add_worker() })
+            }
+        }
+    }
+}
+
+/// Searches until the page ends this worker.
+pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
+    let task: Option<Task> = serde_wasm_bindgen::from_value(task).ok();
+    if let Some(mut finder) = task.as_ref().and_then(Finder::new) {
+        while send(serde_wasm_bindgen::to_value(&finder.advance()).unwrap_or_default()) {}
+    }
+}

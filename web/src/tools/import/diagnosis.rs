@@ -1,0 +1,59 @@
+//! The diagnosis of an imported log: its final state, warnings and leaderless periods.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::tells;
+use playback::internal::{Claim, Period, Quoted};
+use scenario::say;
+use view::internal::LogReport;
+use view::msg::Msg;
+use view::words::Language;
+use yew::prelude::*;
+
+pub(crate) fn diagnosis(
+    LogReport { diagnosis, warnings, checked }: &LogReport,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let quoted = |it: &Quoted| {
+        html! {
+            <li key={format!("{} {}", it.place, it.sentence)}>
+                <span>{ &it.sentence }{ " " }</span>
+                <button class="link" translate="no" onclick={tells(dispatch, Msg::Seek(it.time))}>{ &it.place }</button>
+                <code class="source" translate="no">{ &it.text }</code>
+            </li>
+        }
+    };
+    let hint = |text: &String| html! { <p key={text.clone()} class="hint">{ text }</p> };
+    let warning = |it: &Claim| {
+        html! {
+            <section key={it.title.clone()}>
+                <b>{ &it.title }</b>
+                <p>{ &it.sentence }</p>
+                <ul>{ for it.lines.iter().map(quoted) }</ul>
+                { for it.assumptions.iter().map(hint) }
+            </section>
+        }
+    };
+    let period = |(place, it): (usize, &Period)| {
+        let (lesson, title) = &it.lesson;
+        html! {
+            <section key={format!("{place} {lesson}")}>
+                <b key={it.title.clone()}>{ &it.title }</b>
+                <ul>{ for it.findings.iter().map(quoted) }</ul>
+                { for it.notes.iter().map(hint) }
+                // A new tab keeps the log open.
+                <a href={format!("#lesson/{lesson}")} target="_blank">{ say!(language, "outage-lesson", title = title) }</a>
+            </section>
+        }
+    };
+    html! {
+        <div class="diagnosis">
+            <h3>{ say!(language, "log-diagnosis") }</h3>
+            <p key={diagnosis.status.clone()} class={diagnosis.is_leaderless.then_some("error")}><b>{ &diagnosis.status }</b></p>
+            { hint(checked) }
+            { for warnings.iter().map(warning) }
+            { for diagnosis.periods.iter().enumerate().map(period) }
+            { for diagnosis.omitted.iter().map(hint) }
+        </div>
+    }
+}

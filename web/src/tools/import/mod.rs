@@ -1,0 +1,55 @@
+//! The import of logs from a real cluster.
+
+mod diagnosis;
+mod files;
+mod js;
+mod panel;
+mod source;
+
+use super::tool::{Slot, Tool};
+use crate::dispatch::Dispatch;
+use crate::screen::DroppedFile;
+use crate::single_file;
+use files::Follower;
+use std::cell::RefCell;
+use view::frame::Content;
+use view::frame::PageFile;
+use view::internal::Effect;
+use view::msg::Msg;
+use view::store::Request;
+use view::store::Store;
+use view::words::Language;
+use yew::Html;
+
+#[derive(Default)]
+pub(super) struct Import {
+    follower: RefCell<Option<Follower>>,
+}
+
+impl Tool for Import {
+    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
+        let Slot::Drawer { content: Content::Log(view), annex, report, .. } = slot else {
+            return None;
+        };
+        Some(panel::own_log(view, (annex, report), language, dispatch))
+    }
+
+    fn perform(&self, effect: &Effect, store: &Store, dispatch: &Dispatch) {
+        match effect {
+            Effect::FollowLog(does) => {
+                _ = self.follower.replace(does.then(|| Follower::new(dispatch)))
+            }
+            Effect::Request(Request::SaveLog) => {
+                let (Some(file), dispatch) = (PageFile::of_log(store), dispatch.clone()) else {
+                    return;
+                };
+                single_file::save(&file, move || dispatch.emit(Msg::NotSaved));
+            }
+            _ => {}
+        }
+    }
+
+    fn open_files(&self, dropped: &[DroppedFile], dispatch: &Dispatch) {
+        files::open_dropped(dropped.to_vec(), dispatch);
+    }
+}

@@ -1,0 +1,198 @@
+//! The log tool: a file to choose, what was understood of it, and what was left out.
+
+use super::diagnosis::diagnosis;
+use super::files;
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, tells};
+use scenario::say;
+use view::frame::{Annex, ClusterRow, LeftOutView, LogFile, LogView};
+use view::intent::Intent;
+use view::internal::LogReport;
+use view::msg::{Ask, Msg, Unit};
+use view::words::Language;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+pub(crate) fn own_log(
+    view: &LogView,
+    (annex, report): (&Annex, Option<&LogReport>),
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    html! {
+        <>
+            <div class="drawer-body trace">
+                { chooser(view.file.as_ref(), annex.follows, language, dispatch) }
+                if !annex.clusters.is_empty() { { clusters(&annex.clusters, language, dispatch) } }
+                if let Some(it) = report { { diagnosis(it, language, dispatch) } }
+                if let Some(file) = &view.file { { understood(file, language, dispatch) } } else {
+                    <p class="hint">{ &view.format }</p>
+                    { lines(language, dispatch) }
+                }
+            </div>
+            if let Some(file) = &view.file {
+                <footer>
+                    <p key={file.broken.clone()} role="status"><b>{ &file.broken }</b></p>
+                    { button("", say!(language, "log-close"), Msg::Drawer(Ask::CloseLog), dispatch) }
+                    if file.is_broken {
+                        { button("primary", say!(language, "log-show-first"), Msg::Drawer(Ask::ShowBroken(0)), dispatch) }
+                    }
+                </footer>
+            }
+        </>
+    }
+}
+
+fn chooser(
+    file: Option<&LogFile>,
+    follows: Option<bool>,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let follow = follow_button(follows, language, dispatch);
+    let dispatch = dispatch.clone();
+    let onchange = move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        let files = input.files();
+        let files = files.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.get(at)));
+        files::open(files.collect(), &dispatch);
+        // So that the same file can be opened again.
+        input.set_value("");
+    };
+    html! {
+        <div class="chooser">
+            <p>
+                if let Some(file) = file {
+                    <b key={file.name.clone()} translate="no">{ &file.name }</b>
+                } else {
+                    <span>{ say!(language, "log-drop") }</span>
+                }
+            </p>
+            <label class="file">
+                <span>{ say!(language, "log-choose") }</span>
+                <input type="file" multiple=true {onchange} />
+            </label>
+            { follow }
+        </div>
+    }
+}
+
+/// The button that reads on while the log grows; without a log that can be followed, one to choose it.
+fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch) -> Html {
+    let hint = say!(language, "log-follow-hint");
+    match follows {
+        Some(is_on) => {
+            let onclick = tells(dispatch, Intent::Follow(!is_on));
+            html! { <button key="follow" class={is_on.then_some("primary")} aria-pressed={is_on.to_string()} title={hint} {onclick}>{ say!(language, "log-follow") }</button> }
+        }
+        None if files::can_choose() => {
+            let dispatch = dispatch.clone();
+            let onclick = move |_: MouseEvent| files::choose_and_follow(&dispatch);
+            html! { <button key="choose" title={hint} {onclick}>{ say!(language, "log-follow-choose") }</button> }
+        }
+        None => Html::default(),
+    }
+}
+
+/// The clusters of a file that tells of several, with what happened in each.
+fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html {
+    let row = |(place, it): (usize, &ClusterRow)| {
+        let onclick = tells(dispatch, Intent::ShowCluster(place));
+        html! {
+            <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
+                <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
+                    <b translate="no">{ &it.name }</b><span>{ &it.told }</span>
+                    if let Some(broken) = &it.broken { <span class="is-broken">{ "✗ " }{ broken }</span> }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h3>{ say!(language, "log-all-clusters") }</h3>
+            <ul class="clusters">{ for all.iter().enumerate().map(row) }</ul>
+        </>
+    }
+}
+
+/// A field for pasted lines.
+fn lines(language: Language, dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        let form: Element = event.target_unchecked_into();
+        let area = form.query_selector("textarea").ok().flatten();
+        if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
+            dispatch.emit(Msg::Drawer(Ask::OpenLog(String::new(), area.value().into_bytes())));
+        }
+    };
+    html! {
+        <form {onsubmit}>
+            <textarea aria-label={say!(language, "log-paste")} placeholder={say!(language, "log-paste")}
+                spellcheck="false" translate="no" autocapitalize="off" />
+            <button class="primary">{ say!(language, "log-read") }</button>
+        </form>
+    }
+}
+
+fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
+    let count = |(name, count): &(&'static str, String)| {
+        html! { <div key={*name}><dt>{ *name }</dt><dd key={count.clone()}>{ count }</dd></div> }
+    };
+    let note = |note: &String| html! { <p key={note.clone()} class="hint">{ note }</p> };
+    let oninput = dispatch.reform(|event: InputEvent| {
+        let area: HtmlTextAreaElement = event.target_unchecked_into();
+        Msg::Drawer(Ask::Patterns(area.value()))
+    });
+    let has_prints = !file.left_out.is_empty() || !file.patterns.is_empty();
+    html! {
+        <>
+            <h3>{ say!(language, "log-understood") }<span key={file.read.clone()}>{ &file.read }</span></h3>
+            <dl class="counts">{ for file.counts.iter().map(count) }</dl>
+            if let Some(unit) = file.unit { { units(unit, language, dispatch) } }
+            { for file.notes.iter().map(note) }
+            if !file.left_out.is_empty() {
+                <h3>{ say!(language, "log-left-out") }</h3>
+                <ul class="left-out">{ for file.left_out.iter().map(left_out) }</ul>
+            }
+            if has_prints {
+                <label class="patterns">
+                    <span>{ say!(language, "log-pattern") }</span>
+                    <textarea spellcheck="false" translate="no" autocapitalize="off" rows={file.patterns.lines().count().clamp(2, 6).to_string()}
+                        value={file.patterns.clone()} aria-invalid={file.wrong.is_some().to_string()} {oninput} />
+                </label>
+                if let Some(wrong) = &file.wrong { <p key={wrong.clone()} class="error" role="alert">{ wrong }</p> }
+                <button onclick={tells(dispatch, Msg::Drawer(Ask::ReadAgain))}>{ say!(language, "log-read-again") }</button>
+            }
+            <h3>{ say!(language, "share") }</h3>
+            <p class="hint">{ say!(language, "log-save") }</p>
+            <button onclick={tells(dispatch, Msg::Drawer(Ask::SaveLog))}>{ say!(language, "page-save") }</button>
+        </>
+    }
+}
+
+/// The unit of the file's times, to be set right if it was guessed wrongly.
+fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
+    let onchange = dispatch.reform(|event: Event| {
+        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        let unit = usize::try_from(place).ok().and_then(|place| Unit::ALL.get(place));
+        Msg::Drawer(Ask::LogUnit(unit.copied().unwrap_or(Unit::Milliseconds)))
+    });
+    let option = |unit: &Unit| html! { <option selected={*unit == chosen}>{ unit.id() }</option> };
+    html! {
+        <label class="unit">
+            <span>{ say!(language, "log-unit") }</span>
+            <select translate="no" {onchange}>{ for Unit::ALL.iter().map(option) }</select>
+        </label>
+    }
+}
+
+fn left_out(it: &LeftOutView) -> Html {
+    html! {
+        <li key={it.why}>
+            <b>{ it.count }</b><span>{ it.why }</span><span key={it.from.clone()} class="from">{ &it.from }</span>
+            <code key={it.example.clone()} translate="no">{ &it.example }</code>
+        </li>
+    }
+}

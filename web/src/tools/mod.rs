@@ -1,0 +1,67 @@
+//! The components of the tools in `view/src/tools`, with the same folders, and their two downloads.
+
+#![allow(clippy::wildcard_enum_match_arm, reason = "each tool picks its own slots and effects")]
+
+mod compare;
+mod course;
+mod exhaustive;
+mod find;
+mod import;
+mod scenario;
+mod settings;
+mod share;
+mod status;
+mod table;
+pub(crate) mod tool;
+
+use crate::downloads::Failure;
+use crate::split::split;
+use std::rc::Rc;
+use tool::Tool;
+use view::internal::{ToolGroup, Toolbox};
+use wasm_bindgen::JsValue;
+
+/// A function that creates a group of tools: their code for the store, and their components.
+pub(crate) type Factory = fn() -> (Toolbox, Vec<Rc<dyn Tool>>);
+
+split!(
+    tools,
+    fn tools() -> Factory {
+        || {
+            let tools: Vec<Rc<dyn Tool>> = vec![
+                Rc::new(settings::Settings),
+                Rc::new(scenario::Scenario),
+                Rc::new(compare::Compare),
+                Rc::new(status::Status),
+                Rc::new(find::Find::default()),
+                Rc::new(exhaustive::Exhaustive::default()),
+                Rc::new(table::Table),
+                Rc::new(share::Share::default()),
+                Rc::new(course::Course),
+            ];
+            (Toolbox::tools(), tools)
+        }
+    }
+);
+
+split!(
+    import,
+    fn log_import() -> Factory {
+        || (Toolbox::import(), vec![Rc::new(import::Import::default())])
+    }
+);
+
+/// Downloads a group of tools.
+pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
+    match group {
+        ToolGroup::Tools => tools().await,
+        ToolGroup::Import => log_import().await,
+    }
+}
+
+/// Runs the random or the exhaustive search in a worker.
+pub(crate) fn search(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
+    if !exhaustive::worker::work(task.clone(), send) {
+        find::workers::work(task, send);
+    }
+}

@@ -1,0 +1,25 @@
+//! The Settings, Network and Rules tabs.
+
+mod general;
+mod network;
+mod rules;
+
+use super::tool::{Slot, Tool};
+use crate::dispatch::Dispatch;
+use view::frame::Content;
+use view::words::Language;
+use yew::Html;
+
+pub(super) struct Settings;
+
+impl Tool for Settings {
+    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
+        let Slot::Drawer { content, .. } = slot else { return None };
+        match content {
+            Content::Settings(view) => Some(general::settings(view, language, dispatch)),
+            Content::Network(view) => Some(network::network(view, language, dispatch)),
+            Content::Rules(view) => Some(rules::rules(view, language, dispatch)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,19 @@
+//! The Status tab.
+
+mod metrics;
+mod servers;
+
+use super::tool::{Slot, Tool};
+use crate::dispatch::Dispatch;
+use view::frame::Content;
+use view::words::Language;
+use yew::Html;
+
+pub(super) struct Status;
+
+impl Tool for Status {
+    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
+        let Slot::Drawer { content: Content::Status(Some(view)), .. } = slot else { return None };
+        Some(servers::status(view, language, dispatch))
+    }
+}

@@ -1,0 +1,63 @@
+//! The interface between the lab and a tool's components.
+
+use crate::dispatch::Dispatch;
+use crate::screen::DroppedFile;
+use std::rc::Rc;
+use view::frame::{Annex, Content, Dialog};
+use view::internal::{Answers, EditorView, Effect, LogReport, Page, Sharing};
+use view::store::Store;
+use view::words::Language;
+use yew::Html;
+
+/// A place in which a tool is drawn, with its view model.
+#[derive(Clone, Copy)]
+pub(crate) enum Slot<'a> {
+    Drawer {
+        content: &'a Content,
+        annex: &'a Annex,
+        report: Option<&'a LogReport>,
+        has_old_draft: bool,
+    },
+    Dialog {
+        dialog: &'a Dialog,
+        annex: &'a Annex,
+        engine: &'a str,
+        sharing: Sharing,
+    },
+    /// The whole page below the header.
+    Editor(&'a Rc<EditorView>),
+    /// The panel beside the logs.
+    Answers(&'a Answers),
+}
+
+/// The browser's side of a tool. The lab calls it only through this trait, so that it can be downloaded later.
+pub(crate) trait Tool {
+    /// Draws a slot, if its contents belong to this tool.
+    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html>;
+
+    /// Performs an effect, if it belongs to this tool.
+    fn perform(&self, _: &Effect, _: &Store, _: &Dispatch) {}
+
+    /// Prepares for a changed page, before that is drawn.
+    fn prepare(&self, _: &Page, _: &Store) {}
+
+    /// Reads dropped files.
+    fn open_files(&self, _: &[DroppedFile], _: &Dispatch) {}
+}
+
+/// The tools that have been downloaded, as a component's property.
+#[derive(Clone, Default)]
+pub(crate) struct Tools(pub(crate) Vec<Rc<dyn Tool>>);
+
+impl Tools {
+    pub(crate) fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Html {
+        self.0.iter().find_map(|tool| tool.view(slot, language, dispatch)).unwrap_or_default()
+    }
+}
+
+impl PartialEq for Tools {
+    /// Tools are only ever added.
+    fn eq(&self, other: &Self) -> bool {
+        self.0.len() == other.0.len()
+    }
+}
