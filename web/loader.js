@@ -135,8 +135,11 @@ try {
   // The program continues from the moment that is shown.
   painted?.ready.then(() => { root.dataset.since = String(painted.startTime); }, () => {});
   const screen = firstDownload();
+  // `web/src/root.rs` has the same rule.
+  const needsLessons = screen && !(query.has('embed') && location.hash.startsWith('#scenario/'));
   const [{ default: start }, program] = await Promise.all([
-    import(url(js)), fetchFile(url(wasm)), screen && download(screen), download(language).catch(() => {}), texts.then(translate),
+    import(url(js)), fetchFile(url(wasm)), screen && download(screen), needsLessons && download('lessons'),
+    download(language).catch(() => {}), texts.then(translate),
   ]);
   await start({ module_or_path: program });
   const { pressed } = root.dataset;

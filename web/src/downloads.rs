@@ -2,7 +2,7 @@
 
 use crate::ports;
 use js_sys::{Array, Reflect};
-use scenario::internal::{install_language, is_installed};
+use scenario::internal::{has_lessons, install_language, install_lessons, is_installed};
 use scenario::say;
 use std::cell::RefCell;
 use std::pin::Pin;
@@ -49,12 +49,38 @@ pub(crate) async fn fetch(name: &str) -> Result<(), Failure> {
     JsFuture::from(download(name)).await.map(drop).map_err(failure)
 }
 
+/// Starts a download without waiting for it. A failure shows when it is needed.
+pub(crate) fn prefetch(name: &'static str) {
+    spawn_local(async move { _ = fetch(name).await });
+}
+
+/// Downloads the lessons, unless they are there.
+pub(crate) async fn lessons() -> Result<(), Failure> {
+    fetch("lessons").await?;
+    let install =
+        || downloaded("lessons").and_then(|it| it.get(0).as_string()).is_some_and(install_lessons);
+    if has_lessons() || install() { Ok(()) } else { Err(Failure::Outdated) }
+}
+
+/// True unless an address holds its whole scenario. A share link may name a lesson.
+pub(crate) fn may_name_lesson(fragment: &str) -> bool {
+    !fragment.starts_with("scenario/")
+}
+
 /// The language, if its texts have arrived; otherwise English.
 pub(crate) fn usable(language: Language) -> Language {
-    let texts = || downloaded(language.code())?.get(0).as_string();
-    let is_usable =
-        is_installed(language) || texts().is_some_and(|it| install_language(language, it));
+    let texts = || {
+        downloaded(language.code()).and_then(|it| it.get(0).as_string().zip(it.get(1).as_string()))
+    };
+    let is_usable = is_installed(language)
+        || texts().is_some_and(|(texts, scenarios)| install_language(language, texts, scenarios));
     if is_usable { language } else { Language::ENGLISH }
+}
+
+/// Downloads the texts of a language.
+pub(crate) async fn fetch_language(language: Language) -> Result<(), Failure> {
+    fetch(language.code()).await?;
+    if usable(language) == language { Ok(()) } else { Err(Failure::Outdated) }
 }
 
 /// The reader's language, whose texts the loader has fetched; English if that failed.
@@ -73,17 +99,13 @@ pub(crate) fn with_language(language: Language, then: impl Fn() + 'static) {
     if usable(language) == language {
         return then();
     }
-    let load = move || async move {
-        fetch(language.code()).await?;
-        if usable(language) == language { Ok(()) } else { Err(Failure::Outdated) }
-    };
     let done = move |has_arrived: bool| {
         LANGUAGE.take();
         if has_arrived {
             then();
         }
     };
-    LANGUAGE.set(Request::new(load, done));
+    LANGUAGE.set(Request::new(move || fetch_language(language), done));
 }
 
 type Load = Rc<dyn Fn() -> Pin<Box<dyn Future<Output = Result<(), Failure>>>>>;

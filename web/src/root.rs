@@ -1,6 +1,6 @@
 //! The choice between the first screen, the lab and the exercises, by the address.
 
-use crate::downloads::{Failure, Request};
+use crate::downloads::{self, Failure, Request};
 use crate::front::{self, Front};
 use crate::ports::{self, Listener};
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
@@ -9,6 +9,7 @@ use crate::{flight, own, page, shell, tools, workers};
 use gloo_timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+use view::embed::Embed;
 use view::internal::Route;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Event};
@@ -136,6 +137,11 @@ impl Root {
     }
 
     async fn load(self: Rc<Self>, route: Route) -> Result<(), Failure> {
+        if Embed::of(&ports::query()).is_none() || downloads::may_name_lesson(&ports::address().1) {
+            // The lessons arrive together with the program, not after it.
+            downloads::prefetch(if route == Route::Exercise { "exercises" } else { "player" });
+            downloads::lessons().await?;
+        }
         match route {
             Route::Front => {}
             Route::Lab => self.lab.set(Some(lab().await?)),

@@ -73,5 +73,7 @@ pub mod internal {
     pub use crate::format::parse::requirements;
     #[cfg(feature = "fetched-texts")]
     pub use crate::language::{install_language, is_installed};
+    #[cfg(feature = "fetched-texts")]
+    pub use crate::library::fetched::{has_lessons, install_lessons};
     pub use crate::model::require::{HANDLERS, Requirement};
 }

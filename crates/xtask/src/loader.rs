@@ -1,35 +1,34 @@
-//! The files of each language, and the texts that the loader shows before the program is there.
+//! The data files of the page, with the lessons and each language, and the texts of the loader.
 
 use crate::{Outcome, languages, offline, project, split};
 use serde_json::{Map, Value};
 use std::fs;
 
-/// Writes the English texts into the loader, and those of the other languages into files of their own.
+/// Writes the data files, and the English texts into the loader.
 pub(crate) fn write() -> Outcome {
-    let stage = offline::stage()?;
-    let failed = |why: std::io::Error| format!("{}: {why}", stage.display());
-    let (codes, mut all) = (languages::codes()?, Map::new());
-    for code in &codes {
-        let own = serde_json::from_str(&languages::read(code, "loader.json")?);
+    let (lessons, mut all) = (lessons()?, Map::new());
+    let library = lessons.iter().map(|(name, text)| format!("\n#lesson {name}\n{text}"));
+    add("lessons", "lessons.txt", &library.collect::<String>())?;
+    for code in languages::codes()? {
+        let scenarios = if code == "en" {
+            String::new()
+        } else {
+            compact(&languages::read(&code, "scenarios.txt")?, &code)
+        };
+        let own = serde_json::from_str(&languages::read(&code, "loader.json")?);
         let mut own: Value = own.map_err(|why| format!("{code}/loader.json: {why}"))?;
-        own["titles"] = titles(code, &codes)?.into();
-        if code == "en" {
-            all.insert(code.clone(), own);
-            continue;
+        let titles =
+            lessons.iter().map(|(name, text)| (name.clone(), title(text, &scenarios, &code)));
+        own["titles"] = titles.collect();
+        if code != "en" {
+            add(&code, &format!("{code}.txt"), &languages::texts(&code)?)?;
+            add(&code, &format!("{code}.txt"), &scenarios)?;
+            add(&format!("{code}-loader"), &format!("{code}.json"), &own.take().to_string())?;
         }
-        all.insert(code.clone(), Value::Null);
-        let files = [
-            (code.clone(), "txt", languages::texts(code)?),
-            (format!("{code}-loader"), "json", own.to_string()),
-        ];
-        for (download, extension, text) in files {
-            let name =
-                format!("raft-playground-{:08x}_{code}.{extension}", offline::sum(text.as_bytes()));
-            fs::write(stage.join(&name), text).map_err(failed)?;
-            split::list_download(&download, &name)?;
-        }
+        all.insert(code, own);
     }
-    let (loader, place) = (stage.join("loader.js"), "const LANGUAGES = {};");
+    let (loader, place) = (offline::stage()?.join("loader.js"), "const LANGUAGES = {};");
+    let failed = |why: std::io::Error| format!("{}: {why}", loader.display());
     let text = fs::read_to_string(&loader).map_err(failed)?;
     if !text.contains(place) {
         return Err(format!("expected {place} in {}", loader.display()));
@@ -38,28 +37,43 @@ pub(crate) fn write() -> Outcome {
         .map_err(failed)
 }
 
-/// The title of each lesson in a language, by the lesson's name.
-fn titles(code: &str, codes: &[String]) -> Outcome<Map<String, Value>> {
+/// Writes a file of a download, under a name that changes with its contents.
+fn add(download: &str, ending: &str, text: &str) -> Outcome {
+    let name = format!("raft-playground-{:08x}_{ending}", offline::sum(text.as_bytes()));
+    fs::write(offline::stage()?.join(&name), text).map_err(|why| format!("{name}: {why}"))?;
+    split::list_download(download, &name)
+}
+
+/// The name and the English text of each lesson, sorted.
+fn lessons() -> Outcome<Vec<(String, String)>> {
     let folder = project::root().join("crates/scenario/lessons");
     let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
-    let mut titles = Map::new();
+    let mut lessons = Vec::new();
     for entry in fs::read_dir(&folder).map_err(failed)? {
         let path = entry.map_err(failed)?.path();
         if path.extension().is_some_and(|it| it == "raft") {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            let text = fs::read_to_string(&path).map_err(failed)?;
-            titles.insert(name, title(&text, code, codes).into());
+            lessons.push((name, fs::read_to_string(&path).map_err(failed)?));
         }
     }
-    Ok(titles)
+    lessons.sort();
+    Ok(lessons)
 }
 
-/// The title of a scenario in a language, or else the English one, which has no code.
-fn title<'a>(text: &'a str, code: &str, codes: &[String]) -> &'a str {
-    let titles = || text.lines().filter_map(|line| line.strip_prefix("title "));
-    let own = titles().find_map(|title| title.strip_prefix(code)?.strip_prefix(' '));
-    let is_english = |title: &&str| !codes.iter().any(|it| title.split(' ').next() == Some(it));
-    own.or_else(|| titles().find(is_english)).unwrap_or_default()
+/// A `scenarios.txt` with only the translations, and the one English line before each.
+fn compact(scenarios: &str, code: &str) -> String {
+    let is_translated = |line: &str| line.split(' ').nth(1) == Some(code);
+    let pairs = scenarios.lines().zip(scenarios.lines().skip(1).chain([""]));
+    let kept = pairs.filter(|(line, next)| is_translated(line) || is_translated(next));
+    kept.flat_map(|(line, _)| [line, "\n"]).collect()
+}
+
+/// The title of a lesson in these translations, or else the English one.
+fn title<'a>(lesson: &'a str, scenarios: &'a str, code: &str) -> &'a str {
+    let titles = |text: &'a str| text.lines().filter_map(|line| line.strip_prefix("title "));
+    let english = titles(lesson).next().unwrap_or_default();
+    let next = titles(scenarios).skip_while(|it| *it != english).nth(1);
+    next.and_then(|it| it.strip_prefix(code)?.strip_prefix(' ')).unwrap_or(english)
 }
 
 #[cfg(test)]
@@ -67,9 +81,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_title_has_the_language_that_it_names() {
-        let text = "raft-scenario 1\ntitle ko 누가 이기나?\ntitle Who wins?\nservers 3\n";
-        let titles = ["ko", "en", "zh"].map(|code| title(text, code, &["ko".into()]));
-        assert_eq!(titles, ["누가 이기나?", "Who wins?", "Who wins?"]);
+    fn the_compact_form_keeps_each_translation_and_its_place() {
+        let full = "# a\ntitle Who?\ntitle ko 누가?\n\nnote One\nnote two\nnote ko 하나\n";
+        let scenarios = compact(full, "ko");
+        assert_eq!(scenarios, "title Who?\ntitle ko 누가?\nnote two\nnote ko 하나\n");
+        assert_eq!(
+            ["title Who?", "title Why?"].map(|it| title(it, &scenarios, "ko")),
+            ["누가?", "Why?"]
+        );
     }
 }

@@ -6,6 +6,7 @@ use super::host::{FromHost, Host};
 use super::motion::{Mover, Scene};
 use super::opening;
 use super::panes::{Pane, Sizes, Watch};
+use super::texts::Waiting;
 use crate::dispatch::Dispatch;
 use crate::panel::{LOG_GRID, cluster, note, scrubber};
 use crate::ports::{self, Listener};
@@ -75,6 +76,7 @@ pub(crate) struct App {
     pub(super) host: Option<Host>,
     pub(super) tools: Tools,
     pub(super) downloads: Downloads,
+    pub(super) waiting: Waiting,
 }
 
 impl Component for App {
@@ -109,6 +111,7 @@ impl Component for App {
             host: None,
             tools: Tools::default(),
             downloads: Downloads::default(),
+            waiting: Waiting::default(),
         };
         app.refresh(ctx);
         if !is_embedded {
@@ -117,8 +120,9 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, ctx: &Context<Self>, heard: AppMsg) -> bool {
-        match heard {
+    fn update(&mut self, ctx: &Context<Self>, msg: AppMsg) -> bool {
+        let Some(msg) = self.admit(ctx, msg) else { return false };
+        match msg {
             AppMsg::Intent(intent) => self.handle(ctx, intent),
             AppMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
@@ -150,6 +154,10 @@ impl Component for App {
                 self.install(ctx, group, factory);
                 self.refresh(ctx);
                 true
+            }
+            AppMsg::TextsEnded(has_arrived) => {
+                self.resume(ctx, has_arrived);
+                false
             }
             AppMsg::CancelDownload => {
                 self.cancel_download();
@@ -203,9 +211,6 @@ impl App {
     /// Passes a message to the store, and carries out its effects. True if the page must be redrawn; moving
     /// parts alone need no redraw.
     pub(super) fn handle(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
-        if self.waits_for_language(&intent) {
-            return false;
-        }
         if intent == Intent::Screen(Screen::Lab) {
             crate::flight::take_off();
         }

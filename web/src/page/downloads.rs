@@ -1,15 +1,12 @@
-//! The lab's downloads: the tools, and the texts of another language.
+//! The download of the tools.
 
 use super::app::App;
 use super::events::AppMsg;
-use crate::downloads::{self, Request};
+use crate::downloads::Request;
 use crate::screen::DroppedFile;
 use crate::tools::{self, Factory};
 use gloo_timers::callback::Timeout;
-use view::intent::Intent;
 use view::internal::ToolGroup;
-use view::msg::Msg;
-use view::words;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -87,24 +84,5 @@ impl App {
     pub(super) fn cancel_download(&mut self) {
         (self.downloads.request, self.downloads.dropped) = (None, Vec::new());
         self.store.cancel_missing_tools();
-    }
-
-    /// Sends a message again later if it chooses a language that has yet to arrive. True if it does.
-    pub(super) fn waits_for_language(&self, intent: &Intent) -> bool {
-        let language = if let Intent::Msg(Msg::Speak(language)) = intent {
-            Some(*language)
-        } else if let Intent::Msg(Msg::Option(name, value)) = intent {
-            words::of_codes([&*value.to_ascii_lowercase()]).filter(|_| name == "lang")
-        } else {
-            None
-        };
-        let Some(language) = language else { return false };
-        let waits = downloads::usable(language) != language;
-        // A choice that needs no download still ends the wait for an earlier one.
-        let (again, dispatch) = (waits.then(|| intent.clone()), self.dispatch.clone());
-        downloads::with_language(language, move || {
-            again.iter().for_each(|it| dispatch.emit(it.clone()))
-        });
-        waits
     }
 }

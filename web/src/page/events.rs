@@ -41,6 +41,8 @@ pub(crate) enum AppMsg {
     Downloaded(ToolGroup, Factory),
     /// The user does not wait for the missing tools any longer.
     CancelDownload,
+    /// The texts for which messages wait have arrived, or the user has cancelled their download.
+    TextsEnded(bool),
     /// Files were dropped on the page.
     Dropped(Vec<DroppedFile>),
 }

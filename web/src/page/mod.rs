@@ -25,6 +25,7 @@ mod panels;
 mod panes;
 mod stage;
 mod tabs;
+mod texts;
 
 use crate::screen::{DroppedFile, Screen};
 use app::App;

@@ -65,9 +65,7 @@ impl Lesson {
     /// The lesson of this name at its note `place`, or at its last; nothing if there is none.
     pub(crate) fn open(name: &str, place: usize) -> Option<Self> {
         let lesson = scenario::lessons::find(name)?;
-        // The lessons are part of this program, and a test parses each.
-        let scenario = scenario::parse(lesson.text).ok()?;
-        Some(Self::at(Some(lesson.name), scenario, place))
+        Some(Self::at(Some(lesson.name), lesson.scenario(), place))
     }
 
     /// A reader's own scenario at its note `place`; none if it is nothing but its acts.

@@ -93,6 +93,20 @@ impl Playback {
         self.own_branch() != self.home
     }
 
+    /// Reads a built-in lesson's texts again if they lack a language, which the page may have fetched since.
+    #[doc(hidden)]
+    pub fn translate_lesson(&mut self, language: scenario::Language) {
+        let open = self.lesson.as_mut().filter(|it| it.scenario.title.get(language).is_none());
+        let Some((built_in, lesson)) =
+            open.and_then(|it| Some((scenario::lessons::find(it.name?)?, it)))
+        else {
+            return;
+        };
+        let scenario::Scenario { title, notes, teaching, .. } = built_in.scenario();
+        (lesson.scenario.title, lesson.scenario.notes, lesson.scenario.teaching) =
+            (title, notes, teaching);
+    }
+
     /// Closes the panel of the lesson. One that has a name can be opened again by it; a scenario of the
     /// reader's own stays with its run. True if its last note was shown.
     pub fn close_lesson(&mut self) -> bool {

@@ -1,20 +1,27 @@
-//! The texts that the page has fetched, by the position of their language.
+//! The languages that the page has fetched, by their position.
 
 use super::lines::Lines;
 use alloc::boxed::Box;
+use alloc::string::String;
 use once_cell::race::OnceBox;
 
 const MAX_LANGUAGES: usize = 16;
 
-static FETCHED: [OnceBox<Lines>; MAX_LANGUAGES] = [const { OnceBox::new() }; MAX_LANGUAGES];
+pub(super) struct Fetched {
+    pub(super) lines: Lines,
+    /// The language's `scenarios.txt`.
+    pub(super) scenarios: String,
+}
 
-pub(super) fn lines(position: usize) -> Option<&'static Lines> {
+static FETCHED: [OnceBox<Fetched>; MAX_LANGUAGES] = [const { OnceBox::new() }; MAX_LANGUAGES];
+
+pub(super) fn get(position: usize) -> Option<&'static Fetched> {
     FETCHED.get(position)?.get()
 }
 
 /// Keeps the first texts of a language.
-pub(super) fn install(position: usize, lines: Lines) {
+pub(super) fn install(position: usize, fetched: Fetched) {
     if let Some(cell) = FETCHED.get(position) {
-        cell.get_or_init(|| Box::new(lines));
+        cell.get_or_init(|| Box::new(fetched));
     }
 }

@@ -104,7 +104,7 @@ impl Language {
     fn lines(self) -> Option<&'static Lines> {
         #[cfg(feature = "fetched-texts")]
         if self.0.lines.is_none() {
-            return fetched::lines(self.place()?);
+            return Some(&fetched::get(self.place()?)?.lines);
         }
         self.0.lines.as_ref()
     }
@@ -136,12 +136,20 @@ pub fn is_installed(language: Language) -> bool {
     language.lines().is_some()
 }
 
-/// Gives a language its texts: one on each line, in the order of the English keys. True if their number is right.
+/// Gives a language its texts, one on each line in the order of the English keys, and its `scenarios.txt`. True if
+/// the number of texts is right.
 #[cfg(feature = "fetched-texts")]
 #[must_use]
-pub fn install_language(language: Language, texts: String) -> bool {
+pub fn install_language(language: Language, texts: String, scenarios: String) -> bool {
     let lines = language.place().zip(Lines::of_values(texts));
-    lines.map(|(place, lines)| fetched::install(place, lines)).is_some()
+    lines
+        .map(|(place, lines)| fetched::install(place, fetched::Fetched { lines, scenarios }))
+        .is_some()
+}
+
+#[cfg(feature = "fetched-texts")]
+pub(crate) fn fetched_scenarios(language: Language) -> &'static str {
+    language.place().and_then(fetched::get).map_or("", |it| &it.scenarios)
 }
 
 /// The `part`-th part of a line, from 0.

@@ -6,7 +6,7 @@ use raft::Rule;
 
 macro_rules! runs {
     ($($id:literal),+ $(,)?) => {
-        &[$(($id, include_str!(concat!("../../corpus/rules/", $id, ".raft")))),+]
+        &[$(($id, include_str!(concat!(env!("OUT_DIR"), "/corpus/rules/", $id, ".raft")))),+]
     };
 }
 
@@ -52,17 +52,26 @@ const RUNS: &[(&str, &str)] = runs![
 /// Runs with partial connectivity, by name. Their results depend on the mechanisms of the thesis
 /// that are on.
 pub const PARTIAL: &[(&str, &str)] = &[
-    ("half-connected", include_str!("../../corpus/liveness/half-connected.raft")),
-    ("chained", include_str!("../../corpus/liveness/chained.raft")),
-    ("quorum-loss", include_str!("../../corpus/liveness/quorum-loss.raft")),
-    ("deaf-leader", include_str!("../../corpus/liveness/deaf-leader.raft")),
-    ("newer-term-behind", include_str!("../../corpus/liveness/newer-term-behind.raft")),
-    ("constrained-election", include_str!("../../corpus/liveness/constrained-election.raft")),
+    (
+        "half-connected",
+        include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/half-connected.raft")),
+    ),
+    ("chained", include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/chained.raft"))),
+    ("quorum-loss", include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/quorum-loss.raft"))),
+    ("deaf-leader", include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/deaf-leader.raft"))),
+    (
+        "newer-term-behind",
+        include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/newer-term-behind.raft")),
+    ),
+    (
+        "constrained-election",
+        include_str!(concat!(env!("OUT_DIR"), "/corpus/liveness/constrained-election.raft")),
+    ),
 ];
 
 macro_rules! flow {
     ($($id:literal),+ $(,)?) => {
-        &[$(($id, include_str!(concat!("../../corpus/flow/", $id, ".raft")))),+]
+        &[$(($id, include_str!(concat!(env!("OUT_DIR"), "/corpus/flow/", $id, ".raft")))),+]
     };
 }
 
@@ -97,5 +106,17 @@ pub fn title(text: &'static str, language: Language) -> &'static str {
     let titles = || text.lines().filter_map(|line| line.strip_prefix("title "));
     let other = |title: &&str| title.split(' ').next().is_some_and(|code| code == language.code());
     let own = titles().find(other).and_then(|title| title.split_once(' '));
-    own.map_or(titles().next().unwrap_or_default(), |(_, title)| title)
+    let english = titles().next().unwrap_or_default();
+    #[cfg(feature = "fetched-texts")]
+    let english = super::fetched::title(english, language).unwrap_or(english);
+    own.map_or(english, |(_, title)| title)
+}
+
+/// Parses one of these runs, with its translations.
+#[doc(hidden)]
+#[must_use]
+pub fn parse(text: &str) -> Option<crate::model::scenario::Scenario> {
+    #[cfg(feature = "fetched-texts")]
+    let text = &super::fetched::translated(text);
+    crate::parse(text).ok()
 }

@@ -53,7 +53,7 @@ macro_rules! course {
     ($($chapter:ident: $($name:literal)+,)+) => {
         &[$($(Lesson {
             name: $name,
-            text: include_str!(concat!("../../lessons/", $name, ".raft")),
+            text: include_str!(concat!(env!("OUT_DIR"), "/lessons/", $name, ".raft")),
             chapter: Chapter::$chapter,
         }),+),+]
     };
@@ -85,6 +85,10 @@ impl Lesson {
     /// The lesson as it was read. A test parses each.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        crate::parse(self.text).unwrap_or_default()
+        #[cfg(feature = "fetched-texts")]
+        let text = &super::fetched::lesson(self.name);
+        #[cfg(not(feature = "fetched-texts"))]
+        let text = self.text;
+        crate::parse(text).unwrap_or_default()
     }
 }

@@ -1,5 +1,9 @@
 //! The built-in lessons and example runs.
 
 pub mod corpus;
+#[cfg(feature = "fetched-texts")]
+pub(crate) mod fetched;
 pub mod lessons;
+#[cfg(any(feature = "fetched-texts", test))]
+mod merge;
 pub(crate) mod template;

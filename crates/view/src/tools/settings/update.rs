@@ -189,7 +189,7 @@ impl Store {
 
     /// Opens this run shortly before something is done in it.
     pub(super) fn show_run(&mut self, text: Option<&str>) {
-        let Some(Ok(scenario)) = text.map(scenario::parse) else { return };
+        let Some(scenario) = text.and_then(scenario::corpus::parse) else { return };
         let breaks = scenario.expects.iter().find_map(|expect| match expect.claim {
             Claim::Breaks(at, _) => Some(at.since(BEFORE_IT_BREAKS)),
             Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
