@@ -115,6 +115,13 @@ function fail(error, texts) {
   if (isFramed) window.parent.postMessage({ raftPlayground: 1, failed: true }, '*');
 }
 
+/** Installs the service worker, or looks for a new one. Registering again would revive one that has just removed itself. @param {string} script */
+async function installWorker(script) {
+  const workers = navigator.serviceWorker;
+  if (workers.controller?.scriptURL === script) await (await workers.getRegistration())?.update();
+  else await workers.register(script);
+}
+
 /** The download that the address needs beside the first, if any. `view/src/route.rs` decides; this only saves a round trip. */
 function firstDownload() {
   if (/^#own\b/.test(location.hash)) return 'exercises';
@@ -146,7 +153,7 @@ try {
   if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
   // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so it needs an opt-in.
   const worker = location.protocol === 'https:' ? 'worker.js' : Reflect.get(globalThis, 'offlineWorker');
-  if (worker && !isFramed && !run) navigator.serviceWorker?.register(url(worker)).catch(() => {});
+  if (worker && !isFramed && !run) installWorker(url(worker)).catch(() => {});
 } catch (error) {
   fail(error, await texts);
 }

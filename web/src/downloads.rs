@@ -62,7 +62,7 @@ pub(crate) async fn lessons() -> Result<(), Failure> {
     if has_lessons() || install() { Ok(()) } else { Err(Failure::Outdated) }
 }
 
-/// True unless an address holds its whole scenario. A share link may name a lesson.
+/// True if an address may name a lesson, as a share link can. A whole scenario cannot.
 pub(crate) fn may_name_lesson(fragment: &str) -> bool {
     !fragment.starts_with("scenario/")
 }

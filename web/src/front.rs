@@ -19,9 +19,9 @@ pub(crate) struct Props {
 }
 
 /// A message to the screen.
-pub(crate) enum Heard {
+pub(crate) enum FrontMsg {
     /// A person.
-    Told(Msg),
+    Input(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
     /// To the laboratory, with the run that is shown.
@@ -44,7 +44,7 @@ pub(crate) struct Front {
 }
 
 impl Component for Front {
-    type Message = Heard;
+    type Message = FrontMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -52,7 +52,7 @@ impl Component for Front {
         let on_key = move |event: KeyboardEvent| {
             if let Some(msg) = key(&event) {
                 event.prevent_default();
-                link.send_message(Heard::Told(msg));
+                link.send_message(FrontMsg::Input(msg));
             }
         };
         let (language, theme) = (crate::downloads::language(), ports::theme());
@@ -61,7 +61,7 @@ impl Component for Front {
             start.update(Msg::Paint(theme));
             start
         });
-        let mut shell = Shell::new(ctx.link().callback(Heard::Frame), on_key.into());
+        let mut shell = Shell::new(ctx.link().callback(FrontMsg::Frame), on_key.into());
         let mut start = kept.unwrap_or_else(|| {
             let mut start = Start::new(language, theme);
             if ports::prefers_stillness() {
@@ -77,15 +77,15 @@ impl Component for Front {
         Self { start, shell, hands_over: false }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
-        match heard {
-            Heard::Told(msg) => self.tell(msg),
-            Heard::Frame(now) => {
+    fn update(&mut self, ctx: &Context<Self>, msg: FrontMsg) -> bool {
+        match msg {
+            FrontMsg::Input(msg) => self.handle(msg),
+            FrontMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
                 self.start.update(Msg::Tick(elapsed));
             }
-            Heard::Address => self.start.open_address(&ports::address().1),
-            Heard::Lab => {
+            FrontMsg::Address => self.start.open_address(&ports::address().1),
+            FrontMsg::Lab => {
                 let visit = self.start.visit();
                 if ports::push_visit(&visit) {
                     ctx.props().leave.emit(());
@@ -115,7 +115,7 @@ impl Component for Front {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let view = View::of(&self.start);
         let (link, language) = (ctx.link(), view.language);
-        let tell = |msg: Msg| link.callback(move |_: MouseEvent| Heard::Told(msg));
+        let send = |msg: Msg| link.callback(move |_: MouseEvent| FrontMsg::Input(msg));
         let [before, after] = &view.head;
         let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
         let pause =
@@ -127,9 +127,9 @@ impl Component for Front {
                     <span class="front-brand">{ "Raft Playground" }</span>
                     <span class="front-spring" />
                     <a class="front-link is-wide" href="#lab;log">{ say!(language, "scene.log") }</a>
-                    <button class="lab" onclick={link.callback(|_: MouseEvent| Heard::Lab)}>{ say!(language, "scene.lab") }</button>
-                    { languages(view.language, say!(language, "scene.language"), &link.callback(|it| Heard::Told(Msg::Speak(it)))) }
-                    { colours(view.theme, say!(language, "scene.colours"), &link.callback(|it| Heard::Told(Msg::Paint(it)))) }
+                    <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>{ say!(language, "scene.lab") }</button>
+                    { languages(view.language, say!(language, "scene.language"), &link.callback(|it| FrontMsg::Input(Msg::Speak(it)))) }
+                    { colours(view.theme, say!(language, "scene.colours"), &link.callback(|it| FrontMsg::Input(Msg::Paint(it)))) }
                 </header>
                 <main>
                     <section class="front-play">
@@ -139,7 +139,7 @@ impl Component for Front {
                                 if let Some((value, is_saved)) = view.value {
                                     { " " }
                                     <span class="whole"><button class={classes!("value", "term-0", (!is_saved).then_some("is-open"))} title={view.next_value()}
-                                        aria-label={format!("x = {value}. {}", view.next_value())} onclick={tell(Msg::Write)}>
+                                        aria-label={format!("x = {value}. {}", view.next_value())} onclick={send(Msg::Write)}>
                                         { format!("x = {value}") }
                                         <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z" /></svg>
                                     </button>if !after.is_empty() { { "." } }</span>
@@ -151,13 +151,13 @@ impl Component for Front {
                                 <b key={happened.clone()}>{ happened }</b>{ " " }{ matters }
                             </p>
                             if view.doors.iter().any(|door| door.is_open) {
-                                <button class="plain leave" aria-label={say!(language, "scene.leave")} title={say!(language, "scene.leave")} onclick={tell(Msg::Leave)}>{ "×" }</button>
+                                <button class="plain leave" aria-label={say!(language, "scene.leave")} title={say!(language, "scene.leave")} onclick={send(Msg::Leave)}>{ "×" }</button>
                             }
                         </div>
                         { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
-                                <button class="plain" onclick={tell(Msg::Pause)}>{ glyph(if view.is_paused { PLAY } else { PAUSE }) }{ pause }</button>
+                                <button class="plain" onclick={send(Msg::Pause)}>{ glyph(if view.is_paused { PLAY } else { PAUSE }) }{ pause }</button>
                                 <span>{ say!(language, "scene.slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
@@ -165,14 +165,14 @@ impl Component for Front {
                             }
                             <span class="front-spring" />
                             if view.is_touched {
-                                <button class="plain" onclick={tell(Msg::Again)}>{ glyph(AGAIN) }{ say!(language, "scene.again") }</button>
+                                <button class="plain" onclick={send(Msg::Again)}>{ glyph(AGAIN) }{ say!(language, "scene.again") }</button>
                             }
                         </footer>
                     </section>
                     <nav class="doors">
                         <h2>{ say!(language, "scene.ask") }</h2>
                         <ol>
-                            { for view.doors.iter().enumerate().map(|(number, door)| question(number, door, &tell)) }
+                            { for view.doors.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
                         </ol>
                         <a class="front-course" href="#lesson/why-consensus"><span><b>{ course }</b><i>{ lessons }</i></span><span aria-hidden="true">{ "→" }</span></a>
                     </nav>
@@ -183,7 +183,7 @@ impl Component for Front {
 }
 
 impl Front {
-    fn tell(&mut self, msg: Msg) {
+    fn handle(&mut self, msg: Msg) {
         self.hands_over |=
             matches!(msg, Msg::Door(_) | Msg::Act) && ports::focus_is_within(":focus-visible");
         if matches!(msg, Msg::Door(_)) {
@@ -203,8 +203,8 @@ impl Front {
     }
 }
 
-const fn pressed(press: Press) -> Heard {
-    Heard::Told(match press {
+const fn pressed(press: Press) -> FrontMsg {
+    FrontMsg::Input(match press {
         Press::Button | Press::Answer(_) => Msg::Act,
         Press::Server(id) => Msg::Server(id),
         Press::Between(columns) => Msg::Between(columns),
@@ -225,11 +225,11 @@ fn key(event: &KeyboardEvent) -> Option<Msg> {
     }
 }
 
-fn question(number: usize, door: &Door, tell: &impl Fn(Msg) -> Callback<MouseEvent>) -> Html {
+fn question(number: usize, door: &Door, send: &impl Fn(Msg) -> Callback<MouseEvent>) -> Html {
     let does = door.answer.as_ref().map_or(&door.does, |(answer, ..)| answer);
     html! {
         <li key={number.to_string()} class={classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"))}>
-            <button class="door" aria-current={door.is_open.then_some("true")} onclick={tell(Msg::Door(number))}>
+            <button class="door" aria-current={door.is_open.then_some("true")} onclick={send(Msg::Door(number))}>
                 { sign(number) }
                 <span>
                     <b>{ &door.question }</b>

@@ -193,7 +193,7 @@ impl Root {
 impl Screen for AppHandle<Front> {
     fn follow(&self, route: Route) -> bool {
         if route == Route::Front {
-            self.send_message(front::Heard::Address);
+            self.send_message(front::FrontMsg::Address);
         }
         route == Route::Front
     }

@@ -12,14 +12,14 @@ use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent, Url, Worker};
 /// The script with which a worker starts. It is in the program, because a page in one file has no other.
 const BOOTSTRAP: &str = include_str!("../thread.js");
 /// The most workers that run at once.
-const MOST: u32 = 8;
+const MAX_WORKERS: u32 = 8;
 /// The time after which a watched worker that is within one call is ended: some array methods count no steps.
 const SILENCE_MS: u32 = 1_500;
-const LOOK_MS: u32 = 100;
+const WATCHDOG_MS: u32 = 100;
 
 /// The number of workers that a search uses.
 pub(crate) fn count() -> u32 {
-    ports::processors().clamp(1, MOST)
+    ports::processors().clamp(1, MAX_WORKERS)
 }
 
 /// The news of a worker.
@@ -47,7 +47,7 @@ pub(crate) struct Pool {
 
 struct Thread {
     worker: Worker,
-    hear: Rc<dyn Fn(News)>,
+    on_news: Rc<dyn Fn(News)>,
     /// The time since the last message; none before the first.
     silent_ms: Cell<Option<u32>>,
     /// The handlers, which refer to this thread until it ends.
@@ -67,18 +67,18 @@ impl Pool {
         &mut self,
         task: JsValue,
         sandbox: Option<Sandbox>,
-        hear: Rc<dyn Fn(News)>,
+        on_news: Rc<dyn Fn(News)>,
     ) {
         // In a page from a disk only a classic script may start from such an address.
-        let Ok(worker) = Worker::new(&self.bootstrap) else { return hear(News::Failed) };
+        let Ok(worker) = Worker::new(&self.bootstrap) else { return on_news(News::Failed) };
         let thread = Rc::new(Thread {
             worker,
-            hear,
+            on_news,
             silent_ms: Cell::new(None),
             handlers: RefCell::new(None),
         });
-        let heard = Rc::clone(&thread);
-        let on_event = Closure::<dyn FnMut(Event)>::new(move |event| heard.receive(&event));
+        let receiver = Rc::clone(&thread);
+        let on_event = Closure::<dyn FnMut(Event)>::new(move |event| receiver.receive(&event));
         thread.worker.set_onmessage(Some(on_event.as_ref().unchecked_ref()));
         thread.worker.set_onerror(Some(on_event.as_ref().unchecked_ref()));
         let watchdog = sandbox.as_ref().map(|it| Rc::clone(&thread).watch(it.longest_ms));
@@ -124,17 +124,17 @@ impl Thread {
             Some("failed") => self.fail(News::Failed),
             Some("done") => self.end(),
             Some("beat") => {}
-            Some(_) | None => (self.hear)(News::Message(data)),
+            Some(_) | None => (self.on_news)(News::Message(data)),
         }
     }
 
     /// Time is counted in looks, not by the clock: while the page itself is busy it hears nothing.
     fn watch(self: Rc<Self>, longest_ms: u32) -> Interval {
         let mut spent: u32 = 0;
-        Interval::new(LOOK_MS, move || {
-            let Some(silent) = self.silent_ms.get().map(|it| it + LOOK_MS) else { return };
+        Interval::new(WATCHDOG_MS, move || {
+            let Some(silent) = self.silent_ms.get().map(|it| it + WATCHDOG_MS) else { return };
             self.silent_ms.set(Some(silent));
-            spent = spent.saturating_add(LOOK_MS);
+            spent = spent.saturating_add(WATCHDOG_MS);
             if SILENCE_MS <= silent || longest_ms < spent {
                 self.fail(News::Silent);
             }
@@ -143,7 +143,7 @@ impl Thread {
 
     fn fail(&self, news: News) {
         self.end();
-        (self.hear)(news);
+        (self.on_news)(news);
     }
 
     fn end(&self) {

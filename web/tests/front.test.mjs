@@ -25,7 +25,7 @@ const file = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const [INDEX, LANGUAGES] = [file('index.html'), file('crates/scenario/src/languages')];
 /** What the first paint moves, and where it stands; the tests of `view` write it. */
 const MOVES = /<!-- painted: .*?<!-- painted: end -->/s;
-const FLIGHTS = '<svg class="front-flights" aria-hidden="true"></svg>';
+const FLIGHTS = '<svg aria-hidden="true" class="front-flights"></svg>';
 
 /** The screen as it is drawn at first, without what moves, and its texts in their order. */
 const atFirst = (page) => page.evaluate(() => {

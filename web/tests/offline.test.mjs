@@ -60,13 +60,35 @@ test('what was loaded once opens without a network, at any link, and asks nobody
   await dist.close();
   const later = await context.newPage();
   const failed = [];
-  later.on('requestfailed', (request) => failed.push(request.url()));
+  // Leaving a page aborts its prefetch. The gallery has a Korean embed, whose texts this reader never loaded.
+  later.on('requestfailed', (request) => /ABORTED/.test(request.failure().errorText) || /_ko\./.test(request.url()) || failed.push(request.url()));
   await later.goto(`${dist.url}?utm_source=x#lesson/cut-off-leader;lab`);
   await there(later);
   assert.equal(await later.locator('.lesson .name').textContent(), 'A cut-off leader cannot commit');
+  await later.locator('[data-name=tool-log]').click();
+  await later.locator('.drawer').waitFor();
   await later.goto(`${dist.url}gallery.html`);
   await later.locator('raft-playground').first().waitFor();
   assert.deepEqual(failed, []);
+});
+
+test('a language is kept only for its readers, also across a new build', async (t) => {
+  const { dist, folder, context } = await host(t);
+  const page = await context.newPage();
+  const korean = () => page.evaluate(async () => Promise.all((await caches.keys()).map(async (name) =>
+    (await (await caches.open(name)).keys()).filter(({ url }) => url.includes('_ko.')).length)));
+  await page.goto(dist.lab);
+  await kept(page);
+  assert.deepEqual(await korean(), [0]);
+  await page.locator('header select').selectOption({ label: '한국어' });
+  await becomes(korean, (it) => it[0] === 3);
+  await publish(folder, 'next');
+  await page.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
+  await becomes(korean, (it) => String(it) === '3,3');
+  await dist.close();
+  const later = await context.newPage();
+  await later.goto(`${dist.url}#lesson/clean-election;lab`);
+  await later.locator('.lesson .name').getByText('순조로운 선거').waitFor({ state: 'attached' });
 });
 
 test('a host that knows the page by its folder alone locks nobody out', async (t) => {

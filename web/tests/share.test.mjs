@@ -25,7 +25,7 @@ test('the PNG shows the current moment, in a file and on the clipboard', async (
   await page.getByRole('button', { name: 'Copy as PNG' }).click();
   await page.getByText('The picture is on the clipboard.').waitFor();
   const height = await page.evaluate(async () => {
-    const [item] = await navigator.clipboard.read();
+    const [item] = await window.navigator.clipboard.read();
     return (await window.createImageBitmap(await item.getType('image/png'))).height;
   });
   assert.equal(height, first.bytes.readUInt32BE(20));
@@ -39,7 +39,7 @@ test('the PNG shows the current moment, in a file and on the clipboard', async (
 
 test('a browser without a clipboard is told to download the PNG', async (t) => {
   const { page } = await share(t, 'lesson/cut-off-leader');
-  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await page.evaluate(() => Object.defineProperty(window.navigator, 'clipboard', { value: undefined }));
   await page.getByRole('button', { name: 'Copy as PNG' }).click();
   await page.getByText('Use Download PNG instead.').waitFor();
 });

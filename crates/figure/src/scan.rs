@@ -42,7 +42,7 @@ pub(crate) struct Found {
     pub(crate) text: String,
     /// The offset at which that text starts.
     pub(crate) text_start: usize,
-    /// True while text belongs to the scenario.
+    /// True if the current text belongs to the scenario.
     is_collecting: bool,
     /// True if the element has a picture.
     pub(crate) has_picture: bool,
@@ -217,7 +217,7 @@ impl Scanner {
     }
 }
 
-/// True for the player's script, and not for those of Disqus and others with the same name.
+/// True if this is the player's script. Disqus and others use the same name.
 fn is_embed_js(url: &str) -> bool {
     let is_remote = url.starts_with("//") || url.contains("://");
     let is_ours = !is_remote || url.to_lowercase().contains("raft");

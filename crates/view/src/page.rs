@@ -117,9 +117,9 @@ fn of_other(store: &Store) -> (Rc<Frame>, (Table, Option<Rc<Pinned>>)) {
 }
 
 fn console(store: &Store) -> Vec<Stamped<Note>> {
-    const MOST: usize = 300;
+    const MAX_LINES: usize = 300;
     let lines = internal::console(store.timeline().world());
     let before = |time| lines.partition_point(|it| it.time < time);
     let end = before(store.window.to());
-    lines[before(store.window.from).max(end.saturating_sub(MOST))..end].to_vec()
+    lines[before(store.window.from).max(end.saturating_sub(MAX_LINES))..end].to_vec()
 }

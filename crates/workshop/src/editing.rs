@@ -8,7 +8,7 @@ use own::tokens::tokens;
 /// The place in `Msg::Type` that stands for all cells.
 pub const WHOLE_FILE: usize = usize::MAX;
 /// The number of earlier versions that are kept.
-const MOST_EARLIER: usize = 10;
+const MAX_EARLIER: usize = 10;
 /// The number of bytes from which one deletion or paste counts as replacing the code.
 const LARGE_EDIT: usize = 200;
 
@@ -17,7 +17,7 @@ pub fn archive(workshop: &mut Workshop, code: &str) {
     if !code.trim().is_empty() && code != workshop.exercise.template {
         workshop.earlier.retain(|it| it != code);
         workshop.earlier.push(code.to_owned());
-        workshop.earlier.drain(..workshop.earlier.len().saturating_sub(MOST_EARLIER));
+        workshop.earlier.drain(..workshop.earlier.len().saturating_sub(MAX_EARLIER));
     }
 }
 

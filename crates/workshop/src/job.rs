@@ -44,7 +44,7 @@ pub enum News {
 /// The number of clusters in one message.
 const BATCH: usize = 20;
 /// The most records that are played to shorten a run: a few seconds in a browser.
-const MOST_SHORTENING: u64 = 60_000;
+const MAX_SHORTENING: u64 = 60_000;
 
 impl Job {
     /// Carries out the work, as long as `tell` returns true.
@@ -114,6 +114,6 @@ fn search(
     }
     let found = search.shortest()?.clone();
     tell(News::Shortens(found.script.acts.len() as u32));
-    let (found, lengths) = shrink(found, if is_at_limit(&search) { 0 } else { MOST_SHORTENING });
+    let (found, lengths) = shrink(found, if is_at_limit(&search) { 0 } else { MAX_SHORTENING });
     Some((Scenario { script: found.script, end: found.at, ..Scenario::default() }, lengths))
 }

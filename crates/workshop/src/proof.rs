@@ -29,7 +29,7 @@ pub struct Proof {
 }
 
 /// The most longer runs that are drawn.
-const MOST_LONGER: usize = 3;
+const MAX_LONGER: usize = 3;
 
 impl Proof {
     pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
@@ -65,7 +65,7 @@ impl Proof {
         Self {
             title: say!(language, "exercise.knew", server = format!("S{}", blame.server)),
             values: values(blame, language),
-            longer: longer.iter().copied().step_by(longer.len() / MOST_LONGER + 1).collect(),
+            longer: longer.iter().copied().step_by(longer.len() / MAX_LONGER + 1).collect(),
             faults,
             rule: Rule::from_id(&blame.rule).map(|rule| (named(rule), rule.sentence())),
             handlers: HANDLERS

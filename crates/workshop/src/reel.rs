@@ -32,7 +32,7 @@ impl Reel {
     const SHORTEST: f64 = 2_500.0;
     const FASTEST: f64 = 100.0;
     /// The most records in one frame.
-    const MOST_PER_TICK: u64 = 200;
+    const MAX_PER_TICK: u64 = 200;
 
     /// The run at its beginning; none if the code cannot be read.
     pub(crate) fn new(code: &str, run: &Scenario, from: Time, stops: (Time, u64)) -> Option<Self> {
@@ -60,7 +60,7 @@ impl Reel {
         let (time, record) = self.stops;
         let pace = (time.since(self.from).0 as f64 / Self::SHORTEST).clamp(1.0, Self::FASTEST);
         let until = (self.play.now() + Span((ms * pace) as u64)).max(self.from).min(time);
-        let (first, mut left) = (self.play.record(), Self::MOST_PER_TICK);
+        let (first, mut left) = (self.play.record(), Self::MAX_PER_TICK);
         while 0 < left && self.play.record() < record {
             let before = self.play.record();
             self.play.play_to(until, 1);

@@ -108,10 +108,11 @@ fn optimize(wasm_opt: &Path, folder: &Path, files: &[(String, String)]) -> Outco
     let optimize = |name: &str| {
         let (file, output) = (folder.join(name), folder.join(name).with_extension("opt"));
         let mut command = run::program(wasm_opt);
+        // Functions with similar names have similar code, which compresses 3% better side by side.
         command.args(FEATURES.map(|it| format!("--enable-{it}")));
         command.args([
             "--one-caller-inline-max-function-size=0",
-            "--reorder-functions",
+            "--reorder-functions-by-name",
             "-Oz",
             "-lmu",
         ]);

@@ -43,7 +43,7 @@ pub(super) fn exercise(
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
-        html! { <button {class} onclick={tells(tell, msg.clone())}>{ says }</button> }
+        html! { <button {class} onclick={on_click(tell, msg.clone())}>{ says }</button> }
     };
     html! {
         <main>
@@ -89,7 +89,7 @@ pub(super) fn exercise(
 }
 
 fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callback<Msg>) -> Html {
-    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={tells(tell, msg.clone())}>{ says }</button> };
+    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(tell, msg.clone())}>{ says }</button> };
     let (code, opened) = (workshop.code().to_owned(), tell.clone());
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {
@@ -139,7 +139,7 @@ fn watch(event: &MouseEvent) -> Msg {
 fn choices(all: &[Choice], language: Language, tell: &Callback<Msg>) -> Html {
     let choice = |it: &Choice| {
         html! {
-            <button class={it.has_failed.then_some("has-failed")} onclick={tells(tell, it.msg.clone())}>
+            <button class={it.has_failed.then_some("has-failed")} onclick={on_click(tell, it.msg.clone())}>
                 <b>if it.has_failed { { "✗ " } }{ &it.means }</b><code translate="no">{ &it.code }</code>
             </button>
         }
@@ -150,7 +150,7 @@ fn choices(all: &[Choice], language: Language, tell: &Callback<Msg>) -> Html {
 fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
     let handler = |(name, line): &(&'static str, Option<u32>)| match line {
         Some(line) => {
-            html! { <li><button class="plain" onclick={tells(tell, Msg::Edit(*line))}>{ "✗ " }{ *name }</button></li> }
+            html! { <li><button class="plain" onclick={on_click(tell, Msg::Edit(*line))}>{ "✗ " }{ *name }</button></li> }
         }
         None => html! { <li>{ "✓ " }{ *name }</li> },
     };
@@ -183,6 +183,6 @@ fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
     }
 }
 
-fn tells(tell: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+fn on_click(tell: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     tell.reform(move |_| msg.clone())
 }

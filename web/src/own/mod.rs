@@ -46,8 +46,8 @@ fn store_for_lab(play: Playback, code: Foreign) -> Box<Store> {
 }
 
 impl Screen for AppHandle<Own> {
-    /// Each address of an exercise opens anew.
     fn follow(&self, _: Route) -> bool {
+        // Each address of an exercise opens anew.
         false
     }
 

@@ -27,13 +27,13 @@ pub(crate) struct Props {
 }
 
 /// A message to the screen.
-pub(crate) enum Heard {
+pub(crate) enum OwnMsg {
     /// The engine is there, or cannot be had.
     Loaded(Option<Engine>),
-    Told(Msg),
+    Input(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
-    Wear(Language, Theme),
+    Preferences(Language, Theme),
     /// The link is in the clipboard.
     Copied,
     /// Another tab has written to the storage.
@@ -60,20 +60,20 @@ pub(crate) struct Own {
 }
 
 impl Component for Own {
-    type Message = Heard;
+    type Message = OwnMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let (news, keys) = (ctx.link().clone(), ctx.link().clone());
-        let hear = move |msg| news.send_message(Heard::Told(msg));
+        let on_news = move |msg| news.send_message(OwnMsg::Input(msg));
         let (loaded, stored) = (ctx.link().clone(), ctx.link().clone());
         wasm_bindgen_futures::spawn_local(async move {
-            loaded.send_message(Heard::Loaded(Engine::load(hear).await))
+            loaded.send_message(OwnMsg::Loaded(Engine::load(on_news).await))
         });
         let on_key = move |event: KeyboardEvent| {
             if (event.ctrl_key() || event.meta_key()) && event.key() == "Enter" {
                 event.prevent_default();
-                keys.send_message(Heard::Told(Msg::Run));
+                keys.send_message(OwnMsg::Input(Msg::Run));
             }
         };
         let (language, theme) = (crate::downloads::language(), ports::theme());
@@ -87,19 +87,19 @@ impl Component for Own {
             shown_line: None,
             caret: None,
             drawn_at: 0.0,
-            shell: Shell::new(ctx.link().callback(Heard::Frame), on_key.into()),
+            shell: Shell::new(ctx.link().callback(OwnMsg::Frame), on_key.into()),
             rest: None,
             stored: kept::Stored::default(),
             _storage: Listener::new(ports::window().into(), "storage", move |_: Event| {
-                stored.send_message(Heard::Stored)
+                stored.send_message(OwnMsg::Stored)
             }),
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, heard: Heard) -> bool {
-        match heard {
-            Heard::Loaded(None) => self.open = Err(key!("exercise.not-loaded")),
-            Heard::Loaded(Some(engine)) => {
+    fn update(&mut self, ctx: &Context<Self>, msg: OwnMsg) -> bool {
+        match msg {
+            OwnMsg::Loaded(None) => self.open = Err(key!("exercise.not-loaded")),
+            OwnMsg::Loaded(Some(engine)) => {
                 let threads = crate::workers::count();
                 let (mut workshop, mut requests) =
                     Workshop::open(&ports::address().1, threads, kept::recall);
@@ -107,25 +107,25 @@ impl Component for Own {
                 requests.extend(self.stored.follow(&mut workshop));
                 requests.extend(kept::restore_unsaved(&mut workshop, has_link));
                 self.open = Ok((workshop, engine));
-                self.carry_out(ctx, requests);
+                self.perform(ctx, requests);
             }
-            Heard::Stored => {
+            OwnMsg::Stored => {
                 let Ok((workshop, _)) = &mut self.open else { return false };
                 let requests = self.stored.follow(workshop);
-                self.carry_out(ctx, requests);
+                self.perform(ctx, requests);
             }
-            Heard::Told(msg) => return self.tell(ctx, msg),
-            Heard::Frame(now) => {
+            OwnMsg::Input(msg) => return self.handle(ctx, msg),
+            OwnMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
                 let ms = if ports::prefers_stillness() { 60_000.0 } else { elapsed };
-                return self.tell(ctx, Msg::Tick(ms));
+                return self.handle(ctx, Msg::Tick(ms));
             }
-            Heard::Wear(language, theme) => {
+            OwnMsg::Preferences(language, theme) => {
                 (self.language, self.theme) = (language, theme);
                 ports::remember(language, theme);
                 ports::apply_preferences(language, theme);
             }
-            Heard::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
+            OwnMsg::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
         }
         true
     }
@@ -157,11 +157,11 @@ impl Component for Own {
                     if let Ok(workshop) = workshop { { draw::exercises(workshop.exercise(), language) } }
                     <span class="front-spring" />
                     <a class="lab" href="#lab">{ say!(language, "exercise.open-lab") }</a>
-                    { languages(language, say!(language, "language"), &link.callback(move |it| Heard::Wear(it, theme))) }
-                    { colours(theme, say!(language, "colours"), &link.callback(move |it| Heard::Wear(language, it))) }
+                    { languages(language, say!(language, "language"), &link.callback(move |it| OwnMsg::Preferences(it, theme))) }
+                    { colours(theme, say!(language, "colours"), &link.callback(move |it| OwnMsg::Preferences(language, it))) }
                 </header>
                 { match workshop {
-                    Ok(it) => draw::exercise(it, &Sheet::of(it, language), self.shared.as_ref(), language, &link.callback(Heard::Told)),
+                    Ok(it) => draw::exercise(it, &Sheet::of(it, language), self.shared.as_ref(), language, &link.callback(OwnMsg::Input)),
                     Err(why) => html! { <main><p role="status">{ language.say(*why) }</p></main> },
                 } }
             </div>
@@ -171,12 +171,12 @@ impl Component for Own {
 
 impl Own {
     /// Passes a message to the workshop. True if the screen must be redrawn.
-    fn tell(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Ok((workshop, _)) = &mut self.open else { return false };
         if matches!(msg, Msg::Type(..)) {
             let link = ctx.link().clone();
             self.rest =
-                Some(Timeout::new(REST_MS, move || link.send_message(Heard::Told(Msg::Rest))));
+                Some(Timeout::new(REST_MS, move || link.send_message(OwnMsg::Input(Msg::Rest))));
         }
         if !matches!(msg, Msg::Tick(_) | Msg::Hear(_) | Msg::Rest) {
             self.shared = None;
@@ -189,11 +189,11 @@ impl Own {
         let requests = workshop.update(msg);
         let redraws =
             !counts || !requests.is_empty() || REDRAW_MS < js_sys::Date::now() - self.drawn_at;
-        self.carry_out(ctx, requests);
+        self.perform(ctx, requests);
         redraws
     }
 
-    fn carry_out(&mut self, ctx: &Context<Self>, requests: Vec<Request>) {
+    fn perform(&mut self, ctx: &Context<Self>, requests: Vec<Request>) {
         let Ok((workshop, engine)) = &mut self.open else { return };
         for request in requests {
             match request {
@@ -205,7 +205,7 @@ impl Own {
                 Request::Share(fragment) => {
                     let (url, link) =
                         (format!("{}#{fragment}", ports::address().0), ctx.link().clone());
-                    ports::copy(&url, move || link.send_message(Heard::Copied), || {});
+                    ports::copy(&url, move || link.send_message(OwnMsg::Copied), || {});
                     self.shared = Some((url, false));
                 }
                 Request::Lab(run) => ctx.props().lab.emit(run),

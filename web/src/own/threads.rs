@@ -28,23 +28,23 @@ extern "C" {
 pub(crate) struct Engine {
     scripts: Scripts,
     pool: Pool,
-    hear: Rc<dyn Fn(News)>,
+    on_news: Rc<dyn Fn(News)>,
     edits: Closure<dyn FnMut(JsValue)>,
 }
 
 impl Engine {
-    /// Loads it. `hear` gets the messages of the threads and the editor.
-    pub(super) async fn load(hear: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
+    /// Loads it. `on_news` gets the messages of the threads and the editor.
+    pub(super) async fn load(on_news: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
         let scripts = load_own().await.ok()?.unchecked_into();
-        let edited = hear.clone();
+        let edited = on_news.clone();
         let edits = Closure::new(move |input: JsValue| {
             edited(match input.as_string() {
                 Some(code) => Msg::Type(workshop::internal::WHOLE_FILE, code),
                 None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
             });
         });
-        let hear = Rc::new(move |news| {
-            hear(match news {
+        let on_news = Rc::new(move |news| {
+            on_news(match news {
                 News::Message(news) => {
                     serde_wasm_bindgen::from_value(news).map_or(Msg::NoThread, Msg::Hear)
                 }
@@ -52,7 +52,7 @@ impl Engine {
                 News::Failed => Msg::NoThread,
             });
         });
-        Some(Self { scripts, pool: Pool::new(), hear, edits })
+        Some(Self { scripts, pool: Pool::new(), on_news, edits })
     }
 
     /// Ends all threads, and starts one for each job.
@@ -63,7 +63,7 @@ impl Engine {
                 if matches!(job.work, Work::Search(_)) { u32::MAX } else { LONGEST_RUN_MS };
             let sandbox = Sandbox { engine: self.scripts.engine(), longest_ms };
             let job = serde_wasm_bindgen::to_value(job).unwrap_or_default();
-            self.pool.start(job, Some(sandbox), Rc::clone(&self.hear));
+            self.pool.start(job, Some(sandbox), Rc::clone(&self.on_news));
         }
     }
 

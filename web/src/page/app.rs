@@ -1,12 +1,11 @@
 //! The root: it owns the store, and passes slices of its page down.
 
-use super::downloads::Downloads;
 use super::events::{AppMsg, listeners};
 use super::host::{FromHost, Host};
 use super::motion::{Mover, Scene};
 use super::opening;
 use super::panes::{Pane, Sizes, Watch};
-use super::texts::Waiting;
+use super::waiting::{Downloads, Waiting};
 use crate::dispatch::Dispatch;
 use crate::panel::{LOG_GRID, cluster, note, scrubber};
 use crate::ports::{self, Listener};
@@ -250,7 +249,7 @@ impl App {
             self.host = Some(Host::new(ctx.link().callback(AppMsg::Host)));
         }
         if let Some(host) = &mut self.host {
-            host.tell(&self.store, &page.frame);
+            host.send_events(&self.store, &page.frame);
         }
         if page == self.page {
             self.move_things();

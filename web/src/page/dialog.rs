@@ -1,7 +1,7 @@
 //! The dialogs: lessons, share, keys, branches.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{sign_button, tells};
+use crate::panel::button::{on_click, sign_button};
 use crate::panel::part::Part;
 use crate::ports;
 use crate::tools::tool::{Slot, Tools};
@@ -204,7 +204,7 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
         html! {
             <li class={depth}>
                 <button class="choice" aria-current={branch.is_current.then_some("true")}
-                    onclick={tells(dispatch, Msg::Branch(id))}>
+                    onclick={on_click(dispatch, Msg::Branch(id))}>
                     { &branch.label }
                     if branch.is_current {
                         <span class="badge">{ say!(language, "branch-current") }</span>

@@ -2,8 +2,8 @@
 
 use super::app::App;
 use super::events::AppMsg;
+use super::waiting::Downloads;
 use crate::downloads::Request;
-use crate::screen::DroppedFile;
 use crate::tools::{self, Factory};
 use gloo_timers::callback::Timeout;
 use view::internal::ToolGroup;
@@ -12,17 +12,6 @@ use yew::prelude::*;
 
 /// The time that the first frames have to themselves before the tools are prefetched, in milliseconds.
 const PREFETCH_MS: u32 = 100;
-
-/// The state of the tools' downloads.
-#[derive(Default)]
-pub(super) struct Downloads {
-    installed: Vec<ToolGroup>,
-    /// The download for which the user waits.
-    request: Option<(ToolGroup, Request)>,
-    prefetch: Option<Timeout>,
-    /// The files that wait for the log import.
-    pub(super) dropped: Vec<DroppedFile>,
-}
 
 impl App {
     /// Downloads all tools in the background. A failure shows only when a tool is needed.

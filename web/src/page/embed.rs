@@ -64,7 +64,7 @@ impl App {
                 <header class="embed-head">
                     <h1 key={title.to_owned()}>{ title }</h1>
                     { raft(0) }
-                    { self.way_out(embed) }
+                    { self.playground_link(embed) }
                 </header>
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
                 if let Some(telling) = stage { { self.embedded_stage(telling) } }
@@ -79,7 +79,7 @@ impl App {
                 if embed.has_controls { { drawn("scrubber", scrubber) } }
                 <>{ for others.map(|panel| self.panel(*panel)) }</>
                 { self.dialog() }
-                <footer class="embed-foot">{ self.way_out(embed) }{ raft(1) }</footer>
+                <footer class="embed-foot">{ self.playground_link(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">
                     <span key={frame.announcement.clone()}>if stage.is_none() { { &frame.announcement } }</span>
                 </p>
@@ -99,7 +99,7 @@ impl App {
 
     /// The link to the full playground. The run pauses before the reader follows it, so that it
     /// shows this moment.
-    fn way_out(&self, embed: &EmbedView) -> Html {
+    fn playground_link(&self, embed: &EmbedView) -> Html {
         let says = say!(self.page.frame.language, "open-in-playground");
         let is_playing = self.page.frame.timeline.is_playing;
         let stop = move |dispatch: Dispatch| {

@@ -1,7 +1,7 @@
 //! The bar on top.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::part::Part;
@@ -48,7 +48,7 @@ impl Drawing for Header {
             dispatch,
         } = self;
         let offered = if *is_foreign { view::foreign::TOOLS } else { Tool::ALL };
-        let tell = |msg: Msg| tells(dispatch, msg);
+        let send = |msg: Msg| on_click(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         let restart = dispatch.reform(|_: MouseEvent| Msg::Restart(ports::short_seed()));
@@ -64,12 +64,12 @@ impl Drawing for Header {
                 <button class="plain fresh" onclick={restart}>{ say!(language, "fresh") }</button>
                 <button data-name={button_of(Tool::Log)} aria-pressed={opens_log.to_string()}
                     class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
-                    title={say!(language, "log-open")} onclick={tell(Msg::Drawer(Ask::Open(Tool::Log)))}>
+                    title={say!(language, "log-open")} onclick={send(Msg::Drawer(Ask::Open(Tool::Log)))}>
                     <svg viewBox="0 0 14 16" aria-hidden="true"><path class="open" d="M8.5 1H1v14h12V5.5ZM8.5 1v4.5H13M4 9h6M4 12h6" /></svg>
                     <span>{ say!(language, "log-open") }</span>
                 </button>
                 if let Some(undo) = &header.undo {
-                    <button class="plain undo" title={undo.clone()} onclick={tell(Msg::Undo)}>
+                    <button class="plain undo" title={undo.clone()} onclick={send(Msg::Undo)}>
                         { say!(language, "undo") }
                     </button>
                 }
@@ -86,9 +86,9 @@ impl Drawing for Header {
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 { preferences(*language, *theme, dispatch) }
                 <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
-                    onclick={tell(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>
+                    onclick={send(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>
                 <button class="plain icon more" aria-label={say!(language, "menu")} title={say!(language, "menu")}
-                    onclick={tell(Msg::Open(Opening::Menu))}>
+                    onclick={send(Msg::Open(Opening::Menu))}>
                     <svg viewBox="0 0 16 14" aria-hidden="true">
                         <path class="open" d="M0 1.5h16M0 7h16M0 12.5h16" />
                     </svg>

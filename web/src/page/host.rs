@@ -98,11 +98,11 @@ impl Host {
         if 0.0 < self.height {
             self.say(&Told::Resize { height: self.height });
         }
-        self.tell(store, frame);
+        self.send_events(store, frame);
     }
 
     /// Reports the new events.
-    pub(super) fn tell(&mut self, store: &Store, frame: &Frame) {
+    pub(super) fn send_events(&mut self, store: &Store, frame: &Frame) {
         let now = js_sys::Date::now();
         let is_early = now - self.told_at < PAUSE_MS && self.told_at <= now;
         if self.port.is_none() || store.is_moving() && is_early {

@@ -26,6 +26,7 @@ mod panes;
 mod stage;
 mod tabs;
 mod texts;
+mod waiting;
 
 use crate::screen::{DroppedFile, Screen};
 use app::App;

@@ -3,7 +3,7 @@
 use super::app::App;
 use super::header::preferences;
 use super::notice::notice;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::pins::pinned;
 use crate::panel::question::aims;
@@ -22,7 +22,7 @@ impl App {
     fn staged(&self, telling: &Telling, lesson: &LessonView) -> Html {
         let (language, dispatch) = (self.page.frame.language, &self.dispatch);
         let presents = self.page.screen == Screen::Present;
-        let go = |screen| tells(&self.dispatch, Intent::Screen(screen));
+        let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         html! {
             <div key={format!("{} stage", language.code())} class={classes!("front", "is-lesson", presents.then_some("is-presented"))}>
                 <header class="front-bar">
@@ -50,7 +50,7 @@ impl App {
                         { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div class="telling-turn">
-                            <button disabled={lesson.place <= 1 && !lesson.is_left} onclick={tells(dispatch, Msg::PreviousNote)}>{ say!(language, "back") }</button>
+                            <button disabled={lesson.place <= 1 && !lesson.is_left} onclick={on_click(dispatch, Msg::PreviousNote)}>{ say!(language, "back") }</button>
                             <span>{ say!(language, "note-of", place = lesson.place, of = lesson.of) }</span>
                             { onward(lesson, language, dispatch) }
                             if presents { <button aria-label={say!(language, "stage-leave")} onclick={go(Screen::Stage)}>{ "×" }</button> }
@@ -79,7 +79,7 @@ impl App {
                 if lesson.goal.is_some() {
                     { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
                 } else if 1 < lesson.place {
-                    <button class="plain" onclick={tells(&self.dispatch, Intent::Replay)}>{ glyph(AGAIN) }{ say!(language, "stage-replay") }</button>
+                    <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>{ glyph(AGAIN) }{ say!(language, "stage-replay") }</button>
                 }
                 if self.store.is_moving() || !self.store.playback().is_at_note() { { button("plain", plays, Msg::PlayOrPause, dispatch) } }
             </footer>
@@ -132,7 +132,7 @@ impl App {
         let language = self.page.frame.language;
         let answer = |(place, it): (usize, &AnswerView)| {
             if question.is_open {
-                let onclick = tells(&self.dispatch, Msg::Lesson(LessonAsk::Answer(place)));
+                let onclick = on_click(&self.dispatch, Msg::Lesson(LessonAsk::Answer(place)));
                 return html! { if it.server.is_none() { <button {onclick}>{ &it.label }</button> } };
             }
             html! {

@@ -1,7 +1,7 @@
 //! The tabs, for places that have room for one panel.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::say;
 use view::choice::Tab;
@@ -24,7 +24,7 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
         let name = why.filter(|_| tab == Tab::Why).unwrap_or(name);
         html! {
             <button key={name} {class} aria-current={(tab == shown).then_some("true")}
-                onclick={tells(dispatch, Msg::Show(tab))}>{ name }</button>
+                onclick={on_click(dispatch, Msg::Show(tab))}>{ name }</button>
         }
     };
     let there = Tab::ALL.iter().filter(|tab| match tab {
@@ -37,7 +37,7 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
             { for there.map(tab) }
             if let Some((name, term)) = &selection {
                 <button class="tab of-selection" aria-pressed={is_looking.to_string()}
-                    onclick={tells(dispatch, Msg::Look)}>
+                    onclick={on_click(dispatch, Msg::Look)}>
                     <span key={name.clone()} class={classes!("name", term_class(*term))}>{ name }</span>
                 </button>
             }

@@ -19,13 +19,6 @@ enum Texts {
     Language(Language),
 }
 
-/// The waiting messages, in order, and the download for the first.
-#[derive(Default)]
-pub(super) struct Waiting {
-    messages: Vec<AppMsg>,
-    request: Option<Request>,
-}
-
 /// The texts that a message needs and that have not arrived.
 fn missing(msg: &AppMsg) -> Option<Texts> {
     let lessons =

@@ -4,7 +4,7 @@ use super::drawing::Drawing;
 use super::part::Part;
 use super::term_class;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use raft::Term;
 use scenario::say;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
@@ -27,13 +27,13 @@ impl Drawing for Broken {
     fn draw(&self) -> Html {
         let Self { broken, is_log, language, dispatch } = self;
         let Some(broken) = &**broken else { return Html::default() };
-        let tell = |msg: Msg| tells(dispatch, msg);
+        let send = |msg: Msg| on_click(dispatch, msg);
         let close = say!(language, "broke-close");
         html! {
             <section class="panel why broken" aria-label={say!(language, "panel.why")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.why") }</h2>
-                    <button class="plain close" aria-label={close} title={close} onclick={tell(Msg::CloseAccount)}>{ "×" }</button>
+                    <button class="plain close" aria-label={close} title={close} onclick={send(Msg::CloseAccount)}>{ "×" }</button>
                 </div>
                 <div class="account" tabindex="0" role="group" aria-label={broken.title.clone()}>
                     <div class="verdict" key={broken.title.clone()} role="alert">
@@ -53,7 +53,7 @@ impl Drawing for Broken {
                         { button("primary", say!(language, "broke-again"), Msg::PlayAgain, dispatch) }
                     }
                     if let Some((place, property)) = broken.next {
-                        <button key={property} class="primary" onclick={tell(Msg::Drawer(Ask::ShowBroken(place)))}>
+                        <button key={property} class="primary" onclick={send(Msg::Drawer(Ask::ShowBroken(place)))}>
                             { say!(language, "log-next", property = property) }
                         </button>
                     }
@@ -97,7 +97,7 @@ fn view(step: &StepView, dispatch: &Dispatch) -> Html {
             <b class="place" aria-hidden="true">{ step.number }</b>
             <div>
                 <button class="earlier" aria-current={step.is_here.then_some("step")}
-                    onclick={tells(dispatch, Msg::SeekRecord(record))}>
+                    onclick={on_click(dispatch, Msg::SeekRecord(record))}>
                     <time translate="no">{ &step.time }</time><span>{ &step.headline }</span>
                     if let Some(LineView { number, .. }) = &step.line {
                         <span key={number.clone()} class="section">{ number }</span>
@@ -105,8 +105,8 @@ fn view(step: &StepView, dispatch: &Dispatch) -> Html {
                         <span class="section">{ step.section }</span>
                     }
                 </button>
-                if let Some(LineView { text: [before, tells, after], .. }) = &step.line {
-                    <code class="source" key={format!("{before}{tells}{after}")} translate="no">{ before }<mark>{ tells }</mark>{ after }</code>
+                if let Some(LineView { text: [before, marked, after], .. }) = &step.line {
+                    <code class="source" key={format!("{before}{marked}{after}")} translate="no">{ before }<mark>{ marked }</mark>{ after }</code>
                 }
                 if let Some((is_off, keeps)) = &step.off {
                     <p class="missed"><b>{ is_off }</b>{ ": " }{ *keeps }</p>

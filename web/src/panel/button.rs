@@ -5,7 +5,7 @@ use view::intent::Intent;
 use yew::prelude::*;
 
 /// A handler that sends `msg` at a press.
-pub(crate) fn tells(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<MouseEvent> {
+pub(crate) fn on_click(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<MouseEvent> {
     sends(dispatch, msg.into())
 }
 
@@ -20,7 +20,7 @@ pub(crate) fn button(
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
-    html! { <button {class} onclick={tells(dispatch, msg)}>{ says }</button> }
+    html! { <button {class} onclick={on_click(dispatch, msg)}>{ says }</button> }
 }
 
 /// A button with a sign, and its meaning for screen readers.
@@ -31,7 +31,7 @@ pub(crate) fn sign_button(
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
-    html! { <button {class} aria-label={says} title={says} onclick={tells(dispatch, msg)}>{ sign }</button> }
+    html! { <button {class} aria-label={says} title={says} onclick={on_click(dispatch, msg)}>{ sign }</button> }
 }
 
 /// One of several, of which one is on.
@@ -46,6 +46,6 @@ pub(crate) fn choice(
     let class = classes!(class, is_on.then_some("is-on"));
     html! {
         <button type="button" key={says.to_string()} {class} aria-pressed={is_on.to_string()}
-            onclick={tells(dispatch, msg)}>{ says }</button>
+            onclick={on_click(dispatch, msg)}>{ says }</button>
     }
 }

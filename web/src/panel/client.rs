@@ -1,6 +1,6 @@
 //! The client's console.
 
-use super::button::{choice, tells};
+use super::button::{choice, on_click};
 use super::drawing::Drawing;
 use super::part::Part;
 use crate::dispatch::Dispatch;
@@ -116,7 +116,7 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
     let pin = || {
         button("plain small", say!(language, "pin"), Intent::Pin(Pin::Reply(Some(id.0))), dispatch)
     };
-    let open = tells(dispatch, Msg::OpenRequest(id));
+    let open = on_click(dispatch, Msg::OpenRequest(id));
     html! {
         <li key={id.0} class={request.detail.is_some().then_some("is-open")}>
             <button type="button" class="command" title={format!("#{} {}", id.0, request.text)} translate="no"
@@ -139,6 +139,6 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
 
 /// A button that performs an act of the request's client.
 fn action(act: &Act, sign: &'static str, says: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = tells(dispatch, Msg::Act(act.clone()));
+    let onclick = on_click(dispatch, Msg::Act(act.clone()));
     html! { <button type="button" class="again" title={says} aria-label={says} {onclick}>{ sign }</button> }
 }

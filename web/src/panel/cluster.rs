@@ -7,7 +7,7 @@ mod message;
 mod server;
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 pub(crate) use message::Drawn;
 pub(crate) use server::{arc_of, name_of};
 
@@ -128,7 +128,7 @@ fn head(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let tell = |msg: Msg| tells(dispatch, msg);
+    let send = |msg: Msg| on_click(dispatch, msg);
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
     }
@@ -152,7 +152,7 @@ fn head(
             }
             if cluster.can_heal {
                 <button class="small danger heal" aria-label={say!(language, "heal")}
-                    onclick={tell(Msg::Act(LinkAct::Heal().into()))}>{ language.part("act", "heal", 0) }</button>
+                    onclick={send(Msg::Act(LinkAct::Heal().into()))}>{ language.part("act", "heal", 0) }</button>
             }
         </div>
     }
@@ -169,7 +169,7 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
         let class = classes!("small", item.is_harm.then_some("danger"));
         html! {
             <button key={item.label.clone()} {class} disabled={item.refusal.is_some()} title={item.refusal.clone()}
-                onclick={tells(dispatch, item.message.clone())}>{ &item.label }</button>
+                onclick={on_click(dispatch, item.message.clone())}>{ &item.label }</button>
         }
     };
     html! {
@@ -184,7 +184,7 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
 /// The button with which one more server joins.
 fn add(id: NodeId, language: Language, dispatch: &Dispatch) -> Html {
     let says = say!(language, "add-server", server = id);
-    let onclick = tells(dispatch, Msg::Act(MemberAct::Add(id).into()));
+    let onclick = on_click(dispatch, Msg::Act(MemberAct::Add(id).into()));
     html! {
         <button class="small is-extra" translate="no" aria-label={says.clone()} title={says.clone()} {onclick}>
             { format!("+ {id}") }

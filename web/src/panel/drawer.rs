@@ -3,7 +3,7 @@
 use super::drawing::Drawing;
 use super::part::Part;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{sign_button, tells};
+use crate::panel::button::{on_click, sign_button};
 use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ pub(crate) fn tools(
         Some(html! {
             <button data-name={button_of(first)} class={classes!("plain", "tool", shown.map(|_| "is-open"))}
                 aria-pressed={shown.is_some().to_string()} disabled={why_not.is_some()} title={why_not}
-                onclick={tells(dispatch, Msg::Drawer(Ask::Open(shown.unwrap_or(first))))}>{ name }</button>
+                onclick={on_click(dispatch, Msg::Drawer(Ask::Open(shown.unwrap_or(first))))}>{ name }</button>
         })
     };
     html! { <nav class="tools">{ for GROUPS.iter().filter_map(button) }</nav> }
@@ -72,7 +72,7 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
     let group: Vec<Tool> =
         group_of(open).iter().copied().filter(|it| offered.contains(it)).collect();
     let tab = |tool: &Tool| {
-        let onclick = (*tool != open).then(|| tells(dispatch, Msg::Drawer(Ask::Open(*tool))));
+        let onclick = (*tool != open).then(|| on_click(dispatch, Msg::Drawer(Ask::Open(*tool))));
         html! {
             <button role="tab" class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
                 aria-selected={(*tool == open).to_string()} {onclick}>{ language.part("panel", tool.id(), 0) }</button>
@@ -109,7 +109,7 @@ impl Drawer {
     fn open(&self, view: &DrawerView) -> Html {
         let Self { is_readonly, language, dispatch, .. } = self;
         let (tool, is_wide) = (view.tool, view.is_wide);
-        let tell = |msg: Msg| tells(dispatch, msg);
+        let send = |msg: Msg| on_click(dispatch, msg);
         let (annex, report, has_old_draft) =
             (&*self.annex, self.report.as_deref(), self.has_old_draft);
         let slot = Slot::Drawer { content: &view.content, annex, report, has_old_draft };
@@ -120,7 +120,7 @@ impl Drawer {
                     <p class="hint">{ language.part("panel", tool.id(), 1) }</p>
                     <button class="plain icon widen" aria-pressed={is_wide.to_string()}
                         aria-label={say!(language, "widen")} title={say!(language, "widen")}
-                        onclick={tell(Msg::Drawer(Ask::Widen(!is_wide)))}>{ "⇔" }</button>
+                        onclick={send(Msg::Drawer(Ask::Widen(!is_wide)))}>{ "⇔" }</button>
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(Ask::Shut), dispatch) }
                 </header>
                 { siblings(tool, self.offered, *language, dispatch) }

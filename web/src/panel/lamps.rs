@@ -1,6 +1,6 @@
 //! One lamp a property.
 
-use super::button::tells;
+use super::button::on_click;
 use crate::dispatch::Dispatch;
 use scenario::say;
 use sim::Property;
@@ -43,7 +43,7 @@ fn lamp(lamp: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
             let record = *record;
             html! {
                 <button class="lamp is-broken" title={says.clone()}
-                    onclick={tells(dispatch, Msg::SeekRecord(record))}>
+                    onclick={on_click(dispatch, Msg::SeekRecord(record))}>
                     <span aria-hidden="true">{ "✗" }</span>
                     <span class="full" aria-hidden="true">{ name }</span>
                     <span class="brief" aria-hidden="true">{ language.part("property", lamp.property.id(), 1) }</span>

@@ -6,7 +6,7 @@ use super::pins;
 use super::question::{goal, question};
 use super::word::told;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, sign_button, tells};
+use crate::panel::button::{button, on_click, sign_button};
 use scenario::{Word, say};
 use std::rc::Rc;
 use view::frame::LessonView;
@@ -57,7 +57,7 @@ impl Drawing for Lesson {
             asks_figure_8,
             pinned,
         } = self;
-        let tell = |msg: Msg| tells(dispatch, msg);
+        let send = |msg: Msg| on_click(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
         };
@@ -69,7 +69,7 @@ impl Drawing for Lesson {
                     <span key={lesson.place} class="place">{ say!(language, "note-of", place = lesson.place, of = lesson.of) }</span>
                     <span class="turn">
                         <button disabled={lesson.place <= 1 && !lesson.is_left}
-                            onclick={tell(Msg::PreviousNote)}>{ say!(language, "back") }</button>
+                            onclick={send(Msg::PreviousNote)}>{ say!(language, "back") }</button>
                         { onward(lesson, *language, dispatch) }
                     </span>
                     if *fits_stage {
@@ -143,13 +143,13 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
     let is_open = lesson.question.as_ref().is_some_and(|question| question.is_open)
         || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
     let class = (!is_open).then_some("primary");
-    html! { <button {key} {class} onclick={tells(dispatch, msg)}>{ says }</button> }
+    html! { <button {key} {class} onclick={on_click(dispatch, msg)}>{ says }</button> }
 }
 
 /// The buttons with which the lesson on Figure 8 ends.
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
     let ask = |(is_later, part): (bool, &str)| {
-        let onclick = tells(dispatch, Intent::Exhaustive(SearchMsg::Figure8(is_later)));
+        let onclick = on_click(dispatch, Intent::Exhaustive(SearchMsg::Figure8(is_later)));
         html! { <button class="small" title={figure_8_title(is_later, language)} {onclick}>{ say!(language, "search-ask-figure", part = part) }</button> }
     };
     html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }

@@ -1,7 +1,7 @@
 //! The logs: a table of servers and indexes.
 
 use super::broken::of_kind;
-use super::button::{button, choice, tells};
+use super::button::{button, choice, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, whose};
 use super::part::Part;
@@ -166,7 +166,7 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
         return Html::default();
     }
     let step = columns.saturating_sub(2).max(1);
-    let to = |index: Option<Index>| tells(dispatch, Msg::ScrollLogs(index));
+    let to = |index: Option<Index>| on_click(dispatch, Msg::ScrollLogs(index));
     let earlier = Index(logs.first.0.saturating_sub(step).max(1));
     let later = Index(logs.first.0 + step);
     let at_end = logs.last.0 < logs.first.0 + columns;

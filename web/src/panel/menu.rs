@@ -1,6 +1,6 @@
 //! The menu of the selection: the possible acts, and the reasons of impossible ones.
 
-use super::button::{sign_button, tells};
+use super::button::{on_click, sign_button};
 use super::drawing::Drawing;
 use super::part::Part;
 use super::term_class;
@@ -87,7 +87,7 @@ fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
 
 /// A button. An impossible act keeps its place and gives its reason.
 fn item(item: &Item, is_single: bool, dispatch: &Dispatch) -> Html {
-    let onclick = tells(dispatch, item.message.clone());
+    let onclick = on_click(dispatch, item.message.clone());
     let class = classes!(
         if is_single { "act" } else { "small" },
         item.is_harm.then_some("danger"),

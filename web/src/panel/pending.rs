@@ -1,6 +1,6 @@
 //! Manual mode: the switch, and the list of pending messages and timers.
 
-use super::button::{button, choice, tells};
+use super::button::{button, choice, on_click};
 use super::drawing::Drawing;
 use super::term_class;
 use crate::dispatch::Dispatch;
@@ -76,7 +76,7 @@ impl PendingList {
         let is_pinned = self.pins.contains(&Pin::Message(id));
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
-                <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={tells(dispatch, Intent::Preview(id))}>
+                <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={on_click(dispatch, Intent::Preview(id))}>
                     <svg class={term_class(message.term)} viewBox="-13 -10 26 20" aria-hidden="true">
                         <use href={format!("#{}", shape_id(message.kind))} />
                     </svg>
@@ -104,7 +104,7 @@ impl PendingList {
             Timer::Election => say!(self.language, "pending-election"),
             Timer::Heartbeat => say!(self.language, "pending-heartbeat"),
         };
-        let onclick = tells(&self.dispatch, Msg::Act(ServerAct::timeout(id, timer).into()));
+        let onclick = on_click(&self.dispatch, Msg::Act(ServerAct::timeout(id, timer).into()));
         html! { <button key={format!("{id} {name}")} class="small" {onclick}><b>{ id.to_string() }</b>{ " " }{ name }</button> }
     }
 }

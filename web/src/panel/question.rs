@@ -1,6 +1,6 @@
 //! The question and the goal of a lesson.
 
-use super::button::{button, tells};
+use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::frame::{AimView, AnswerView, GoalView, QuestionView};
@@ -21,7 +21,7 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
             classes!(answer.is_right.then_some("is-right"), answer.is_yours.then_some("is-yours"));
         let key = format!("{place} {} {}", answer.label, answer.is_right);
         html! {
-            <button {key} {class} disabled={!question.is_open} onclick={tells(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}>
+            <button {key} {class} disabled={!question.is_open} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}>
                 if answer.is_right {
                     <span aria-hidden="true">{ "✓" }</span><span class="unseen">{ say!(language, "is-right") }</span>
                 }

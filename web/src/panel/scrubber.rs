@@ -4,7 +4,7 @@ use super::drawing::Drawing;
 use super::part::Part;
 use super::timeline::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, kind_class, place_of};
 use crate::dispatch::Dispatch;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use scenario::say;
 use view::frame::{EmbedView, MarkerView, TimelineView};
 use view::geometry::{Round, Scale, Size};
@@ -46,7 +46,7 @@ impl Drawing for Scrubber {
         let Self { embed, timeline, size, language, dispatch } = self;
         let Some(embed) = &**embed else { return Html::default() };
         let scale = scale(embed, *size);
-        let tell = |msg: Msg| tells(dispatch, msg);
+        let send = |msg: Msg| on_click(dispatch, msg);
         let (of, play) = if timeline.is_playing {
             (PAUSE, say!(language, "pause"))
         } else {
@@ -54,7 +54,7 @@ impl Drawing for Scrubber {
         };
         let step = |class: &'static str, of: &'static str, label: &'static str, msg: Msg| {
             html! {
-                <button class={classes!("icon", class)} aria-label={label} title={label} onclick={tell(msg)}>
+                <button class={classes!("icon", class)} aria-label={label} title={label} onclick={send(msg)}>
                     { icon(of) }
                 </button>
             }
@@ -82,7 +82,7 @@ impl Drawing for Scrubber {
             <div class="scrub" role="group" aria-label={say!(language, "panel.timeline")}>
                 { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
                 { step("back", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary icon play" aria-label={play} title={play} onclick={tell(Msg::PlayOrPause)}>{ icon(of) }</button>
+                <button class="primary icon play" aria-label={play} title={play} onclick={send(Msg::PlayOrPause)}>{ icon(of) }</button>
                 { step("", FORWARD, say!(language, "step-forward"), Msg::StepForward) }
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <div data-name={SCRUBBER} class="rail" translate="no">

@@ -5,7 +5,7 @@ mod tracks;
 mod transport;
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, sign_button, tells};
+use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
@@ -95,7 +95,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointermove = touch(Touch::GoesOn);
     let onpointerup = touch(Touch::Ends);
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
-    let tell = |msg: Msg| tells(dispatch, msg);
+    let send = |msg: Msg| on_click(dispatch, msg);
     html! {
         <section class={classes!("panel", "timeline", timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
             aria-label={say!(language, "panel.timeline")}>
@@ -109,7 +109,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                 }
                 <Overview overview={overview.clone()} size={*strip} language={*language} dispatch={dispatch.clone()} />
                 if !timeline.branches.is_empty() {
-                    <button class="small branches" onclick={tell(Msg::Open(Opening::Branches))}>
+                    <button class="small branches" onclick={send(Msg::Open(Opening::Branches))}>
                         <span key={timeline.branches.len()}>{ count(*language, timeline.branches.len()) }</span>
                     </button>
                 }
@@ -163,7 +163,7 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
     let name = |side: usize| {
         let is_on = names.is_changed == (side == 1);
         let class = classes!("run", is_on.then_some("is-on"));
-        let turn = (!is_on).then(|| tells(dispatch, Msg::Drawer(Ask::Turn)));
+        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(Ask::Turn)));
         html! {
             <button key={names.whole(side)} {class} aria-pressed={is_on.to_string()} onclick={turn}>
                 <span>{ names.subject }</span>{ " " }<b>{ names.sides[side].clone() }</b>
@@ -182,7 +182,7 @@ fn count(language: Language, count: usize) -> String {
 
 /// On a phone: pulled up or pressed, it shows the whole timeline.
 fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = tells(dispatch, Msg::Stretch(!is_stretched));
+    let onclick = on_click(dispatch, Msg::Stretch(!is_stretched));
     let pulled = dispatch.clone();
     let onpointermove = move |event: PointerEvent| {
         let way = event.movement_y();

@@ -1,6 +1,6 @@
 //! The explanation of recent events.
 
-use super::button::tells;
+use super::button::on_click;
 use super::drawing::Drawing;
 use super::pair::{label, whose};
 use super::part::Part;
@@ -29,7 +29,7 @@ impl Drawing for Whys {
             html! {
                 <li key={record} class={term_class(why.term)}>
                     <button class="earlier"
-                        onclick={tells(dispatch, Msg::SeekRecord(record))}>
+                        onclick={on_click(dispatch, Msg::SeekRecord(record))}>
                         <time translate="no">{ &why.time }</time><span>{ &why.headline }</span>
                     </button>
                 </li>
@@ -53,7 +53,7 @@ impl Drawing for Whys {
 /// in elements of its own, and a text that only changed would stay translated.
 fn in_full(why: &Why, language: Language, dispatch: &Dispatch) -> Html {
     let reason = |Reason { text, section, rule }: &Reason| {
-        let show = tells(dispatch, Msg::Drawer(Ask::ShowRule(*rule)));
+        let show = on_click(dispatch, Msg::Drawer(Ask::ShowRule(*rule)));
         html! { <p>{ text }{ " " }<button class="section link" onclick={show}>{ cited(section, language) }</button></p> }
     };
     html! {

@@ -56,8 +56,8 @@ impl Tools {
 }
 
 impl PartialEq for Tools {
-    /// Tools are only ever added.
     fn eq(&self, other: &Self) -> bool {
+        // Tools are only ever added.
         self.0.len() == other.0.len()
     }
 }

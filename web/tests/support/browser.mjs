@@ -214,13 +214,14 @@ class Watch {
       const frames = this.page.frames().filter((frame) => frame.url());
       await Promise.all(frames.map((frame) => frame.waitForLoadState('load').catch(() => {})));
     }
+    if (await this.page.locator('.download.is-waiting').count()) await handled(this.page);
     this.#countWhenLoaded = this.requests.length;
   }
 
-  /** What was asked for after the page was loaded. The second part of the program comes when it can,
-   * and on a busy machine that is after a silence, and the texts of another language too. */
+  /** What was asked for after the page was loaded. The page's own downloads come on demand, or on a busy
+   * machine after a silence; `downloads.test.mjs` checks those. */
   get lateRequests() {
-    return this.requests.slice(this.#countWhenLoaded).filter(({ url }) => !/_(rest|ko)\.wasm$/.test(url));
+    return this.requests.slice(this.#countWhenLoaded).filter(({ url }) => !/\/raft-playground-\w{8}_[\w-]+\.(wasm|txt)$/.test(url));
   }
 
   /** Fails if the page did anything that it must never do, and says what. */

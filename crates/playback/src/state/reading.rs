@@ -46,7 +46,7 @@ struct Tail {
 }
 
 /// The longest line that is waited for. What follows is read as another line.
-const MOST_WAITING: usize = 16 << 20;
+const MAX_WAITING: usize = 16 << 20;
 
 impl Reading {
     /// Reads the first chunk of each file. `skipped` are the files that the caller has left out.
@@ -92,8 +92,8 @@ impl Reading {
             tail.bytes.append(&mut chunk.bytes);
         }
         let mark = tail.mark.unwrap_or_else(|| byte_order(&tail.bytes));
-        let is_whole = chunk.is_last
-            || MOST_WAITING < tail.bytes.len() && end_of_lines(&tail.bytes, mark) == 0;
+        let is_whole =
+            chunk.is_last || MAX_WAITING < tail.bytes.len() && end_of_lines(&tail.bytes, mark) == 0;
         let end = if is_whole { tail.bytes.len() } else { end_of_lines(&tail.bytes, mark) };
         if 0 < end {
             let rest = tail.bytes.split_off(end);

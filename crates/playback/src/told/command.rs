@@ -7,9 +7,9 @@ use trace::{State, Trace};
 /// The most letters of a command in a cell.
 const MOST_LETTERS: usize = 14;
 /// The most applied entries from which keys and values are computed.
-const MOST_APPLIED: u64 = 2_000;
+const MAX_APPLIED: u64 = 2_000;
 /// The most keys that are written out.
-const MOST_STORED: usize = 6;
+const MAX_STORED: usize = 6;
 
 /// The key and the value that a command writes: `put x 1`, `set x 1`, `x=1`.
 fn written(command: &str) -> Option<(&str, &str)> {
@@ -43,7 +43,7 @@ pub fn short(command: &str) -> String {
 /// or too many.
 #[must_use]
 pub fn stored(trace: &Trace, state: &State) -> String {
-    if MOST_APPLIED < state.applied.0 {
+    if MAX_APPLIED < state.applied.0 {
         return String::new();
     }
     let mut pairs: Vec<(&str, &str)> = Vec::new();
@@ -57,8 +57,8 @@ pub fn stored(trace: &Trace, state: &State) -> String {
         }
     }
     ascend(&mut pairs, |pair| *pair);
-    let more = (MOST_STORED < pairs.len()).then(|| "…".to_owned());
-    let pairs = pairs.iter().take(MOST_STORED).map(|(key, value)| format!("{key}={value}"));
+    let more = (MAX_STORED < pairs.len()).then(|| "…".to_owned());
+    let pairs = pairs.iter().take(MAX_STORED).map(|(key, value)| format!("{key}={value}"));
     unescaped(&pairs.chain(more).collect::<Vec<_>>().join(" "))
 }
 

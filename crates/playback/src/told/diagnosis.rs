@@ -35,10 +35,10 @@ pub struct Period {
 }
 
 /// The most periods that are listed, and the most events of each.
-const MOST_PERIODS: usize = 4;
-const MOST_FINDINGS: usize = 8;
+const MAX_PERIODS: usize = 4;
+const MAX_FINDINGS: usize = 8;
 /// The most recent periods that are compared. The page does this for every frame.
-const MOST_COMPARED: usize = 2_000;
+const MAX_COMPARED: usize = 2_000;
 
 impl Diagnosis {
     /// Describes a cluster, and summarizes repetition.
@@ -55,14 +55,14 @@ impl Diagnosis {
         let all = &all[usize::from(all.first().is_some_and(is_plain))..];
         // The latest period of each kind, with the number of periods of that kind.
         let mut kinds: Vec<(&Outage, usize)> = Vec::new();
-        for outage in all.iter().rev().take(MOST_COMPARED) {
+        for outage in all.iter().rev().take(MAX_COMPARED) {
             match kinds.iter_mut().find(|(known, _)| are_alike(known, outage)) {
                 Some((_, count)) => *count += 1,
-                None => kinds.extend((kinds.len() < MOST_PERIODS).then_some((outage, 1))),
+                None => kinds.extend((kinds.len() < MAX_PERIODS).then_some((outage, 1))),
             }
         }
         // The longest period is always listed.
-        let longest = all.iter().rev().take(MOST_COMPARED).max_by_key(|it| length(it));
+        let longest = all.iter().rev().take(MAX_COMPARED).max_by_key(|it| length(it));
         if let Some(longest) =
             longest.filter(|it| kinds.iter().all(|(known, _)| !are_alike(known, it)))
         {
@@ -70,7 +70,7 @@ impl Diagnosis {
         }
         let omitted = all.len() - kinds.iter().map(|(_, count)| count).sum::<usize>();
         let period = |(outage, count): (&Outage, usize)| {
-            let mut period = Period::of(trace, outage, MOST_FINDINGS, language);
+            let mut period = Period::of(trace, outage, MAX_FINDINGS, language);
             period
                 .notes
                 .extend((1 < count).then(|| say!(language, "outage-repeats", count = count)));
@@ -87,7 +87,7 @@ impl Diagnosis {
     /// Describes a cluster with each of its recent periods, the latest first.
     #[must_use]
     pub fn complete(trace: &Trace, language: Language) -> Self {
-        let recent = trace.outages().iter().rev().take(MOST_COMPARED);
+        let recent = trace.outages().iter().rev().take(MAX_COMPARED);
         let omitted = trace.outages().len() - recent.len();
         Self {
             periods: recent.map(|it| Period::of(trace, it, usize::MAX, language)).collect(),

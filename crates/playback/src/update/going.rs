@@ -30,9 +30,9 @@ const HORIZON: Span = Span::ms(10_000);
 
 impl Playback {
     /// The most records that are passed at once when a moment is asked for: a fifth of a second.
-    const MOST_AT_ONCE: usize = 100_000;
+    const MAX_AT_ONCE: usize = 100_000;
     /// The same with each call after it.
-    const MOST_A_FRAME: usize = 10_000;
+    const MAX_PER_FRAME: usize = 10_000;
 
     /// Goes to a moment: at once if it is near, otherwise [`Playback::go_on`] continues.
     pub fn go(&mut self, to: Destination) -> Option<Remark> {
@@ -76,14 +76,14 @@ impl Playback {
 
     pub(crate) fn head_for(&mut self, time: Time) -> Option<Remark> {
         self.heading = Some(Heading { time, record: u64::MAX, link: None });
-        self.hurry(Self::MOST_AT_ONCE)
+        self.hurry(Self::MAX_AT_ONCE)
     }
 
     /// Goes to the moment of a link, and reports if its run differs.
     pub(crate) fn head_for_link(&mut self, link: ShareLink) -> Option<Remark> {
         let (time, record) = (link.moment.time, link.moment.record);
         self.heading = Some(Heading { time, record, link: Some(Box::new(link)) });
-        self.hurry(Self::MOST_AT_ONCE)
+        self.hurry(Self::MAX_AT_ONCE)
     }
 
     /// True if it is on its way to a distant moment.
@@ -94,13 +94,13 @@ impl Playback {
 
     /// Continues to a distant moment, for as long as a frame of the screen has time.
     pub fn go_on(&mut self) -> Option<Remark> {
-        self.hurry(Self::MOST_A_FRAME)
+        self.hurry(Self::MAX_PER_FRAME)
     }
 
     /// Continues until the moment is reached.
     pub fn arrive(&mut self) -> Option<Remark> {
         while self.heading.is_some() {
-            if let Some(remark) = self.hurry(Self::MOST_AT_ONCE) {
+            if let Some(remark) = self.hurry(Self::MAX_AT_ONCE) {
                 return Some(remark);
             }
         }

@@ -8,7 +8,7 @@ use sim::{Baseline, BranchId, NotActed, Parting, Time};
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.
-    const MOST_BESIDE: usize = 20_000;
+    const MAX_BESIDE: usize = 20_000;
 
     /// Plays a second run beside this one.
     ///
@@ -115,9 +115,9 @@ impl Playback {
             pair.parting = parting;
         }
         // A moment that is far away is reached first.
-        let is_there = self.heading.is_none() && self.timeline.follow(Self::MOST_BESIDE);
+        let is_there = self.heading.is_none() && self.timeline.follow(Self::MAX_BESIDE);
         let until = self.timeline.now();
-        pair.lags = !(is_there && pair.parting.go_on(&self.timeline, until, Self::MOST_BESIDE));
+        pair.lags = !(is_there && pair.parting.go_on(&self.timeline, until, Self::MAX_BESIDE));
     }
 
     /// After an act: does it in the other run too. Before the moment from which both differ, they

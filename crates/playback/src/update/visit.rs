@@ -4,7 +4,7 @@
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use crate::state::pair::KeptPair;
-use crate::state::undo::{Deeds, KeptDeeds};
+use crate::state::undo::{Deeds, KeptActions};
 use scenario::Pin;
 use scenario::link::{self, Reached, ShareLink};
 use serde::{Deserialize, Serialize};
@@ -31,7 +31,7 @@ pub struct Visit {
     pub is_on_stage: bool,
     /// The acts that can be undone. Older visits have none.
     #[serde(default)]
-    pub(crate) own: KeptDeeds,
+    pub(crate) own: KeptActions,
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
     pub(crate) pair: Option<KeptPair>,

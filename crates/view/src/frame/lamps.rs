@@ -25,14 +25,14 @@ pub struct Lamp {
 }
 
 /// The most names for which the row has room.
-const MOST_NAMED: usize = Property::FIGURE_3.len();
+const MAX_NAMED: usize = Property::FIGURE_3.len();
 
 impl Lamps {
     /// Names the broken properties, and as many of Figure 3 as there is room for.
     fn new(lamps: impl Iterator<Item = Lamp>) -> Self {
         let lamps: Vec<Lamp> = lamps.collect();
         let broken = lamps.iter().filter(|lamp| lamp.broken.is_some()).count();
-        let mut room = MOST_NAMED.saturating_sub(broken);
+        let mut room = MAX_NAMED.saturating_sub(broken);
         let (named, others): (Vec<Lamp>, Vec<Lamp>) = lamps.into_iter().partition(|lamp| {
             let is_of_paper = Property::FIGURE_3.contains(&lamp.property) && 0 < room;
             room -= usize::from(is_of_paper && lamp.broken.is_none());

@@ -84,7 +84,7 @@ pub struct Cell {
 /// The number of journal lines that are written out, from the newest back.
 const MOST_LINES: u64 = 5;
 /// The number of keys that are written out.
-const MOST_STORED: usize = 6;
+const MAX_STORED: usize = 6;
 
 impl Logs {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
@@ -274,8 +274,8 @@ fn cell(node: &Node, index: Index, entry: &Entry, rival: Option<&Log>) -> Cell {
 pub(super) fn stored(server: &Server, language: Language) -> String {
     let Some(running) = server.running() else { return String::new() };
     let (store, journal) = (running.store(), running.store().journal());
-    let keys = store.iter().take(MOST_STORED).map(|(key, value)| format!("{key}={value}"));
-    let more = store.iter().nth(MOST_STORED).map(|_| "…".to_owned());
+    let keys = store.iter().take(MAX_STORED).map(|(key, value)| format!("{key}={value}"));
+    let more = store.iter().nth(MAX_STORED).map(|_| "…".to_owned());
     let first = Index(journal.last().0.saturating_sub(MOST_LINES - 1).max(1));
     let lines = (first.0..).zip(journal.iter_from(first));
     let lines = together(lines.map(|(place, line)| format!("{place}={line}")), " ");

@@ -44,7 +44,7 @@ pub struct Lane {
 }
 
 /// No screen shows more pieces of a lane.
-const MOST_PIECES: usize = 240;
+const MAX_PIECES: usize = 240;
 
 impl Overview {
     pub(super) fn of(store: &Store) -> Self {
@@ -117,7 +117,7 @@ fn edge(end: Time) -> Time {
 fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
     let all = history.leads();
     let until = |next: Option<&Lead>| next.map_or(end, |next| next.time.min(end));
-    if all.len() <= MOST_PIECES {
+    if all.len() <= MAX_PIECES {
         let pieces = all.iter().enumerate().filter_map(|(place, lead)| {
             let (_, term) = lead.leader?;
             let piece = (lead.time.max(from), until(all.get(place + 1)), term);
@@ -126,8 +126,8 @@ fn leads(history: &History, from: Time, end: Time) -> Vec<(Time, Time, Term)> {
         return pieces.collect();
     }
     let mut pieces: Vec<(Time, Time, Term)> = Vec::new();
-    let length = end.since(from).0 / MOST_PIECES as u64 + 1;
-    for slot in 0..MOST_PIECES as u64 {
+    let length = end.since(from).0 / MAX_PIECES as u64 + 1;
+    for slot in 0..MAX_PIECES as u64 {
         let at = from + Span(length * slot);
         let before = all.partition_point(|lead| lead.time <= at);
         let lead = before.checked_sub(1).and_then(|last| all[last].leader);

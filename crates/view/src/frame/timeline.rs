@@ -208,13 +208,13 @@ fn step_ticks(store: &Store) -> Vec<(Time, String)> {
     });
     let shown = acts.zip(1..).filter(|(it, _)| (window.from..=window.to()).contains(&it.at));
     let mut ticks: Vec<(Time, String)> =
-        shown.take(MOST_PIECES).map(|(it, number): (_, u32)| (it.at, number.to_string())).collect();
+        shown.take(MAX_PIECES).map(|(it, number): (_, u32)| (it.at, number.to_string())).collect();
     ticks.dedup_by_key(|it| it.0);
     ticks
 }
 
 /// The number of pieces above which a band is sampled: no screen shows more.
-const MOST_PIECES: usize = 300;
+const MAX_PIECES: usize = 300;
 
 fn band(id: NodeId, history: &History, window: Window, seen: Time) -> Band {
     let first = history.changes_by(id, window.from);
@@ -235,14 +235,14 @@ fn band(id: NodeId, history: &History, window: Window, seen: Time) -> Band {
             _ => {}
         }
     };
-    if last.saturating_sub(first) <= MOST_PIECES {
+    if last.saturating_sub(first) <= MAX_PIECES {
         for number in first..=last {
             let from = if number == first { window.from } else { begins(number - 1) };
             let to = if number == last { seen } else { begins(number) };
             add(from, to, state(number));
         }
     } else {
-        for (from, to) in slots(window.from, seen, MOST_PIECES) {
+        for (from, to) in slots(window.from, seen, MAX_PIECES) {
             add(from, to, state(history.changes_by(id, from)));
         }
     }
@@ -293,7 +293,7 @@ fn line(flight: &Flight) -> FlightView {
 }
 
 /// The number of marks above which neighbouring ones are combined.
-const MOST_MARKS: usize = 40;
+const MAX_MARKS: usize = 40;
 
 /// A history at one of its records.
 #[derive(Clone, Copy)]
@@ -314,10 +314,10 @@ impl Past<'_> {
     fn markers(self, window: Window) -> Vec<MarkerView> {
         let first = self.history.notable_before(window.from);
         let last = self.history.notable_before(window.to());
-        if last - first <= MOST_MARKS {
+        if last - first <= MAX_MARKS {
             return self.history.notable(first..last).filter_map(|it| self.single(it)).collect();
         }
-        let slots = slots(window.from, window.to(), MOST_MARKS);
+        let slots = slots(window.from, window.to(), MAX_MARKS);
         slots.filter_map(|(from, to)| self.several(from, to)).collect()
     }
 

@@ -62,7 +62,7 @@ impl Why {
 /// The current step of manual mode, and the notable records before it.
 fn of_steps(store: &Store) -> Vec<Why> {
     let timeline = store.timeline();
-    let mut records = timeline.records(timeline.now(), timeline.now(), MOST_IN_STEP);
+    let mut records = timeline.records(timeline.now(), timeline.now(), MAX_IN_STEP);
     records.retain(|it| it.number <= timeline.record());
     let act = records.iter().rposition(|it| matches!(it.action, Action::Act(_)));
     let step = &records[act.unwrap_or(records.len())..];
@@ -78,7 +78,7 @@ fn of_steps(store: &Store) -> Vec<Why> {
 }
 
 /// The most records of one step that are explained.
-const MOST_IN_STEP: usize = 2_000;
+const MAX_IN_STEP: usize = 2_000;
 
 /// An act and the records that follow it at once, as one explanation.
 pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {

@@ -58,7 +58,7 @@ const NARROW: f64 = 400.0;
 /// Below this height they move together.
 const LOW: f64 = 172.0;
 /// The largest scale of the diagram, so that its text does not become too large.
-const MOST_SCALE: f64 = 1.2;
+const MAX_SCALE: f64 = 1.2;
 
 impl Diagram {
     /// The diagram for an area of this size: side by side as in the paper, or one below the other.
@@ -77,8 +77,8 @@ impl Diagram {
     /// large.
     #[must_use]
     pub fn shown_in(&self, room: Size) -> Rect {
-        let width = self.size.width.max(room.width / MOST_SCALE);
-        let height = self.size.height.max(room.height / MOST_SCALE);
+        let width = self.size.width.max(room.width / MAX_SCALE);
+        let height = self.size.height.max(room.height / MAX_SCALE);
         let (x, y) = ((self.size.width - width) / 2.0, (self.size.height - height) / 2.0);
         Rect { x, y, width, height }
     }
@@ -383,7 +383,7 @@ mod tests {
             assert!(shown.x <= 0.0 && shown.y <= 0.0);
             assert!(diagram.size.width <= shown.width && diagram.size.height <= shown.height);
             let scale = (room.width / shown.width).min(room.height / shown.height);
-            assert!(scale <= MOST_SCALE + 0.001, "{scale}");
+            assert!(scale <= MAX_SCALE + 0.001, "{scale}");
         }
     }
 

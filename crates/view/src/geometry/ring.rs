@@ -37,7 +37,7 @@ pub struct Border {
 }
 
 /// Above this many, the servers have no room for more than their names.
-const MOST_WITH_LABELS: usize = 9;
+const MAX_WITH_LABELS: usize = 9;
 /// The distance of a message from the straight line, to its right, so that two that meet pass each
 /// other.
 const LANE: f64 = 5.0;
@@ -99,13 +99,13 @@ impl Ring {
     /// True if there is room for more than the servers' names.
     #[must_use]
     pub fn has_labels(&self) -> bool {
-        self.places.len() <= MOST_WITH_LABELS && 24.0 <= self.radius
+        self.places.len() <= MAX_WITH_LABELS && 24.0 <= self.radius
     }
 
     /// The position of a server's label relative to `place`, outside the ring.
     #[must_use]
     pub fn label(&self, place: Point) -> (Point, Anchor) {
-        if self.places.len() <= MOST_WITH_LABELS {
+        if self.places.len() <= MAX_WITH_LABELS {
             let above = place.y < self.center.y - 1.0;
             let y = if above { -self.radius - 8.0 } else { self.radius + 17.0 };
             return (Point::new(0.0, y), Anchor::Middle);

@@ -77,7 +77,7 @@ impl Teller {
     pub fn news(&mut self, store: &Store, notice: Option<&NoticeView>) -> Vec<Told> {
         let mut news = Vec::new();
         if store.embed_error().is_none() {
-            self.tell_run(store, &mut news);
+            self.push_run_events(store, &mut news);
         }
         let error = notice.filter(|it| it.is_error).map(|it| it.text.clone());
         if self.error != error {
@@ -87,7 +87,7 @@ impl Teller {
         news
     }
 
-    fn tell_run(&mut self, store: &Store, news: &mut Vec<Told>) {
+    fn push_run_events(&mut self, store: &Store, news: &mut Vec<Told>) {
         let last = store.timeline().world().record();
         let (now, number, playing) =
             (store.timeline().now(), store.timeline().record(), store.is_moving());
@@ -100,7 +100,7 @@ impl Teller {
             self.link.clone_from(&embedded.link);
             news.push(Told::Link { link: self.link.clone() });
         }
-        self.tell_records(store, news);
+        self.push_records(store, news);
         let broke = (!last.followed.violations.is_empty()).then_some(last.number);
         if broke.is_some() && self.broke != broke {
             news.extend(last.followed.violations.iter().map(|violation| Told::Violation {
@@ -113,7 +113,7 @@ impl Teller {
     }
 
     /// Adds the records since the last call, in order. After a step back only the last one.
-    fn tell_records(&mut self, store: &Store, news: &mut Vec<Told>) {
+    fn push_records(&mut self, store: &Store, news: &mut Vec<Told>) {
         let here = store.timeline().record();
         let told = self.record.filter(|told| *told <= here);
         let is_new = |record: &&Record| told.is_none_or(|told| told < record.number);

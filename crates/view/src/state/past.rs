@@ -42,11 +42,11 @@ pub(crate) struct Replaced {
 
 impl Past {
     /// The most runs that can be restored.
-    const MOST_REPLACED: usize = 8;
+    const MAX_REPLACED: usize = 8;
 
     /// Keeps a replaced run, so that it can be restored.
     pub(crate) fn set_aside(&mut self, run: Replaced) {
-        if self.replaced.len() == Self::MOST_REPLACED {
+        if self.replaced.len() == Self::MAX_REPLACED {
             self.replaced.remove(0);
         }
         self.replaced.push(run);

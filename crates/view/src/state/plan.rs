@@ -21,9 +21,9 @@ impl Plan {
     /// The most servers.
     pub const MOST_COLUMNS: usize = 9;
     const FEWEST_ROWS: usize = 3;
-    const MOST_ROWS: usize = 8;
+    const MAX_ROWS: usize = 8;
     /// The longest log of a lesson on the stage: at least half of it is in sight.
-    const LONGEST_LOG: usize = 2 * Self::MOST_ROWS;
+    const LONGEST_LOG: usize = 2 * Self::MAX_ROWS;
     /// The most records that are played ahead.
     const MOST_RECORDS: u64 = 50_000;
 
@@ -74,7 +74,7 @@ impl Plan {
         };
         let servers = run.world().servers();
         let longest = servers.iter().map(length).max().unwrap_or_default();
-        let rows = longest.clamp(Self::FEWEST_ROWS, Self::MOST_ROWS);
+        let rows = longest.clamp(Self::FEWEST_ROWS, Self::MAX_ROWS);
         let plan = Self { columns: servers.len(), rows, has_indexes, has_joint };
         (plan.columns <= Self::MOST_COLUMNS)
             .then_some((plan, shows_all && longest <= Self::LONGEST_LOG))

@@ -31,7 +31,7 @@ impl Player {
     const REAL: i32 = 30;
     /// The maximum number of records per frame of the screen. Beyond it the page plays slower than
     /// asked, instead of freezing.
-    pub(crate) const MOST_PER_TICK: usize = 4_000;
+    pub(crate) const MAX_PER_TICK: usize = 4_000;
     /// The most real time that one step makes up for.
     const LONGEST_MS: f64 = 5_000.0;
     /// The longest that a passage of a lesson takes to play, in milliseconds.

@@ -60,10 +60,10 @@ impl Store {
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Request> {
         let (kind, mut requests) = (intent.kind(), Vec::new());
-        let (deeds, stood) = (self.past.deeds, self.standing_place());
+        let (deeds, previous) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
         let (edits, asked) = (intent.edits(), self.entry);
-        let wore = (self.language, self.theme);
+        let preferences = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let draft = self.draft_at_risk(&intent);
         let is_stopped = intent.interrupts() && self.play.stop();
@@ -85,15 +85,15 @@ impl Store {
         if here != (self.timeline().current(), self.play.now(), self.play.is_manual()) {
             self.window_shows_now();
         }
-        let stands = self.standing_place();
+        let current = self.standing_place();
         // An answer holds for one moment.
         if self.entry == asked
             && kind != Kind::Address
-            && stands.map(|it| (it.0, it.2)) != stood.map(|it| (it.0, it.2))
+            && current.map(|it| (it.0, it.2)) != previous.map(|it| (it.0, it.2))
         {
             self.entry = None;
         }
-        let is_elsewhere = stands.is_some() && stands != stood;
+        let is_elsewhere = current.is_some() && current != previous;
         if self.past.deeds != deeds || is_elsewhere {
             self.note_link();
         }
@@ -103,7 +103,7 @@ impl Store {
         } else if is_elsewhere || edits {
             requests.push(Request::Follow);
         }
-        if (self.language, self.theme) != wore {
+        if (self.language, self.theme) != preferences {
             requests.push(Request::Remember(self.language, self.theme));
         }
         if let Some(lesson) = self.play.lesson() {

@@ -43,7 +43,7 @@ impl Store {
         });
         let Some(time) = self.player.tick(ms, self.play.now(), passage) else { return };
         let time = self.not_beyond_end(time);
-        let stops = self.play.play_to(time, Player::MOST_PER_TICK);
+        let stops = self.play.play_to(time, Player::MAX_PER_TICK);
         if stops || self.player.is_at_end(self.play.now()) {
             self.player.pause();
         }

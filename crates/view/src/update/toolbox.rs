@@ -78,14 +78,6 @@ impl Store {
         tools.into_iter().filter_map(|tool| tool.after_message(self)).collect()
     }
 
-    /// The effect that starts the search which a link or a reload has begun, for a page that has only now been created.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn initial_effect(&mut self) -> Option<Effect> {
-        self.searches.sent = None;
-        self.notify_tools().pop()
-    }
-
     /// Starts the exhaustive search that a word of an address names.
     pub(crate) fn resume_search(&mut self, word: &str, is_typed: bool) {
         let msg = SearchMsg::Resume { word: word.to_owned(), is_typed };

@@ -9,6 +9,7 @@ use sim::{BranchId, Time};
 use view::choice::Theme;
 use view::finder::Finder;
 use view::intent::Intent;
+use view::internal::Toolbox;
 use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
 use view::msg::{Ask, Msg};
 use view::store::{Request, Store};
@@ -316,9 +317,13 @@ fn a_violation_without_a_step_is_not_counted_in_steps() {
 fn a_page_that_is_created_from_a_reloaded_store_starts_its_search() {
     let mut store = open("servers=3&rules.off=keeps-vote");
     search(&mut store, SearchMsg::Start(ANY), 1.0);
-    assert!(store.initial_effect().is_none(), "the search is over");
-    let mut reloaded = open("");
-    // No page exists yet that could carry out these effects.
+    let mut reloaded =
+        Store::open_with("", b"", Language::ENGLISH, Theme::System, Toolbox::default());
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
-    assert!(task(reloaded.initial_effect().into_iter().collect()).flatten().is_some());
+    let waiting = reloaded.install(Toolbox::tools());
+    assert!(
+        task(waiting.into_iter().flat_map(|it| reloaded.dispatch(it)).collect())
+            .flatten()
+            .is_some()
+    );
 }

@@ -14,5 +14,6 @@ mod stage;
 mod start;
 mod store;
 mod tables;
+mod toolbox;
 mod violations;
 mod written;

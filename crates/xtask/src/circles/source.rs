@@ -18,6 +18,8 @@ pub(super) struct Source {
 impl Source {
     /// Parses a source. Tests are skipped, because they may import anything.
     pub(super) fn of(text: &str) -> Self {
+        // The path of a visibility imports nothing.
+        let text = &text.replace("pub(in crate::", "pub(in ");
         let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
         let words = words(text);
         let mut source = Self::default();

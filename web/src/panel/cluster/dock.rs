@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::panel::term_class;
 use crate::panel::word::word;
 use raft::NodeId;
@@ -152,7 +152,7 @@ fn card(
                         for doings
                     }
                         if is_message { { button("", say!(language, "pin"), Intent::PinSelected, dispatch) } }
-                        <button class="more" aria-haspopup="dialog" onclick={tells(dispatch, Msg::Menu(MenuOf::Shown))}>{ say!(language, "more") }</button>
+                        <button class="more" aria-haspopup="dialog" onclick={on_click(dispatch, Msg::Menu(MenuOf::Shown))}>{ say!(language, "more") }</button>
                     </div>
                 }
                 { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
@@ -188,7 +188,7 @@ fn peers(peers: &[PeerView]) -> Html {
 /// One button.
 fn doing(doing: &Doing, dispatch: &Dispatch) -> Html {
     let Doing { label, message, is_harm } = doing;
-    let onclick = tells(dispatch, message.clone());
+    let onclick = on_click(dispatch, message.clone());
     html! {
         <button key={label.clone()}
             class={is_harm.then_some("danger")} {onclick}>{ label }</button>

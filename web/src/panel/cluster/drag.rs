@@ -53,7 +53,7 @@ pub(super) fn go_on(ring: Rc<Ring>, language: Language) -> Callback<PointerEvent
             if let Some(drag) = drag {
                 follow(drag, &event);
                 if drag.goes {
-                    tell(drag, &event, &ring, language);
+                    show_hint(drag, &event, &ring, language);
                 }
             }
         });
@@ -75,7 +75,7 @@ fn follow(drag: &mut Drag, event: &PointerEvent) {
 }
 
 /// Shows above the pointer what letting go does.
-fn tell(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
+fn show_hint(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
     let Some((place, onto)) = aims(drag, event, ring) else { return };
     let says = match onto {
         Some(other) => say!(language, "drop-together", server = drag.id, other = other),
@@ -113,7 +113,7 @@ pub(super) fn end(ring: Rc<Ring>, dispatch: &Dispatch) -> Callback<PointerEvent>
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let Some(drag) = DRAG.take() else { return };
-        put_back(&drag);
+        reset_settings(&drag);
         if !drag.goes {
             return;
         }
@@ -125,11 +125,11 @@ pub(super) fn end(ring: Rc<Ring>, dispatch: &Dispatch) -> Callback<PointerEvent>
 
 pub(super) fn give_up(_: PointerEvent) {
     if let Some(drag) = DRAG.take() {
-        put_back(&drag);
+        reset_settings(&drag);
     }
 }
 
-fn put_back(drag: &Drag) {
+fn reset_settings(drag: &Drag) {
     if let Some(hint) = hint(drag) {
         hint.set_text_content(None);
     }

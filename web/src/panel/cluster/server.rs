@@ -119,7 +119,7 @@ impl Drawing for Server {
                 }
                 if *has_labels && !goes_on.is_empty() {
                     <text key={goes_on.join(" ")} class={classes!("label", (!server.troubles.is_empty()).then_some("trouble"), server.refuses.then_some("is-bad"))}
-                        x={self.label.x.px().to_string()} y={trouble_at(self.label.y).px().to_string()}
+                        x={self.label.x.px().to_string()} y={fault_at(self.label.y).px().to_string()}
                         text-anchor={self.anchor.svg()}>{ goes_on.join(" · ") }</text>
                 }
                 { marks(server, *radius) }
@@ -193,7 +193,7 @@ fn numbered(concern: Concern, radius: f64) -> Html {
 }
 
 /// The vertical position of the faults: beyond the role, seen from the circle.
-fn trouble_at(label: f64) -> f64 {
+fn fault_at(label: f64) -> f64 {
     if label < 0.0 { label - 14.0 } else { label + 14.0 }
 }
 

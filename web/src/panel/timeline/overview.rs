@@ -1,7 +1,7 @@
 //! The whole run in a strip, every branch a line, and the window on it.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use crate::panel::part::Part;
 use crate::panel::term_class;
 use scenario::say;
@@ -124,13 +124,13 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
             told.emit(Msg::Branch(id));
         }
     };
-    let onclick = tells(dispatch, Msg::Branch(id));
+    let onclick = on_click(dispatch, Msg::Branch(id));
     let can_go = !lane.is_current;
     html! {
         <g key={id.0} class={classes!("lane", lane.is_current.then_some("is-current"))}
             role={if can_go { "button" } else { "img" }} tabindex={can_go.then_some("0")}
             aria-label={lane.name.clone()} {onclick} {onkeydown}
-            ondblclick={tells(dispatch, Msg::Open(Opening::Branches))}>
+            ondblclick={on_click(dispatch, Msg::Open(Opening::Branches))}>
             <title>{ &lane.name }</title>
             { for fork }
             <path class="way" d={format!("M{} {}H{}", begin.px(), y.px(), end.px())} />

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::broken::number;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use crate::panel::drawing::Drawing;
 use crate::panel::part::Part;
 use crate::panel::{standing_class, term_class};
@@ -186,7 +186,7 @@ fn view(
     html! {
         <g class={class} role="button" tabindex="0"
             aria-label={marker.label.clone()} transform={place}
-            onclick={tells(dispatch, go)} {onkeydown}>
+            onclick={on_click(dispatch, go)} {onkeydown}>
             <title>{ &marker.label }</title>
             <rect class="hit" x="-8" y="0" width="16" height={Tracks::MARKS.px().to_string()} />
             <line y1="12" y2={tracks.below().px().to_string()} />
@@ -211,7 +211,7 @@ pub(super) fn printed(
             lines.iter().fold(format!("{time} {server}"), |text, it| text + "\n" + &it.value);
         let (x, y) = (scale.x(time).px(), tracks.y(usize::from(server.number() - 1)).px());
         html! {
-            <circle key={record} cx={x.to_string()} cy={y.to_string()} r="3" onclick={tells(dispatch, Msg::SeekRecord(record))}><title>{ title }</title></circle>
+            <circle key={record} cx={x.to_string()} cy={y.to_string()} r="3" onclick={on_click(dispatch, Msg::SeekRecord(record))}><title>{ title }</title></circle>
         }
     };
     html! { <g class="printed">{ for console.chunk_by(|a, b| a.record == b.record).map(dot) }</g> }

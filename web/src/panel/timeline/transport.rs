@@ -1,7 +1,7 @@
 //! The deck: play, step, clock, speed and jumps.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{sign_button, tells};
+use crate::panel::button::{on_click, sign_button};
 use scenario::say;
 use view::choice::{Jump, Opening};
 use view::frame::TimelineView;
@@ -28,14 +28,14 @@ pub(crate) fn transport(
     dispatch: &Dispatch,
 ) -> Html {
     let TimelineView { is_playing, speed, speed_label, jumps, .. } = timeline;
-    let tell = |msg: Msg| tells(dispatch, msg);
+    let send = |msg: Msg| on_click(dispatch, msg);
     let oninput = dispatch.reform(|event: InputEvent| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value();
         Msg::Speed(value.parse().unwrap_or_default())
     });
     let step = |class: &'static str, path: &'static str, label: &'static str, msg: Msg| {
         html! {
-            <button class={classes!("icon", class)} aria-label={label} title={label} onclick={tell(msg)}>
+            <button class={classes!("icon", class)} aria-label={label} title={label} onclick={send(msg)}>
                 { icon(path) }
             </button>
         }
@@ -58,7 +58,7 @@ pub(crate) fn transport(
             <div class="drive">
                 { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
                 { step("", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary play" disabled={play.is_none()} onclick={play.map(tell)}>
+                <button class="primary play" disabled={play.is_none()} onclick={play.map(send)}>
                     { icon(playing) }
                     <span key={label}>{ label }</span>
                 </button>
@@ -101,7 +101,7 @@ fn jump(
         let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
         html! {
             <button class="plain arrow" aria-label={label} title={label}
-                onclick={tells(dispatch, Msg::Jump(jump, forward))}>
+                onclick={on_click(dispatch, Msg::Jump(jump, forward))}>
                 <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
             </button>
         }

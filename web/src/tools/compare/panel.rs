@@ -1,7 +1,7 @@
 //! The compare tool: the choice of a difference, and what came of it.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{choice, tells};
+use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
 use view::frame::{ChoosingView, CompareView, FirstView, PairView};
 use view::msg::{Ask, Msg};
@@ -17,7 +17,7 @@ pub(crate) fn differ(
     dispatch: &Dispatch,
 ) -> Html {
     let says = say!(language, "compare-with");
-    let onclick = tells(dispatch, Msg::Drawer(Ask::Differ(change)));
+    let onclick = on_click(dispatch, Msg::Drawer(Ask::Differ(change)));
     html! {
         <button class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))} aria-expanded={is_open.to_string()}
             aria-label={says} title={says} {onclick}>{ "≠" }</button>
@@ -26,7 +26,7 @@ pub(crate) fn differ(
 
 /// The open choice: the other value, and from when on.
 pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispatch) -> Html {
-    let tell = |ask: Ask| Msg::Drawer(ask);
+    let send = |ask: Ask| Msg::Drawer(ask);
     let onchange = dispatch.reform(|event: Event| {
         Msg::Drawer(Ask::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
     });
@@ -45,12 +45,12 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
                 <span class="seek">
                     <span role="group">
                         if let Some(from) = &view.from {
-                            { choice("", from.clone(), !view.is_from_start, tell(Ask::DifferFromStart(false)), dispatch) }
+                            { choice("", from.clone(), !view.is_from_start, send(Ask::DifferFromStart(false)), dispatch) }
                         }
-                        { choice("", say!(language, "compare-start"), view.is_from_start, tell(Ask::DifferFromStart(true)), dispatch) }
+                        { choice("", say!(language, "compare-start"), view.is_from_start, send(Ask::DifferFromStart(true)), dispatch) }
                     </span>
                 </span>
-                <button class="primary" disabled={!view.is_possible} onclick={tells(dispatch, tell(Ask::Compare))}>
+                <button class="primary" disabled={!view.is_possible} onclick={on_click(dispatch, send(Ask::Compare))}>
                     { say!(language, "compare-begin") }
                 </button>
             </p>
@@ -62,7 +62,7 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
 pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, says): &(Change, String)| {
-            let onclick = tells(dispatch, Msg::Drawer(Ask::Differ(*change)));
+            let onclick = on_click(dispatch, Msg::Drawer(Ask::Differ(*change)));
             html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
         };
         html! { <section key={*name}><h3>{ *name }</h3><p class="differences">{ for choices.iter().map(one) }</p></section> }
@@ -93,7 +93,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             <p class="two-runs">
                 <span key={pair.since.clone()}>{ pair.names.subject }{ " " }{ &pair.since }</span>
-                <button class="small" title={say!(language, "compare-end")} onclick={tells(dispatch, Msg::Drawer(Ask::EndComparison))}>
+                <button class="small" title={say!(language, "compare-end")} onclick={on_click(dispatch, Msg::Drawer(Ask::EndComparison))}>
                     { say!(language, "compare-stop") }</button>
             </p>
             if let Some(first) = &pair.first { { difference(pair, first, language, dispatch) } } else {
@@ -119,10 +119,10 @@ fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: 
     html! {
         <section class="first-difference">
             <h3>{ say!(language, "compare-first") }
-                <button key={first.at.clone()} class="link" onclick={tells(dispatch, Msg::Drawer(Ask::ToDifference))}>{ &first.at }</button></h3>
+                <button key={first.at.clone()} class="link" onclick={on_click(dispatch, Msg::Drawer(Ask::ToDifference))}>{ &first.at }</button></h3>
             { did(0) }{ did(1) }
             if let Some(rule) = first.rule {
-                <button class="section link" onclick={tells(dispatch, Msg::Drawer(Ask::ShowRule(rule)))}>{ rule.section() }</button>
+                <button class="section link" onclick={on_click(dispatch, Msg::Drawer(Ask::ShowRule(rule)))}>{ rule.section() }</button>
             }
         </section>
     }

@@ -1,7 +1,7 @@
 //! The list of lessons, as a course.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::ports;
 use crate::tools::scenario::editor::open_file;
 use scenario::say;
@@ -46,7 +46,7 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
             <b key={title.clone()}>{ title }</b>
             if 0 < next.place { <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span> }
             <span key={next.told.clone()} class="told">{ &next.told }</span>
-            <button key={says} class="primary" autofocus=true onclick={tells(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ says }</button>
+            <button key={says} class="primary" autofocus=true onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ says }</button>
         </div>
     }
 }
@@ -65,7 +65,7 @@ fn chapter(
         html! {
             <li key={name}>
                 <button class={classes!("choice", row.is_done.then_some("is-done"))} aria-current={is_current.then_some("true")}
-                    title={about} onclick={tells(dispatch, Msg::OpenLesson(name))}>
+                    title={about} onclick={on_click(dispatch, Msg::OpenLesson(name))}>
                     <span class="number">{ sign }</span><span>{ &row.title }</span>
                     if 0 < row.minutes { <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small> }
                 </button>
@@ -89,11 +89,11 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
         let forget = say!(language, "forget-lesson", title = title);
         html! {
             <li key={format!("{place} {title}")}>
-                <button class="choice" onclick={tells(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}>
+                <button class="choice" onclick={on_click(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}>
                     <span class="number" /><span>{ title }</span>
                     if 0 < *minutes { <small>{ say!(language, "course-minutes", minutes = minutes) }</small> }
                 </button>
-                <button class="plain icon small" aria-label={forget.clone()} title={forget} onclick={tells(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}>{ "×" }</button>
+                <button class="plain icon small" aria-label={forget.clone()} title={forget} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}>{ "×" }</button>
             </li>
         }
     };
@@ -101,11 +101,11 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
         <section class="unit is-own">
             <header><h3>{ say!(language, "course-own") }</h3></header>
             if let Some(closed) = &course.closed {
-                <button class="choice" onclick={tells(dispatch, Msg::ReopenLesson)}>{ closed.clone() }</button>
+                <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>{ closed.clone() }</button>
             }
             <ol>{ for course.own.iter().enumerate().map(row) }</ol>
             if let Some(title) = &course.dropped {
-                <button key={title.clone()} onclick={tells(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}>{ say!(language, "course-undo", title = title) }</button>
+                <button key={title.clone()} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}>{ say!(language, "course-undo", title = title) }</button>
             }
             <div class="text-tools">
                 { button("", say!(language, "new-lesson"), Msg::Drawer(Ask::NewLesson), dispatch) }

@@ -1,4 +1,4 @@
-//! What if, and the worker of the exhaustive search.
+//! The What if panel, and the worker of the exhaustive search.
 
 pub(super) mod panel;
 pub(super) mod worker;

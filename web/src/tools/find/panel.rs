@@ -1,7 +1,7 @@
 //! The find tool: a search for the shortest run that breaks without a rule.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::panel::select::select;
 use scenario::say;
 use sim::Property;
@@ -67,7 +67,7 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     };
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
-    let onclick = tells(dispatch, Msg::Drawer(Ask::Find(rule.filter(|_| view.off.len() == 1))));
+    let onclick = on_click(dispatch, Msg::Drawer(Ask::Find(rule.filter(|_| view.off.len() == 1))));
     html! { <button key={says} class="primary" {onclick}>{ says }</button> }
 }
 

@@ -1,7 +1,7 @@
 //! The diagnosis of an imported log: its final state, warnings and leaderless periods.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use playback::internal::{Claim, Period, Quoted};
 use scenario::say;
 use view::internal::LogReport;
@@ -18,7 +18,7 @@ pub(crate) fn diagnosis(
         html! {
             <li key={format!("{} {}", it.place, it.sentence)}>
                 <span>{ &it.sentence }{ " " }</span>
-                <button class="link" translate="no" onclick={tells(dispatch, Msg::Seek(it.time))}>{ &it.place }</button>
+                <button class="link" translate="no" onclick={on_click(dispatch, Msg::Seek(it.time))}>{ &it.place }</button>
                 <code class="source" translate="no">{ &it.text }</code>
             </li>
         }

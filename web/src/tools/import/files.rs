@@ -32,7 +32,7 @@ thread_local! {
 const PAUSE_MS: f64 = 250.0;
 /// The number of looks in a row at which a file is unreadable before that is reported. During rotation it is
 /// missing for a moment.
-const MOST_FAILURES: usize = 8;
+const MAX_FAILURES: usize = 8;
 
 /// True if the browser can choose files that can be read again.
 pub(crate) fn can_choose() -> bool {
@@ -142,7 +142,7 @@ impl Files {
                 Err(Failure::Unreadable) => {
                     *failures = before + 1;
                     let note = Note { path: source.path.clone(), why: Skipped::Unreadable };
-                    self.skipped.extend((*failures == MOST_FAILURES).then_some(note));
+                    self.skipped.extend((*failures == MAX_FAILURES).then_some(note));
                     Chunk { path: source.path.clone(), ..Chunk::default() }
                 }
             });

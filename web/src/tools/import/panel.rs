@@ -3,7 +3,7 @@
 use super::diagnosis::diagnosis;
 use super::files;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use scenario::say;
 use view::frame::{Annex, ClusterRow, LeftOutView, LogFile, LogView};
 use view::intent::Intent;
@@ -83,7 +83,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
     let hint = say!(language, "log-follow-hint");
     match follows {
         Some(is_on) => {
-            let onclick = tells(dispatch, Intent::Follow(!is_on));
+            let onclick = on_click(dispatch, Intent::Follow(!is_on));
             html! { <button key="follow" class={is_on.then_some("primary")} aria-pressed={is_on.to_string()} title={hint} {onclick}>{ say!(language, "log-follow") }</button> }
         }
         None if files::can_choose() => {
@@ -98,7 +98,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
 /// The clusters of a file that tells of several, with what happened in each.
 fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html {
     let row = |(place, it): (usize, &ClusterRow)| {
-        let onclick = tells(dispatch, Intent::ShowCluster(place));
+        let onclick = on_click(dispatch, Intent::ShowCluster(place));
         html! {
             <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
@@ -163,11 +163,11 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
                         value={file.patterns.clone()} aria-invalid={file.wrong.is_some().to_string()} {oninput} />
                 </label>
                 if let Some(wrong) = &file.wrong { <p key={wrong.clone()} class="error" role="alert">{ wrong }</p> }
-                <button onclick={tells(dispatch, Msg::Drawer(Ask::ReadAgain))}>{ say!(language, "log-read-again") }</button>
+                <button onclick={on_click(dispatch, Msg::Drawer(Ask::ReadAgain))}>{ say!(language, "log-read-again") }</button>
             }
             <h3>{ say!(language, "share") }</h3>
             <p class="hint">{ say!(language, "log-save") }</p>
-            <button onclick={tells(dispatch, Msg::Drawer(Ask::SaveLog))}>{ say!(language, "page-save") }</button>
+            <button onclick={on_click(dispatch, Msg::Drawer(Ask::SaveLog))}>{ say!(language, "page-save") }</button>
         </>
     }
 }

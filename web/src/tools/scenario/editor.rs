@@ -2,7 +2,7 @@
 //! expectations.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::ports;
 use scenario::{Completion, say};
 use view::frame::{Mistake, State, TextView, VerdictView};
@@ -156,7 +156,7 @@ fn mistake(mistake: &Mistake, number: usize, language: Language, dispatch: &Disp
             <span>{ &mistake.says }</span>
             if let Some(hint) = &mistake.hint { <span class="hint">{ hint }</span> }
             if let Some(correction) = &mistake.correction {
-                <button class="small" onclick={tells(dispatch, Msg::Drawer(Ask::Correct(number)))}>{ correction }</button>
+                <button class="small" onclick={on_click(dispatch, Msg::Drawer(Ask::Correct(number)))}>{ correction }</button>
             }
         </li>
     }
@@ -197,7 +197,7 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
             <li key={format!("{} {}", it.expected, it.says)} {class}>
                 <b aria-hidden="true">{ sign }</b>
                 <code translate="no">{ &it.expected }</code>
-                <button class="link" onclick={tells(dispatch, Msg::Seek(at))}>{ &it.says }</button>
+                <button class="link" onclick={on_click(dispatch, Msg::Seek(at))}>{ &it.says }</button>
             </li>
         }
     };

@@ -1,7 +1,7 @@
 //! The settings: a row for each, drawn from the rows of the world.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::ports;
 use crate::tools::compare::panel::{choosing, differ};
 use scenario::{Figure, Profile, say};
@@ -44,7 +44,7 @@ fn profiles(chosen: Option<&'static Profile>, language: Language, dispatch: &Dis
         let is_on = chosen == Some(profile);
         html! {
             <button class={is_on.then_some("is-on")} aria-pressed={is_on.to_string()} translate="no"
-                onclick={tells(dispatch, Msg::Drawer(Ask::Profile(profile)))}>
+                onclick={on_click(dispatch, Msg::Drawer(Ask::Profile(profile)))}>
                 { name(profile) }
             </button>
         }
@@ -119,7 +119,7 @@ fn was(row: &RowView, dispatch: &Dispatch) -> Html {
     let (Some(setting), Some((amount, label))) = (row.setting, row.was.clone()) else {
         return Html::default();
     };
-    let onclick = tells(dispatch, Msg::Drawer(Ask::Set(setting, amount)));
+    let onclick = on_click(dispatch, Msg::Drawer(Ask::Set(setting, amount)));
     html! { <button key={label.clone()} class="link" {onclick}>{ label }{ " ↺" }</button> }
 }
 
@@ -127,7 +127,7 @@ fn was(row: &RowView, dispatch: &Dispatch) -> Html {
 fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     match (row.setting, row.amount) {
         (Some(setting), Amount::Switch(on)) => {
-            let onclick = tells(dispatch, Msg::Drawer(Ask::Set(setting, Amount::Switch(!on))));
+            let onclick = on_click(dispatch, Msg::Drawer(Ask::Set(setting, Amount::Switch(!on))));
             switch(on, row.name, language, onclick)
         }
         (Some(setting), Amount::Number(number)) => html! {
@@ -162,7 +162,7 @@ fn step(
     dispatch: &Dispatch,
 ) -> Html {
     let to = to.map(Amount::Number).filter(|amount| setting.check(*amount).is_ok());
-    let onclick = to.map(|to| tells(dispatch, Msg::Drawer(Ask::Set(setting, to))));
+    let onclick = to.map(|to| on_click(dispatch, Msg::Drawer(Ask::Set(setting, to))));
     html! {
         <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>{ sign }</button>
     }

@@ -2,7 +2,7 @@
 
 use super::general::switch;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{choice, tells};
+use crate::panel::button::{choice, on_click};
 use scenario::{say, say_amount};
 use sim::{Amount, LinkAct};
 use view::frame::{DialView, NetworkView, TroubleView, WayCell, WayView};
@@ -13,13 +13,13 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// The number of servers up to which the cells have text.
-const MOST_WITH_FIGURES: usize = 7;
+const MAX_WITH_FIGURES: usize = 7;
 
 /// The matrix, the selected link, and the button that heals all.
 pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatch) -> Html {
-    let heal = tells(dispatch, Msg::Act(LinkAct::Heal().into()));
+    let heal = on_click(dispatch, Msg::Act(LinkAct::Heal().into()));
     let count = view.servers.len();
-    let class = classes!("matrix", (MOST_WITH_FIGURES < count).then_some("is-small"));
+    let class = classes!("matrix", (MAX_WITH_FIGURES < count).then_some("is-small"));
     let heads = view.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
     let row = |(from, cells): (&raft::NodeId, &Vec<Option<WayCell>>)| {
         html! {
@@ -49,11 +49,11 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
 
 /// The controls of random faults: their switch, their rate and their kinds.
 fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html {
-    let tell = |msg: &Msg| tells(dispatch, msg.clone());
+    let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let kind = |(name, msg, is_on): &(&'static str, Msg, bool)| {
         html! {
             <button key={*name} class={classes!("small", is_on.then_some("is-on"))} aria-pressed={is_on.to_string()}
-                onclick={tell(msg)}>{ *name }</button>
+                onclick={send(msg)}>{ *name }</button>
         }
     };
     let onchange = dispatch.reform(|event: Event| {
@@ -69,7 +69,7 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
                     <span key={count.clone()} class="hint">{ count }</span>
                 }
                 <span class="spring" />
-                { switch(view.is_on, name, language, tell(&view.switch)) }
+                { switch(view.is_on, name, language, send(&view.switch)) }
             </p>
             <div class="dial">
                 <span class="name">{ say!(language, "trouble-every") }</span>
@@ -94,7 +94,7 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}
                 aria-pressed={cell.is_chosen.to_string()} tabindex={if cell.is_chosen { "0" } else { "-1" }}
-                onclick={tells(dispatch, Msg::Drawer(Ask::Way(from, to)))}>
+                onclick={on_click(dispatch, Msg::Drawer(Ask::Way(from, to)))}>
                 if let Some(mark) = mark {
                     <svg key={mark} class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
                         <use href={format!("#mark-{mark}")} />
@@ -110,9 +110,9 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
 }
 
 fn way(way: &WayView, language: Language, dispatch: &Dispatch) -> Html {
-    let tell = |msg: &Msg| tells(dispatch, msg.clone());
+    let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let same = way.same.iter().map(|(label, msg)| {
-        html! { <button key={label.clone()} class="small" onclick={tell(msg)}>{ label }</button> }
+        html! { <button key={label.clone()} class="small" onclick={send(msg)}>{ label }</button> }
     });
     html! {
         <section class="way-dials" aria-label={way.title.clone()}>

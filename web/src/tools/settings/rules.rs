@@ -3,7 +3,7 @@
 
 use super::general::switch;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{choice, tells};
+use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
 use crate::panel::why::cited;
 use crate::tools::compare::panel::{choosing, differ};
@@ -49,7 +49,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
             if let Some((told, setting, none)) = &view.off {
                 <footer>
                     <p key={told.clone()} class="is-modified">{ told }</p>
-                    <button onclick={put_back(setting, *none, dispatch)}>{ say!(language, "rules-back") }</button>
+                    <button onclick={reset_settings(setting, *none, dispatch)}>{ say!(language, "rules-back") }</button>
                 </footer>
             }
         </>
@@ -60,7 +60,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
 fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
     let run = |(name, title): &(&'static str, &'static str)| {
         let (name, title) = (*name, *title);
-        let onclick = tells(dispatch, Msg::Drawer(Ask::RunNamed(name)));
+        let onclick = on_click(dispatch, Msg::Drawer(Ask::RunNamed(name)));
         html! { <li key={title}><button class="small" {onclick}>{ "▶ " }{ title }</button></li> }
     };
     html! {
@@ -72,17 +72,17 @@ fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn put_back(
+fn reset_settings(
     setting: &'static sim::Setting,
     none: sim::Amount,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
-    tells(dispatch, Msg::Drawer(Ask::Set(setting, none)))
+    on_click(dispatch, Msg::Drawer(Ask::Set(setting, none)))
 }
 
 fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
     let section = view.section;
-    let fold = tells(dispatch, Msg::Drawer(Ask::Fold(section)));
+    let fold = on_click(dispatch, Msg::Drawer(Ask::Fold(section)));
     html! {
         <section class="chapter" key={section}>
             <h3>
@@ -100,10 +100,10 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
     let rule = row.rule;
     let last = |(record, told, term): &(u64, String, raft::Term)| {
         let record = *record;
-        let onclick = tells(dispatch, Msg::SeekRecord(record));
+        let onclick = on_click(dispatch, Msg::SeekRecord(record));
         html! { <button key={told.clone()} class={classes!("link", term_class(*term))} {onclick}>{ told }</button> }
     };
-    let run = tells(dispatch, Msg::Drawer(Ask::RunWithout(rule)));
+    let run = on_click(dispatch, Msg::Drawer(Ask::RunWithout(rule)));
     let is_quoted = rule.sentence().starts_with('“');
     let source = match cited(rule.section(), language) {
         section if is_quoted => section,
@@ -116,7 +116,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                 <p lang="en" translate="no">{ rule.sentence() }</p>
                 if let Some((setting, switched)) = row.switch {
                     { differ(Change::Setting(setting, switched), row.choosing.is_some(), language, dispatch) }
-                    { switch(!row.is_off, row.keeps, language, put_back(setting, switched, dispatch)) }
+                    { switch(!row.is_off, row.keeps, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>
             if is_foreign && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
@@ -134,7 +134,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             if row.switch.is_some() {
                 <button class="small" onclick={run}>{ "▶ " }{ say!(language, "run-without") }</button>
                 if row.is_off {
-                    <button class="small" onclick={tells(dispatch, Msg::Drawer(Ask::Find(Some(rule))))}>{ say!(language, "find-run") }</button>
+                    <button class="small" onclick={on_click(dispatch, Msg::Drawer(Ask::Find(Some(rule))))}>{ say!(language, "find-run") }</button>
                 }
             }
         </div>

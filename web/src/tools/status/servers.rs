@@ -2,7 +2,7 @@
 
 use super::metrics::metrics;
 use crate::dispatch::Dispatch;
-use crate::panel::button::tells;
+use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::say;
 use view::frame::StatusView;
@@ -18,13 +18,13 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
         html! {
             <button key={id.to_string()} class={classes!("chip-of", term_class(*term), is_chosen.then_some("is-chosen"))}
                 role="radio" aria-checked={is_chosen.to_string()}
-                onclick={tells(dispatch, Msg::Select(id))}>{ id.to_string() }</button>
+                onclick={on_click(dispatch, Msg::Select(id))}>{ id.to_string() }</button>
         }
     };
     let fact = |(name, value): &(&'static str, String)| {
         html! { <div key={format!("{name} {value}")}><dt>{ *name }</dt><dd>{ value }</dd></div> }
     };
-    let copy = tells(dispatch, Msg::Drawer(Ask::Copy(Copied::Status)));
+    let copy = on_click(dispatch, Msg::Drawer(Ask::Copy(Copied::Status)));
     let messages = view.messages.iter().map(|(name, sent, received)| {
         [(*name).to_owned(), sent.to_string(), received.to_string()].to_vec()
     });

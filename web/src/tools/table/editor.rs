@@ -1,7 +1,7 @@
 //! The log editor.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, tells};
+use crate::panel::button::{button, on_click};
 use crate::panel::drawing::Drawing;
 use crate::panel::{LOG_GRID, term_class};
 use crate::tools::exhaustive::panel::answers;
@@ -67,7 +67,7 @@ impl Drawing for LogEditor {
                             }
                         </p>
                         { button("plain", say!(language, "note-cancel"), Intent::Edit(Edit::Close), dispatch) }
-                        <button key={run} class="primary" onclick={tells(dispatch, Intent::Edit(Edit::Run))}>{ run }</button>
+                        <button key={run} class="primary" onclick={on_click(dispatch, Intent::Edit(Edit::Run))}>{ run }</button>
                     </footer>
                 </section>
             </main>
@@ -77,7 +77,7 @@ impl Drawing for LogEditor {
 
 impl LogEditor {
     fn button(&self, name: String, is_enabled: bool, edit: Edit) -> Html {
-        html! { <button key={name.clone()} class="small" disabled={!is_enabled} onclick={tells(&self.dispatch, Intent::Edit(edit))}>{ name }</button> }
+        html! { <button key={name.clone()} class="small" disabled={!is_enabled} onclick={on_click(&self.dispatch, Intent::Edit(edit))}>{ name }</button> }
     }
 
     fn grid(&self) -> Html {
@@ -123,7 +123,7 @@ impl LogEditor {
                 (below.is_some() && is_safe(below) != is_safe(row.safe)).then_some("is-above-line"),
                 view.marked.contains(&(id, index)).then_some("is-conflict"),
             );
-            let onclick = tells(&self.dispatch, Intent::Edit(Edit::Select(id, index)));
+            let onclick = on_click(&self.dispatch, Intent::Edit(Edit::Select(id, index)));
             let text = term.map(|it| it.to_string()).unwrap_or_default();
             html! { <td key={index} {class} aria-current={(view.cursor == (id, index)).then_some("true")} {onclick}>{ text }</td> }
         };
@@ -142,7 +142,7 @@ impl LogEditor {
         });
         html! {
             <tr key={id.number()} class={(view.cursor.0 == id).then_some("is-selected")} translate="no">
-                <th scope="row" onclick={tells(&self.dispatch, Intent::Edit(Edit::Select(id, usize::MAX)))}>{ id.to_string() }</th>
+                <th scope="row" onclick={on_click(&self.dispatch, Intent::Edit(Edit::Select(id, usize::MAX)))}>{ id.to_string() }</th>
                 { for (0..=view.columns).map(cell) }
                 { for votes }
             </tr>

@@ -1,4 +1,4 @@
-//! What if: the answers about a moment, and the exhaustive search.
+//! The What if panel: the answers about a moment, and the exhaustive search.
 
 pub(crate) mod sentences;
 pub(crate) mod state;

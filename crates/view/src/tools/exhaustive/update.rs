@@ -53,13 +53,13 @@ impl Store {
                 self.open_branch(story.scenario(&texts, self.language));
             }
             SearchMsg::FromFind => {
-                let request = self.stop_hunt();
+                let request = self.stop_random_search();
                 self.search_from_find();
                 return request;
             }
             SearchMsg::Random => {
                 (self.drawer.tool, self.find.options.is_from_now) = (Some(Tool::Find), true);
-                return Some(self.hunt_without(self.timeline().world().settings().raft.off));
+                return Some(self.start_random_search(self.timeline().world().settings().raft.off));
             }
             SearchMsg::Figure8(is_later) => self.search_figure_8(is_later),
         }

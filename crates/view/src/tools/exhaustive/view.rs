@@ -122,7 +122,7 @@ impl SearchView {
         if let Some(it) = obstacle(timeline, goal) {
             let (sentence, has_random) = sentences::obstacle(it, language);
             view.sentences.push(sentence);
-            let can_start = has_random && store.code().is_none() && store.can_hunt_from_now();
+            let can_start = has_random && store.code().is_none() && store.can_find_from_now();
             view.offer = can_start.then_some(Offer::Random);
         }
         view

@@ -25,10 +25,10 @@ impl Handler for Find {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            Ask::Find(rule) => store.hunt(rule),
-            Ask::Quest(options) => store.choose_quest(options),
-            Ask::StopFinding => store.stop_hunt(),
-            Ask::Hear(news, ms) => store.hear_of_hunt(&news, ms),
+            Ask::Find(rule) => store.find_without(rule),
+            Ask::Quest(options) => store.set_find_options(options),
+            Ask::StopFinding => store.stop_random_search(),
+            Ask::Hear(news, ms) => store.receive_random_progress(&news, ms),
             Ask::OpenFound => store.open_found(),
             Ask::Copy(Copied::Found) => {
                 Some(Request::Copy(format!("{}#{}", store.address, store.link_to_found())))

@@ -9,14 +9,14 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FindState {
     /// The latest search.
-    pub(crate) search: Option<Hunt>,
+    pub(crate) search: Option<RandomSearch>,
     /// The options for the next search.
     pub(crate) options: Quest,
 }
 
 /// A search for a run that fails with some rules disabled.
 #[derive(Clone, Debug)]
-pub(crate) struct Hunt {
+pub(crate) struct RandomSearch {
     /// The rules that are off.
     pub(crate) off: RuleSet,
     /// The number of the search: news of another one count for nothing.
@@ -34,7 +34,7 @@ pub(crate) struct Hunt {
     pub(crate) steps: Vec<(f64, usize)>,
 }
 
-impl Hunt {
+impl RandomSearch {
     /// The time after which a search ends by itself, in milliseconds.
     pub(crate) const LONGEST_MS: f64 = 30_000.0;
 
@@ -65,7 +65,7 @@ impl Hunt {
     }
 
     /// Takes over the news of a thread, and keeps the shortest run.
-    pub(crate) fn hear(&mut self, news: &News, ms: f64) {
+    pub(crate) fn update(&mut self, news: &News, ms: f64) {
         self.ms = ms;
         self.worlds += u64::from(news.worlds);
         self.rules.extend(news.rules.iter().filter_map(|id| Rule::from_id(id)));

@@ -4,7 +4,7 @@ use crate::state::choice::Tool;
 use crate::state::store::{Request, Store};
 use crate::tools::find::finder::{News, Quest, text_so_far};
 use crate::tools::find::found::{broken, with_notes};
-use crate::tools::find::state::Hunt;
+use crate::tools::find::state::RandomSearch;
 use playback::{Lesson, Opening};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
@@ -13,29 +13,29 @@ use sim::Timeline;
 
 impl Store {
     /// Starts a search without this rule, or without those that are off now.
-    pub(in crate::tools) fn hunt(&mut self, rule: Option<Rule>) -> Option<Request> {
+    pub(in crate::tools) fn find_without(&mut self, rule: Option<Rule>) -> Option<Request> {
         let off = self.timeline().world().settings().raft.off;
         let off = rule.map_or(off, |rule| RuleSet::NONE.with(rule));
         self.drawer.tool = Some(Tool::Find);
         // Only What if starts a search with all rules on; this repeats it.
         let repeats = self.find.search.as_ref().is_some_and(|it| it.off == off);
-        (off != RuleSet::NONE || repeats).then(|| self.hunt_without(off))
+        (off != RuleSet::NONE || repeats).then(|| self.start_random_search(off))
     }
 
-    pub(in crate::tools) fn hunt_without(&mut self, off: RuleSet) -> Request {
+    pub(in crate::tools) fn start_random_search(&mut self, off: RuleSet) -> Request {
         let quest = self.find.options;
         let number = self.find.search.as_ref().map_or(0, |last| last.number) + 1;
         let begin =
-            (quest.is_from_now && self.can_hunt_from_now()).then(|| text_so_far(self.timeline()));
-        let hunt = Hunt::new(number, off);
-        let task = hunt.task(quest, begin);
-        self.find.search = Some(hunt);
+            (quest.is_from_now && self.can_find_from_now()).then(|| text_so_far(self.timeline()));
+        let search = RandomSearch::new(number, off);
+        let task = search.task(quest, begin);
+        self.find.search = Some(search);
         Request::Search(Some(task))
     }
 
     /// True if a search can go on from this moment: its start can occur, nothing is violated yet, and the run
     /// is not too long.
-    pub(in crate::tools) fn can_hunt_from_now(&self) -> bool {
+    pub(in crate::tools) fn can_find_from_now(&self) -> bool {
         let world = self.timeline().world();
         !self.is_start_impossible
             && world.broken().is_empty()
@@ -43,10 +43,10 @@ impl Store {
     }
 
     /// Chooses what to search for. A search that runs begins again with it.
-    pub(in crate::tools) fn choose_quest(&mut self, quest: Quest) -> Option<Request> {
+    pub(in crate::tools) fn set_find_options(&mut self, quest: Quest) -> Option<Request> {
         self.find.options = quest;
-        let off = self.find.search.as_ref().filter(|hunt| hunt.is_running)?.off;
-        Some(self.hunt_without(off))
+        let off = self.find.search.as_ref().filter(|search| search.is_running)?.off;
+        Some(self.start_random_search(off))
     }
 
     /// The link to the found run with its notes, where it breaks. Empty if no link can hold it.
@@ -71,23 +71,27 @@ impl Store {
         Some((found, if breaks { last } else { 0 }))
     }
 
-    pub(in crate::tools) fn stop_hunt(&mut self) -> Option<Request> {
-        let hunt = self.find.search.as_mut().filter(|hunt| hunt.is_running)?;
-        hunt.is_running = false;
+    pub(in crate::tools) fn stop_random_search(&mut self) -> Option<Request> {
+        let search = self.find.search.as_mut().filter(|search| search.is_running)?;
+        search.is_running = false;
         Some(Request::Search(None))
     }
 
     /// Hears from a thread, so many milliseconds after the start.
-    pub(in crate::tools) fn hear_of_hunt(&mut self, news: &News, ms: f64) -> Option<Request> {
-        let is_its = |hunt: &&mut Hunt| hunt.is_running && hunt.number == news.search;
-        let hunt = self.find.search.as_mut().filter(is_its)?;
-        hunt.hear(news, ms);
-        if ms < Hunt::LONGEST_MS { None } else { self.stop_hunt() }
+    pub(in crate::tools) fn receive_random_progress(
+        &mut self,
+        news: &News,
+        ms: f64,
+    ) -> Option<Request> {
+        let is_its = |search: &&mut RandomSearch| search.is_running && search.number == news.search;
+        let search = self.find.search.as_mut().filter(is_its)?;
+        search.update(news, ms);
+        if ms < RandomSearch::LONGEST_MS { None } else { self.stop_random_search() }
     }
 
     /// Opens the found run at its note.
     pub(in crate::tools) fn open_found(&mut self) -> Option<Request> {
-        let stops = self.stop_hunt();
+        let stops = self.stop_random_search();
         let (found, note) = self.found()?;
         self.open_run(Opening::scenario_at(found, note));
         // The explanation of the broken property stands in the place of the drawer.

@@ -3,7 +3,7 @@
 use crate::frame::clock;
 use crate::state::store::Store;
 use crate::tools::find::finder::Quest;
-use crate::tools::find::state::Hunt;
+use crate::tools::find::state::RandomSearch;
 use raft::Rule;
 use scenario::say;
 use sim::Time;
@@ -59,15 +59,15 @@ impl StepsView {
     /// The width of a number.
     const COUNT: u32 = 18;
 
-    fn of(hunt: &Hunt) -> Option<Self> {
-        let ((_, most), (_, least)) = (hunt.steps.first()?, hunt.steps.last()?);
+    fn of(search: &RandomSearch) -> Option<Self> {
+        let ((_, most), (_, least)) = (search.steps.first()?, search.steps.last()?);
         let (width, height) = (f64::from(Self::SIZE.0 - Self::COUNT), Self::SIZE.1);
-        let across = |ms: f64| (ms * width / hunt.ms.max(Self::LEAST_MS)) as u32;
+        let across = |ms: f64| (ms * width / search.ms.max(Self::LEAST_MS)) as u32;
         // The first step has room for its number above it.
         let down =
             |acts: usize| height - 2 - (acts * (height as usize - 16) / (*most).max(1)) as u32;
         let (mut line, mut counts) = (String::new(), Vec::new());
-        for (ms, acts) in &hunt.steps {
+        for (ms, acts) in &search.steps {
             let (x, y) = (across(*ms), down(*acts));
             let verb = if line.is_empty() { format!("M{x} {y}") } else { format!("H{x}V{y}") };
             line.push_str(&verb);
@@ -83,7 +83,7 @@ impl StepsView {
                 counts.push((x, y - 4, *acts));
             }
         }
-        line.push_str(&format!("H{}", across(hunt.ms)));
+        line.push_str(&format!("H{}", across(search.ms)));
         (least < most).then_some(Self { line, counts })
     }
 }
@@ -91,32 +91,32 @@ impl StepsView {
 impl FindView {
     pub(in crate::tools) fn of(store: &Store) -> Self {
         let language = store.language;
-        let hunt = store.find.search.as_ref();
-        let off = hunt.map_or(store.timeline().world().settings().raft.off, |hunt| hunt.off);
+        let search = store.find.search.as_ref();
+        let off = search.map_or(store.timeline().world().settings().raft.off, |search| search.off);
         let rules = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
         let off = rules.clone().filter(|rule| off.contains(*rule));
-        let progress = |hunt: &Hunt| {
-            let rate = (hunt.worlds as f64 * 1_000.0 / hunt.ms.max(1.0)) as u64;
-            say!(language, "find-progress", worlds = hunt.worlds, rate = rate)
+        let progress = |search: &RandomSearch| {
+            let rate = (search.worlds as f64 * 1_000.0 / search.ms.max(1.0)) as u64;
+            say!(language, "find-progress", worlds = search.worlds, rate = rate)
         };
         Self {
             off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
             quest: store.find.options,
-            can_go_on: store.can_hunt_from_now(),
+            can_go_on: store.can_find_from_now(),
             choices: rules.map(|rule| (rule, language.part("keeps", rule.id(), 0))).collect(),
-            is_running: hunt.is_some_and(|hunt| hunt.is_running),
-            progress: hunt.map_or(String::new(), progress),
-            reached: hunt.map_or(String::new(), |hunt| {
-                say!(language, "find-reached", rules = hunt.rules.len())
+            is_running: search.is_some_and(|search| search.is_running),
+            progress: search.map_or(String::new(), progress),
+            reached: search.map_or(String::new(), |search| {
+                say!(language, "find-reached", rules = search.rules.len())
             }),
-            found: hunt.and_then(|hunt| found(hunt, store)),
+            found: search.and_then(|search| found(search, store)),
         }
     }
 }
 
-fn found(hunt: &Hunt, store: &Store) -> Option<FoundView> {
+fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let language = store.language;
-    let (scenario, (ms, _)) = hunt.shortest.as_ref().zip(hunt.steps.last())?;
+    let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
     let broken = crate::tools::find::found::broken(scenario).map(|(_, property)| property);
     let act = |cue: &sim::Cue| (clock::brief(cue.at), scenario::written(&cue.act));
     let tenths = (ms / 100.0) as u64;
@@ -124,6 +124,6 @@ fn found(hunt: &Hunt, store: &Store) -> Option<FoundView> {
         breaks: crate::tools::find::found::failure(broken, language),
         after: say!(language, "find-after", span = Time(tenths * 100_000)),
         acts: scenario.script.acts.iter().map(act).collect(),
-        steps: StepsView::of(hunt),
+        steps: StepsView::of(search),
     })
 }

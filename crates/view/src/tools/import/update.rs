@@ -113,9 +113,9 @@ impl Store {
     fn fit_log(&mut self) {
         let (now, end) = (self.play.now(), self.play.known_end());
         self.window.fit(end);
-        if MOST_AT_FIRST < end.since(Time::ZERO) {
-            let half = Span(MOST_AT_FIRST.0 / 2);
-            self.window.length = MOST_AT_FIRST;
+        if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
+            let half = Span(MAX_INITIAL_WINDOW.0 / 2);
+            self.window.length = MAX_INITIAL_WINDOW;
             self.window.from = Time(now.since(Time::ZERO + half).0);
         }
     }
@@ -131,7 +131,7 @@ fn options(log: &OpenLog) -> Options {
 }
 
 /// The longest part of a log that the timeline shows at first.
-const MOST_AT_FIRST: Span = Span::ms(6_000);
+const MAX_INITIAL_WINDOW: Span = Span::ms(6_000);
 
 #[cfg(test)]
 mod tests {

@@ -30,9 +30,9 @@ impl Handler for Settings {
         match msg {
             Ask::Set(setting, amount) => store.set(setting, amount),
             Ask::Type(setting, typed) => store.type_setting(setting, typed),
-            Ask::Way(from, to) => store.choose_way(from, to),
+            Ask::Way(from, to) => store.select_link(from, to),
             Ask::Dial(ways, dial, typed) => store.turn(ways, dial, typed),
-            Ask::Same(ways) => store.set_the_same(ways),
+            Ask::Same(ways) => store.copy_link_settings(ways),
             Ask::Profile(profile) => {
                 profile.in_full().for_each(|(setting, amount)| store.set(setting, amount));
             }
@@ -46,11 +46,11 @@ impl Handler for Settings {
             Ask::Fold(chapter) => store.settings.rules.turn(chapter),
             Ask::RunWithout(rule) => store.show_run(scenario::corpus::run_without(rule)),
             Ask::RunNamed(name) => store.show_run(scenario::corpus::named(name)),
-            Ask::Trouble(trouble) => store.wish_trouble(trouble),
-            Ask::TroubleEvery(typed) => store.space_trouble(&typed),
+            Ask::Trouble(trouble) => store.set_random_faults(trouble),
+            Ask::TroubleEvery(typed) => store.type_fault_interval(&typed),
             Ask::Seed(seed) => store.plan_seed(seed),
             Ask::TypeSeed(typed) => store.type_seed(typed),
-            Ask::PutBack => store.put_back(),
+            Ask::PutBack => store.reset_settings(),
             Ask::Discard => store.discard(),
             Ask::Start => store.start_run(),
             _ => {}

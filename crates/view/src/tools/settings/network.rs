@@ -103,7 +103,7 @@ impl NetworkView {
     pub(in crate::tools) fn of(store: &Store) -> Self {
         let (world, language) = (store.timeline().world(), store.language);
         let servers: Vec<NodeId> = world.all().iter().collect();
-        let chosen = store.chosen_way();
+        let chosen = store.selected_link();
         let row = |from: &NodeId| {
             servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
         };
@@ -125,7 +125,7 @@ impl NetworkView {
 fn trouble(store: &Store) -> TroubleView {
     let (world, language) = (store.timeline().world(), store.language);
     let (made, count) = world.trouble();
-    let wished = store.wished_trouble();
+    let wished = store.random_faults();
     let kind = |(place, id): (usize, &&'static str)| {
         let faults = wished.faults.switched(place);
         let msg = Msg::Drawer(Ask::Trouble(Trouble { faults, ..wished }));

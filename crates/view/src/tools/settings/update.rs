@@ -74,14 +74,14 @@ impl Store {
     }
 
     /// The selected link, or the first one.
-    pub(in crate::tools) fn chosen_way(&self) -> Option<(NodeId, NodeId)> {
+    pub(in crate::tools) fn selected_link(&self) -> Option<(NodeId, NodeId)> {
         let servers = self.timeline().world().all();
         let is_there = |way: &(NodeId, NodeId)| servers.contains(way.0) && servers.contains(way.1);
         let mut first = servers.iter();
         self.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
     }
 
-    pub(super) fn choose_way(&mut self, from: NodeId, to: NodeId) {
+    pub(super) fn select_link(&mut self, from: NodeId, to: NodeId) {
         self.settings.invalid = None;
         if self.settings.link == Some((from, to)) {
             let ways = Ways::one(from, to);
@@ -111,8 +111,8 @@ impl Store {
     }
 
     /// Sets these links like the selected one, including whether it is cut.
-    pub(super) fn set_the_same(&mut self, ways: Ways) {
-        let Some((from, to)) = self.chosen_way() else { return };
+    pub(super) fn copy_link_settings(&mut self, ways: Ways) {
+        let Some((from, to)) = self.selected_link() else { return };
         let world = self.timeline().world();
         let settings = Settings { link: *world.link(from, to), ..*world.settings() };
         let cut = if world.is_cut(from, to) { LinkAct::Cut } else { LinkAct::Mend };
@@ -125,13 +125,13 @@ impl Store {
     }
 
     /// The faults that happen by themselves, or would.
-    pub(in crate::tools) fn wished_trouble(&self) -> Trouble {
+    pub(in crate::tools) fn random_faults(&self) -> Trouble {
         let usual = Trouble { every: Span::ms(500), faults: Faults::USUAL };
         let (made, _) = self.timeline().world().trouble();
         made.or(self.settings.faults).unwrap_or(usual)
     }
 
-    pub(super) fn wish_trouble(&mut self, trouble: Trouble) {
+    pub(super) fn set_random_faults(&mut self, trouble: Trouble) {
         self.settings.faults = Some(trouble);
         if self.timeline().world().trouble().0.is_some() {
             self.act(TroubleAct::Make(trouble.every, trouble.faults));
@@ -139,12 +139,12 @@ impl Store {
     }
 
     /// Changes the time between random faults. An invalid text changes nothing.
-    pub(super) fn space_trouble(&mut self, typed: &str) {
+    pub(super) fn type_fault_interval(&mut self, typed: &str) {
         let every =
             scenario::span(typed.trim()).or_else(|| scenario::span(&format!("{}ms", typed.trim())));
         if let Some(every) = every.filter(|every| Span::ZERO < *every) {
-            let wished = self.wished_trouble();
-            self.wish_trouble(Trouble { every, ..wished });
+            let wished = self.random_faults();
+            self.set_random_faults(Trouble { every, ..wished });
         }
     }
 
@@ -162,7 +162,7 @@ impl Store {
     }
 
     /// Resets every setting that can change now, and discards planned changes.
-    pub(super) fn put_back(&mut self) {
+    pub(super) fn reset_settings(&mut self) {
         self.discard();
         let unusual = |settings: &Settings| {
             let mut rows = Setting::ALL.iter().filter(|row| row.change == Mutability::Live);

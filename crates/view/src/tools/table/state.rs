@@ -78,7 +78,7 @@ pub(crate) struct Editor {
 }
 
 /// The most changes that can be undone.
-const MOST_UNDONE: usize = 500;
+const MAX_UNDONE: usize = 500;
 
 impl Editor {
     pub(crate) fn new(start: InitialLogs, servers: u8) -> Option<Self> {
@@ -112,7 +112,7 @@ impl Editor {
     /// Makes a change that can be undone.
     fn change(&mut self, start: InitialLogs, servers: u8) {
         if (start, servers) != (self.start, self.servers) {
-            self.undo.drain(..self.undo.len().saturating_sub(MOST_UNDONE));
+            self.undo.drain(..self.undo.len().saturating_sub(MAX_UNDONE));
             self.undo.push((self.start, self.servers));
         }
         (self.start, self.servers) = (start, servers);

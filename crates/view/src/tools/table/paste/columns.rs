@@ -46,7 +46,7 @@ impl Column {
 }
 
 /// True if a row with this label is about a variable instead of a server.
-pub(in crate::tools) fn is_variable(label: &str) -> bool {
+pub(super) fn is_variable(label: &str) -> bool {
     let is_it = |text| matches!(Column::of(text), Some(Column::Term | Column::Other));
     is_it(label) || words(label).next().is_some_and(is_it)
 }
@@ -104,9 +104,7 @@ fn row<'a>(columns: &[Column], number: usize, cells: &[&'a str]) -> Result<Line<
 }
 
 /// The rows below a header with named columns; none without such a header.
-pub(in crate::tools) fn rows<'a>(
-    lines: &[(usize, &'a str)],
-) -> Option<Result<Vec<Line<'a>>, NoTable>> {
+pub(super) fn rows<'a>(lines: &[(usize, &'a str)]) -> Option<Result<Vec<Line<'a>>, NoTable>> {
     let ((_, first), others) = lines.split_first()?;
     let separator = ['|', '\t', ';', ',', ' '].into_iter().find(|it| first.contains(*it))?;
     let columns = header(&cells(first, separator))?;

@@ -35,7 +35,7 @@ impl Joint {
 
 impl Group {
     /// None unless the label names at least two servers, and has no other words than their roles.
-    pub(in crate::tools) fn of(text: &str) -> Option<Self> {
+    pub(super) fn of(text: &str) -> Option<Self> {
         let (all, mut rest) = (tokens(text), text);
         let is_plural = is_among(all.first()?, "servers nodes peers replicas followers");
         let (mut group, mut between) = (Self { names: Vec::new(), is_clear: true }, String::new());

@@ -32,16 +32,16 @@ const FILLERS: &str = "s log logs for of 로그";
 const TERMS: &str = "term currentterm t 임기";
 
 /// True if a word is in a list of words with spaces between them, in any case.
-pub(in crate::tools) fn is_among(word: &str, list: &str) -> bool {
+pub(super) fn is_among(word: &str, list: &str) -> bool {
     list.split(' ').any(|it| it.eq_ignore_ascii_case(word))
 }
 
-pub(in crate::tools) fn is_number(word: &str) -> bool {
+pub(super) fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|it| it.is_ascii_digit())
 }
 
 /// The runs of letters and the runs of digits.
-pub(in crate::tools) fn tokens(text: &str) -> Vec<&str> {
+pub(super) fn tokens(text: &str) -> Vec<&str> {
     let (mut all, mut rest) = (Vec::new(), text);
     let is_letter = |it: char| {
         it.is_ascii_alphabetic() || '\u{c0}' <= it && !('\u{2000}'..'\u{3040}').contains(&it)
@@ -59,7 +59,7 @@ pub(in crate::tools) fn tokens(text: &str) -> Vec<&str> {
 
 impl<'a> Label<'a> {
     /// The name is unknown unless every word and number of the text has a meaning.
-    pub(in crate::tools) fn of(text: &'a str) -> Self {
+    pub(super) fn of(text: &'a str) -> Self {
         let (mut label, mut has_role, all) = (Self::default(), false, tokens(text));
         let mut is_understood = true;
         for (place, word) in all.iter().enumerate() {

@@ -31,12 +31,12 @@ fn is_gap(it: char) -> bool {
     it.is_whitespace() || ",;|[](){}*`\"".contains(it)
 }
 
-pub(in crate::tools) fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(is_gap).filter(|it| !it.is_empty())
 }
 
 /// True if a word stands for no entry.
-pub(in crate::tools) fn is_blank(word: &str) -> bool {
+pub(super) fn is_blank(word: &str) -> bool {
     is_among(word, "- – — . _ ∅ empty")
 }
 
@@ -45,7 +45,7 @@ fn count_numbers(text: &str) -> usize {
 }
 
 /// True if a line is no Markdown rule, code fence, comment, or bracket around other lines.
-pub(in crate::tools) fn has_contents(text: &str) -> bool {
+pub(super) fn has_contents(text: &str) -> bool {
     let text = text.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
     let is_rule = text.chars().all(|it| "-=:|+ \t`{}".contains(it)) && text.trim() != "-";
     let is_all = |marks: &str| text.trim().chars().all(|it| marks.contains(it));
@@ -122,7 +122,7 @@ fn is_open(list: &str) -> bool {
 
 impl<'a> Line<'a> {
     /// A line whose label and lists of terms are known.
-    pub(in crate::tools) fn new(number: usize, title: &'a str, lists: &[&'a str]) -> Self {
+    pub(super) fn new(number: usize, title: &'a str, lists: &[&'a str]) -> Self {
         let mut all = Vec::new();
         for list in lists {
             let count = all.len();
@@ -149,7 +149,7 @@ impl<'a> Line<'a> {
         }
     }
 
-    pub(in crate::tools) fn of(number: usize, whole: &'a str) -> Self {
+    pub(super) fn of(number: usize, whole: &'a str) -> Self {
         let text = whole.trim_matches([' ', '\u{feff}']).trim_start_matches('|');
         let (title, rest) = split(text);
         let rest = rest.trim_start_matches(' ');
@@ -169,7 +169,7 @@ impl<'a> Line<'a> {
     }
 
     /// One line for each server that the label names.
-    pub(in crate::tools) fn ungrouped(self) -> Vec<Self> {
+    pub(super) fn ungrouped(self) -> Vec<Self> {
         let Some(Group { names, is_clear }) = Group::of(self.title) else { return vec![self] };
         let of = |name| Self {
             label: Label { name, ..self.label },
@@ -182,17 +182,17 @@ impl<'a> Line<'a> {
 }
 
 /// True if a line has a mark that stands alone, such as a ditto mark. Next to a word it is a quote or emphasis.
-pub(in crate::tools) fn has_loose_mark(text: &str) -> bool {
+pub(super) fn has_loose_mark(text: &str) -> bool {
     let mut all = text.split(|it: char| it == ' ' || it == ':' || CELL_ENDS.contains(&it));
     all.any(|it| !it.is_empty() && it.chars().all(|it| "\"*`".contains(it)))
 }
 
 /// True if words count from this number.
-pub(in crate::tools) fn counts_from<'a>(first: u16, words: impl Iterator<Item = &'a str>) -> bool {
+pub(super) fn counts_from<'a>(first: u16, words: impl Iterator<Item = &'a str>) -> bool {
     words.zip(u64::from(first)..).all(|(word, it)| word.parse() == Ok(it))
 }
 
 /// True if words count from 0 or 1.
-pub(in crate::tools) fn counts<'a>(words: impl Iterator<Item = &'a str> + Clone) -> bool {
+pub(super) fn counts<'a>(words: impl Iterator<Item = &'a str> + Clone) -> bool {
     counts_from(0, words.clone()) || counts_from(1, words)
 }

@@ -15,7 +15,7 @@ pub(super) struct Reading<'a> {
 }
 
 /// The readings of a table without named columns. `skipped` are the lines without contents.
-pub(in crate::tools) fn unnamed<'a>(
+pub(super) fn unnamed<'a>(
     lines: &[(usize, &'a str)],
     skipped: &[(usize, &str)],
 ) -> Result<Vec<Reading<'a>>, NoTable> {
@@ -143,7 +143,7 @@ impl Reading<'_> {
     }
 
     /// The reading with its rows sorted by their numbers, and the one in which a missing server has an empty log.
-    pub(in crate::tools) fn ordered(self) -> [Option<Self>; 2] {
+    pub(super) fn ordered(self) -> [Option<Self>; 2] {
         let Self { mut lines, doubt } = self;
         let are_numbered = lines.iter().all(|it| number(it).is_some());
         if are_numbered {

@@ -14,7 +14,7 @@ pub(super) struct Spacing {
 impl Spacing {
     /// The spacing of a line that ends in `rest`, which starts with this list. None without terms, or with
     /// separators between them.
-    pub(in crate::tools) fn of(line: usize, text: &str, rest: &str, list: &str) -> Option<Self> {
+    pub(super) fn of(line: usize, text: &str, rest: &str, list: &str) -> Option<Self> {
         let start = list.find(|it: char| it.is_ascii_digit())?;
         let terms = Some(&list[start..]).filter(|_| !list.contains([',', '\t', '|', ';']))?;
         let before = text.strip_suffix(&rest[start..])?;
@@ -29,7 +29,7 @@ impl Spacing {
 }
 
 /// The first line with room for another term, between its terms or before them.
-pub(in crate::tools) fn first_gap(lines: &[Spacing]) -> Option<usize> {
+pub(super) fn first_gap(lines: &[Spacing]) -> Option<usize> {
     let least = |of: fn(&Spacing) -> usize| lines.iter().map(of).min().unwrap_or(0);
     let (gap, column, padding) =
         (least(|it| it.gaps.0), least(|it| it.column), least(|it| it.padding));
@@ -41,7 +41,7 @@ pub(in crate::tools) fn first_gap(lines: &[Spacing]) -> Option<usize> {
 
 /// True if a row is padded with spaces, and one of its cells is not below its heading. The cells after the last
 /// heading must be at most two spaces apart.
-pub(in crate::tools) fn is_misaligned(header: &str, row: &str) -> bool {
+pub(super) fn is_misaligned(header: &str, row: &str) -> bool {
     let spans = |text: &str| {
         let mut end = 0;
         let span = |word: &str| (end, end + word.chars().count(), end += word.chars().count() + 1);

@@ -1,0 +1,83 @@
+//! A store that gets its tools later, as in the page, ends up like one that has them all.
+
+use view::choice::{Opening, Theme, Tool};
+use view::intent::Intent;
+use view::internal::{Edit, Page, SearchMsg, ToolGroup, Toolbox};
+use view::msg::{Ask, Msg};
+use view::store::Store;
+use view::words::Language;
+
+fn open(run: &str, tools: Toolbox) -> Store {
+    Store::open_with("https://a.example/", run.as_bytes(), Language::ENGLISH, Theme::System, tools)
+}
+
+fn install(store: &mut Store, group: ToolGroup) {
+    let tools = if group == ToolGroup::Tools { Toolbox::tools() } else { Toolbox::import() };
+    for intent in store.install(tools) {
+        store.dispatch(intent);
+    }
+}
+
+#[test]
+fn a_tool_that_arrives_late_shows_the_same_page() {
+    let drawer = |msg| Some(Intent::from(Msg::Drawer(msg)));
+    let log = Ask::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
+    let mut cases: Vec<(&str, Option<Intent>, ToolGroup)> = vec![
+        (";edit.S2.1", None, ToolGroup::Tools),
+        (";entry.S1.1", None, ToolGroup::Tools),
+        (";search", None, ToolGroup::Tools),
+        (";search.nothing", None, ToolGroup::Tools),
+        (";log", None, ToolGroup::Import),
+        ("", drawer(log), ToolGroup::Import),
+        ("", drawer(Ask::NewLesson), ToolGroup::Tools),
+        ("", Some(Msg::Open(Opening::Share).into()), ToolGroup::Tools),
+        ("", Some(Msg::Open(Opening::Lessons).into()), ToolGroup::Tools),
+        ("", Some(Intent::Edit(Edit::Open)), ToolGroup::Tools),
+        ("", Some(Intent::Exhaustive(SearchMsg::Open)), ToolGroup::Tools),
+    ];
+    cases.extend(Tool::ALL.iter().map(|it| ("", drawer(Ask::Open(*it)), ToolGroup::Tools)));
+    for (words, intent, group) in cases {
+        let run = format!("servers=3&at=1s{words}");
+        let [mut late, mut whole] = [Toolbox::default(), Toolbox::all()].map(|it| open(&run, it));
+        intent.iter().for_each(|it| _ = (late.dispatch(it.clone()), whole.dispatch(it.clone())));
+        assert_eq!(
+            (late.missing_tools(), whole.missing_tools()),
+            (Some(group), None),
+            "{run} {intent:?}"
+        );
+        assert!(Page::of(&mut late, false) != Page::of(&mut whole, false), "{run} {intent:?}");
+        install(&mut late, group);
+        assert!(Page::of(&mut late, false) == Page::of(&mut whole, false), "{run} {intent:?}");
+        assert_eq!((late.missing_tools(), late.visit()), (None, whole.visit()));
+    }
+}
+
+#[test]
+fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
+    let draft = Msg::Drawer(Ask::Write("half a".into(), String::new()));
+    for (words, intent) in [
+        ("", draft.into()),
+        (";edit", Intent::Edit(Edit::Key("1".into()))),
+        (";search", Msg::Fit.into()),
+    ] {
+        let mut whole = open(&format!("servers=3&at=1s{words}"), Toolbox::all());
+        whole.dispatch(intent);
+        let mut bare = open("", Toolbox::default());
+        bare.dispatch(Msg::Reload(Box::new(whole.visit())));
+        assert_eq!(
+            (bare.visit(), bare.missing_tools()),
+            (whole.visit(), Some(ToolGroup::Tools)),
+            "{words}"
+        );
+    }
+}
+
+#[test]
+fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
+    for cancel in [|it: &mut Store| _ = it.dispatch(Msg::Restart(1)), Store::cancel_missing_tools] {
+        let mut store = open("servers=3", Toolbox::default());
+        store.dispatch(Intent::Edit(Edit::Open));
+        cancel(&mut store);
+        assert_eq!((store.missing_tools(), store.install(Toolbox::all())), (None, Vec::new()));
+    }
+}

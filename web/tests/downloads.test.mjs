@@ -1,0 +1,158 @@
+// The parts of the page that are downloaded on demand: which route needs which, and what a slow or failed download does.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { becomes, servePages, together } from './support/browser.mjs';
+
+const here = together();
+const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
+const SCENARIO = `#scenario/${encodeURIComponent('raft-scenario 1\nservers 3\n')}`;
+const ON_DEMAND = /\/raft-playground-\w{8}_(?!bg)([\w-]+)\.(?:wasm|txt|json)$/;
+const PLAYER = /_[\w-]*player[\w-]*\.wasm$/;
+const TOOLS = /_tools\.wasm$/;
+
+/** A page whose requests for `pattern` wait, until `answer` gives them a handler. `names` are the on-demand files so far. */
+async function open(t, address, pattern, options) {
+  const context = await here.browser.newContext({ viewport: { width: 1366, height: 650 }, serviceWorkers: 'block', ...options });
+  t.after(() => context.close());
+  const [page, names, errors] = [await context.newPage(), [], []];
+  page.on('request', (request) => names.push(...ON_DEMAND.exec(request.url())?.slice(1) ?? []));
+  page.on('pageerror', (error) => errors.push(error));
+  t.after(() => assert.deepEqual(errors, []));
+  let [handler, release] = [];
+  const held = new Promise((resolve) => { release = resolve; });
+  if (pattern) await page.route(pattern, (route) => held.then(() => handler(route)));
+  await page.goto(new URL(address, here.dist.url).href);
+  return { page, names, answer: (next = (route) => route.continue()) => release(handler = next) };
+}
+
+const button = (page, name) => page.getByRole('button', { name, exact: true }).filter({ hasText: name });
+
+test('the first screen plays without any other download, and a click on the lab waits for it', async (t) => {
+  const { page, answer } = await open(t, '', ON_DEMAND);
+  await page.locator('.front:not(.is-painted) .front-act').click();
+  await page.locator('.say p').filter({ hasText: /^S1 is gone/ }).waitFor();
+  await button(page, 'Open the lab').click();
+  await page.getByRole('status').getByText('Loading…').waitFor();
+  answer();
+  await page.locator('[data-name=server-S1].is-down').waitFor();
+  assert.equal(await page.locator('.download').count(), 0);
+});
+
+test('an embed downloads the player, and a tool or the lessons only if it may show them', async (t) => {
+  for (const [address, others] of [[`?embed${SCENARIO}`, []], [`?embed&panels=cluster,logs,why,client,timeline,roles${LINK}`, ['lessons']]]) {
+    const { page, names } = await open(t, address);
+    await page.locator('[data-name=server-S1]').click();
+    await page.keyboard.press('c');
+    await page.keyboard.press('ArrowRight');
+    await page.waitForTimeout(500);
+    assert.deepEqual(names.filter((it) => !it.includes('player')), others);
+  }
+  const { page, names } = await open(t, `?embed&panels=cluster,rules${SCENARIO}`);
+  await page.locator('.drawer').getByText('Leader election').waitFor();
+  assert.ok(names.includes('tools') && !names.includes('import'), String(names));
+});
+
+test('the calls of a host stay in order while the lessons or a language arrive', async (t) => {
+  const host = await servePages({ '/': `<script src="${here.dist.url}embed.js"></script><raft-playground src="${SCENARIO}"></raft-playground>` });
+  t.after(() => host.close());
+  const { page } = await open(t, host.url);
+  const titles = await page.locator('raft-playground').evaluate(async (embed) => {
+    await embed.state();
+    const [, english] = await Promise.all([embed.open('lesson/clean-election'), embed.state()]);
+    embed.setAttribute('lang', 'ko');
+    return [english.title, (await embed.state()).title];
+  });
+  assert.deepEqual(titles, ['A clean election', '순조로운 선거']);
+});
+
+test('the lab prefetches its tools, but no other language and no exercises', async (t) => {
+  const { names } = await open(t, LINK);
+  await becomes(() => names, (it) => it.includes('tools') && it.includes('import'));
+  assert.deepEqual(names.filter((it) => ['ko', 'exercises'].includes(it)), []);
+});
+
+test('a link plays without the tools, and a click on one is handled when it arrives', async (t) => {
+  const { page, answer } = await open(t, LINK, TOOLS);
+  await button(page, 'Scenario').dblclick();
+  await page.getByRole('status').getByText('Loading…').waitFor();
+  const before = await page.locator('.clock').textContent();
+  await page.keyboard.press(' ');
+  await becomes(() => page.locator('.clock').textContent(), (it) => it !== before);
+  answer();
+  await page.locator('.drawer textarea').waitFor();
+});
+
+test('a link that names a tool opens it when it arrives', async (t) => {
+  for (const [words, selector] of [['edit', '.log-editor'], ['search', '.what-if'], ['status', '.drawer'], ['log', '.drawer']]) {
+    const { page, answer } = await open(t, `#servers=3&at=1s;${words}`, /_(tools|import)\.wasm$/);
+    await page.locator('[data-name=server-S1]').waitFor();
+    answer();
+    await page.locator(selector).waitFor();
+  }
+});
+
+test('a failed download can be retried or cancelled', async (t) => {
+  const { page, answer } = await open(t, LINK, TOOLS);
+  answer((route) => route.abort());
+  await button(page, 'Share').click();
+  await page.getByRole('alert').getByText('Check your connection').waitFor();
+  await button(page, 'Cancel').click();
+  await page.locator('.download').waitFor({ state: 'detached' });
+  await button(page, 'Lessons').click();
+  await button(page, 'Retry').waitFor();
+  answer();
+  await button(page, 'Retry').click();
+  await page.locator('dialog .course').waitFor();
+});
+
+test('a replaced build offers Reload, which keeps the run and a draft', async (t) => {
+  const { page, answer } = await open(t, '#lab', /_import\.wasm$/);
+  answer((route) => route.fulfill({ status: 404, body: 'gone' }));
+  await page.locator('[data-name=server-S2]').click({ force: true });
+  await page.keyboard.press('c');
+  await button(page, 'Scenario').click();
+  await page.locator('.drawer textarea').fill('my draft');
+  await page.locator('[data-name=tool-log]').click();
+  await page.getByRole('alert').getByText('has been updated').waitFor();
+  // The draft also survives a reload at which its editor cannot be downloaded.
+  await page.route(TOOLS, (route) => route.abort());
+  await button(page, 'Reload').click();
+  await button(page, 'Retry').waitFor();
+  await page.unroute(TOOLS);
+  await page.reload();
+  assert.equal(await page.locator('.drawer textarea').inputValue(), 'my draft');
+  await page.locator('[data-name=server-S2].is-down').waitFor();
+});
+
+test('without the player, Cancel returns to the first screen and Retry opens the lab', async (t) => {
+  const { page, answer } = await open(t, '', PLAYER);
+  answer((route) => route.abort());
+  const lab = page.locator('.front:not(.is-painted)').getByRole('button', { name: 'Open the lab' });
+  await lab.click();
+  await button(page, 'Cancel').click();
+  await becomes(() => page.url(), (it) => it === here.dist.url);
+  await lab.click();
+  await button(page, 'Retry').waitFor();
+  answer();
+  await button(page, 'Retry').click();
+  await page.locator('[data-name=server-S1]').waitFor();
+});
+
+test('a language arrives when it is chosen, also for the open lesson', async (t) => {
+  const { page, answer } = await open(t, '#lesson/cut-off-leader;lab', /_ko\.txt$/);
+  answer((route) => route.abort());
+  await page.locator('header select').selectOption({ label: '한국어' });
+  await button(page, 'Retry').waitFor();
+  assert.equal(await page.locator('header select').inputValue(), 'en');
+  answer();
+  await button(page, 'Retry').click();
+  await page.locator('.lesson .note').getByText('서버 다섯 대 모두에서').waitFor();
+  assert.equal(await page.locator('header select').inputValue(), 'ko');
+});
+
+test('a host that names another type for the files does no harm', async (t) => {
+  const { page, answer } = await open(t, '#lab;rules', /\.(wasm|txt|json)$/, { locale: 'ko-KR' });
+  answer(async (route) => route.fulfill({ response: await route.fetch(), contentType: 'application/octet-stream' }));
+  await page.locator('.drawer').getByText('리더 선출').first().waitFor();
+});
