@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { DIST, servePages } from './server.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-const TYPES = { html: 'text/html; charset=utf-8', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
+const TYPES = { html: 'text/html; charset=utf-8', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', txt: 'text/plain', json: 'application/json' };
 
 /** Bits per second, the time of a round trip in ms, and how many times slower the processor is. The default is the first screen. */
 const READERS = [

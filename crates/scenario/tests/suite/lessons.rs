@@ -31,14 +31,15 @@ fn every_lesson_tells_what_was_read() {
     }
 }
 
-/// `UPDATE=1` breaks the lines of the lesson's file anew.
+/// `UPDATE=1` breaks the lines of the lesson's file anew. Those in `scenarios.txt` are broken by hand.
 #[test]
 fn every_lesson_is_written_as_it_is_printed() {
     for lesson in lessons::ALL {
         let printed = print(&parse(lesson.text).unwrap());
         if std::env::var_os("UPDATE").is_some() {
             let name = format!("{}/lessons/{}.raft", env!("CARGO_MANIFEST_DIR"), lesson.name);
-            std::fs::write(name, printed).unwrap();
+            let english = parse(&std::fs::read_to_string(&name).unwrap()).unwrap();
+            std::fs::write(name, print(&english)).unwrap();
             continue;
         }
         assert_eq!(printed, lesson.text, "{}", lesson.name);
