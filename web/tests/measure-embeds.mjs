@@ -13,14 +13,14 @@ const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const NETWORK = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 1.6e6 / 8 };
 const IDLE_SECONDS = 5;
 /** @type {Record<string, string>} */
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.mjs': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.mjs': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm', '.txt': 'text/plain' };
 
 /** A figure whose moment depends on its place, so that ten of them differ. @param {string} options */
 const figure = (options) => (/** @type {number} */ place) =>
   `<pre class="raft"># embed: src=lesson/cut-off-leader start=${1100 + 37 * place}ms ${options}</pre>`;
 const diagram = String(execFileSync(LAB, ['picture', 'lesson/three-roles', '--mermaid', '150ms..200ms']));
 const MODES = [
-  { name: 'Mermaid', block: () => `<pre class="mermaid">${diagram}</pre>`, script: '<script type="module">import mermaid from "./node_modules/mermaid/dist/mermaid.esm.min.mjs"; mermaid.run();</script>' },
+  { name: 'Mermaid', block: () => `<pre class="mermaid">${diagram}</pre>`, script: '<script type="module">import mermaid from "./node_modules/mermaid/dist/mermaid.esm.min.mjs"; mermaid.initialize({ startOnLoad: false }); mermaid.run();</script>' },
   { name: 'load=click', block: figure('') },
   { name: 'load=visible', block: figure('load=visible'), hasPlayer: true },
   { name: 'autoplay loop', block: figure('autoplay loop'), hasPlayer: true },
@@ -31,7 +31,7 @@ function watch() {
   const seen = { picture: 0, shift: 0 };
   Object.assign(window, { seen });
   const look = () => {
-    if (document.querySelector('.raft-figure, .mermaid[data-processed] > svg .actor')) seen.picture = performance.now();
+    if (document.querySelector('.raft-figure, pre.mermaid > svg text')) seen.picture = performance.now();
     else requestAnimationFrame(look);
   };
   if (window === window.top) requestAnimationFrame(look);
@@ -62,7 +62,7 @@ async function visit(folder, hasPlayer) {
   await page.goto(host.url, { waitUntil: 'commit' });
   await page.waitForFunction(() => Reflect.get(window, 'seen').picture);
   let ready = NaN;
-  for (const it of await page.locator('raft-playground, .mermaid').all()) {
+  for (const it of await page.locator('raft-playground, pre.mermaid').all()) {
     await it.scrollIntoViewIfNeeded();
     await it.locator(hasPlayer ? 'iframe.ready' : '> svg').waitFor({ timeout: 60_000 });
     if (hasPlayer) ready ||= await page.evaluate(() => performance.now());
