@@ -9,10 +9,11 @@ use std::fs::{self, File};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
 /// The time in which a cluster elects a leader, on a machine that is busy.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Three servers in a folder of their own, which end with the test.
 struct Cluster {
@@ -55,11 +56,11 @@ impl Cluster {
     /// The leaders of the cluster by its logs, each as its name and its term.
     fn leaders(&self) -> Vec<(String, Option<u64>)> {
         let output = self.show(&["--json"]);
-        let said: Value = serde_json::from_slice(&output.stdout)
+        let output: Value = serde_json::from_slice(&output.stdout)
             .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
-        assert_eq!(said["broken"].as_array().unwrap().len(), 0, "{said}");
-        let clusters = said["clusters"].as_array().unwrap();
-        assert_eq!(clusters.len(), 1, "{said}");
+        assert_eq!(output["broken"].as_array().unwrap().len(), 0, "{output}");
+        let clusters = output["clusters"].as_array().unwrap();
+        assert_eq!(clusters.len(), 1, "{output}");
         let leaders = clusters[0]["leaders"].as_array().unwrap().iter();
         leaders.map(|it| (it["server"].as_str().unwrap().to_owned(), it["term"].as_u64())).collect()
     }
@@ -70,6 +71,12 @@ impl Drop for Cluster {
         (0..self.servers.len()).for_each(|server| self.stop(server));
         if !std::thread::panicking() {
             let _ = fs::remove_dir_all(&self.folder);
+            return;
+        }
+        for log in (0..self.servers.len()).map(|server| self.log(server)) {
+            let text = fs::read_to_string(&log).unwrap_or_default();
+            let lines: Vec<&str> = text.lines().collect();
+            eprintln!("{}:\n{}", log.display(), lines[lines.len().saturating_sub(5)..].join("\n"));
         }
     }
 }
@@ -84,10 +91,14 @@ fn program(variable: &str, name: &str) -> Option<PathBuf> {
     answers.then_some(place)
 }
 
-/// Free ports of this machine.
+/// Free ports, each returned once. They lie below the range that the system assigns, because a server's outgoing
+/// connection could take one of those before the next server listens on it.
 fn ports<const N: usize>() -> [u16; N] {
-    let held = [(); N].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-    held.map(|it| it.local_addr().unwrap().port())
+    static NEXT: AtomicU16 = AtomicU16::new(0);
+    let first = 10_000 + (std::process::id() % 200) as u16 * 100;
+    let mut free = std::iter::repeat_with(|| first + NEXT.fetch_add(1, Ordering::Relaxed))
+        .filter(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok());
+    [(); N].map(|()| free.next().unwrap())
 }
 
 fn wait_for<T>(what: &str, mut found: impl FnMut() -> Option<T>) -> T {
@@ -96,7 +107,7 @@ fn wait_for<T>(what: &str, mut found: impl FnMut() -> Option<T>) -> T {
         if let Some(found) = found() {
             return found;
         }
-        assert!(begins.elapsed() < PATIENCE, "no {what} within {PATIENCE:?}");
+        assert!(begins.elapsed() < TIMEOUT, "no {what} within {TIMEOUT:?}");
         std::thread::sleep(Duration::from_millis(100));
     }
 }
@@ -106,8 +117,8 @@ fn leader_of_etcd(etcdctl: &Path, port: u16) -> Option<(u64, u64)> {
     let mut status = Command::new(etcdctl);
     status.env("ETCDCTL_API", "3").arg(format!("--endpoints=http://127.0.0.1:{port}"));
     let output = status.args(["endpoint", "status", "-w", "json"]).output().ok()?;
-    let said: Value = serde_json::from_slice(&output.stdout).ok()?;
-    let status = &said[0]["Status"];
+    let output: Value = serde_json::from_slice(&output.stdout).ok()?;
+    let status = &output[0]["Status"];
     let leader = status["leader"].as_u64().filter(|leader| *leader != 0)?;
     Some((leader, status["raftTerm"].as_u64()?))
 }
@@ -139,8 +150,10 @@ fn etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum() {
         ];
         cluster.start(Command::new(&etcd).args(arguments.as_flattened()));
     }
-    let told = |port: u16| leader_of_etcd(&etcdctl, port);
-    let first = wait_for("leader", || told(clients[0]).filter(|it| told(clients[1]) == Some(*it)));
+    let status = |port: u16| leader_of_etcd(&etcdctl, port);
+    // All three must have joined, or the two that survive are no majority.
+    let agreed = |it: &(u64, u64)| clients[1..].iter().all(|port| status(*port) == Some(*it));
+    let first = wait_for("leader", || status(clients[0]).filter(agreed));
     // A member that leads names itself.
     let place = (0..3).find(|place| {
         let log = fs::read_to_string(cluster.log(*place)).unwrap();
@@ -150,7 +163,7 @@ fn etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum() {
     cluster.stop(place);
     let others: Vec<u16> = (0..3).filter(|it| *it != place).map(|it| clients[it]).collect();
     let second = wait_for("second leader", || {
-        told(others[0]).filter(|it| it.0 != first.0 && told(others[1]) == Some(*it))
+        status(others[0]).filter(|it| it.0 != first.0 && status(others[1]) == Some(*it))
     });
     let expected = [first, second].map(|(leader, term)| (format!("{leader:x}"), Some(term)));
     assert_eq!(cluster.leaders(), expected);
@@ -160,10 +173,10 @@ fn etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum() {
     let leader = (0..3).find(leads).expect("the leader says that it leads");
     (0..3).filter(|it| *it != leader).for_each(|it| cluster.stop(it));
     wait_for("step down", || log(&cluster, leader).contains("quorum is not active").then_some(()));
-    let said = String::from_utf8(cluster.show(&[]).stdout).unwrap();
-    let first = said.lines().next().unwrap();
+    let output = String::from_utf8(cluster.show(&[]).stdout).unwrap();
+    let first = output.lines().next().unwrap();
     let cause = format!("{:x} lost its quorum", second.0);
-    assert!(first.starts_with("No leader since") && first.contains(&cause), "{said}");
+    assert!(first.starts_with("No leader since") && first.contains(&cause), "{output}");
 }
 
 #[test]
