@@ -171,7 +171,7 @@ test('an embed speaks the language of its page, whatever the reader chose in the
 test('the player is found on a host that drops the trailing slash and the query', async (t) => {
   const folder = await build(t, block('src=servers=7 panels=logs'));
   const files = await readdir(join(folder, 'raft'));
-  const types = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
+  const types = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', txt: 'text/plain', json: 'application/json' };
   const host = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, 'http://a');
     if (/^\/raft\/(index\.html)?$/.test(pathname)) return response.writeHead(301, { location: '/raft' }).end();
