@@ -1,9 +1,9 @@
 //! The judgement of a run: what fails, and whether the rules that are off are the reason.
 
+use crate::faults::Mix;
 use crate::liveness::{Liveness, LivenessWatch};
-use crate::mix::Mix;
+use crate::table::witness::is_disk_blocked;
 use raft::RuleSet;
-use sim::internal::is_disk_blocked;
 use sim::{
     Act, Amount, Cue, LinkAct, Property, Run, Script, Server, SettingAct, Settings, Span, Standing,
     Time, Violation, World,

@@ -12,30 +12,25 @@
 
 extern crate alloc;
 
-mod attempt;
-mod deed;
-mod dice;
-mod effect;
 mod exhaustive;
-pub mod history;
-mod influence;
+mod faults;
 mod judge;
+mod linearizability;
 mod liveness;
-mod mix;
-mod probe;
-mod reached;
-mod recipe;
-mod schedule;
-mod search;
+mod random;
 mod shrink;
-mod theme;
-mod worlds;
+mod table;
 
-pub use effect::{Effect, effects};
+/// Checks that the history of client operations is linearizable.
+pub mod history {
+    pub use crate::linearizability::*;
+}
+
+pub use faults::{Fault, Mix, Share};
 pub use judge::{Failure, Found, MOST_RECORDS, Wanted, never_agrees};
-pub use mix::{Fault, Mix, Share};
-pub use reached::Reached;
-pub use search::{Phase, Progress, Search};
+pub use random::coverage::Reached;
+pub use random::search::{Phase, Progress, Search};
+pub use shrink::effect::{Effect, effects};
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
@@ -51,6 +46,8 @@ pub mod internal {
     pub use crate::exhaustive::start::{Obstacle, Start, obstacle};
     pub use crate::judge::is_limit;
     pub use crate::liveness::{Liveness, LivenessWatch, Stall};
-    pub use crate::search::{half_shortened, is_at_limit, run_length};
+    pub use crate::random::search::{half_shortened, is_at_limit, run_length};
     pub use crate::shrink::shrink;
+    pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported};
+    pub use crate::table::witness::{Driver, Origin, Witness};
 }

@@ -9,8 +9,8 @@ use explore::internal::{
     Answer, Bound, Bounds, Example, Exhaustive, Goal, Halt, Model, Obstacle, Pass, Plan,
     Reductions, Report, Start, Status, small_cluster,
 };
+use explore::internal::{Driver, Origin};
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
-use sim::internal::{Driver, Origin};
 use sim::{
     Act, ClientAct, DiskAct, DiskState, MessageAct, MessageId, Property, Run, Script, ServerAct,
     Settings, SpanRange, Target, Time, Timeline, World,

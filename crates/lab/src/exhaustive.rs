@@ -54,7 +54,7 @@ impl Summary {
             states: within.map(|it| it.1),
             unfinished: within.is_none_or(|it| it.0 != result.bounds).then(|| named(result.bounds)),
             assumptions: scenario::say!(Language::ENGLISH, "search-assumes"),
-            unfinished_writes: view::internal::exhaustive::is_writing(world),
+            unfinished_writes: playback::internal::search::is_writing(world),
             seconds: took.as_secs_f64(),
         }
     }

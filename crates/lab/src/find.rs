@@ -45,7 +45,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         script.settings.start = sim::InitialLogs::default();
     }
     let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
-    if let Some((logs, flaw)) = sim::internal::impossible_start(&wanted.settings) {
+    if let Some((logs, flaw)) = sim::internal::table::impossible_start(&wanted.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
         return Err(format!(
             "expected initial logs that can occur, since any violation may follow from these. {flaw}"

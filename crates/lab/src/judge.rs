@@ -125,10 +125,10 @@ pub(crate) fn examine(
         None => own::play(server.as_ref(), &scenario, |it| idle(it, language))?,
         Some(_) => Vec::new(),
     };
-    if let Some((logs, flaw)) = sim::internal::impossible_start(&scenario.script.settings) {
+    if let Some((logs, flaw)) = sim::internal::table::impossible_start(&scenario.script.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, language);
         let start = playback::internal::table::unsupported(
-            sim::internal::Unsupported::ImpossibleStart,
+            explore::internal::Unsupported::ImpossibleStart,
             language,
         );
         remarks.push(format!("{start} {flaw}"));

@@ -8,11 +8,11 @@
 //! Invariant: nothing here knows a page, a browser or a clock.
 
 pub mod clock;
+pub mod messages;
 mod playback;
 mod remark;
 mod shown;
 mod state;
-pub mod told;
 mod update;
 
 pub use playback::Playback;
@@ -30,22 +30,31 @@ pub use update::lesson::Next;
 pub use update::opening::{GREETING_SEED, Opened, Opening};
 pub use update::visit::Visit;
 
+// The name in earlier releases.
+pub use messages as told;
+
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::messages::diagnosis::{Diagnosis, Period, findings, lesson, sentence};
+    pub use crate::messages::file::summary;
+    pub use crate::messages::quote::{Quoted, named, noun, place, when};
     pub use crate::state::log::Position;
     pub use crate::state::reading::{Chunk, Reading, is_tar};
-    pub use crate::told::diagnosis::{Diagnosis, Period, findings, lesson, sentence};
-    pub use crate::told::file::summary;
-    pub use crate::told::quote::{Quoted, named, noun, place, when};
+    /// The answers of an exhaustive search.
+    pub mod search {
+        pub use crate::messages::search::{
+            bounds, grouped, hints, is_writing, obstacle, question, rest, scope,
+        };
+    }
     /// The answers about a table of logs.
     pub mod table {
-        pub use crate::told::table::{
+        pub use crate::messages::table::{
             FailedElection, election, failed_election, fate, flaw, narrated, occurrence, reign,
             scenario, unsupported, votes,
         };
     }
-    pub use crate::told::verdict::{
+    pub use crate::messages::verdict::{
         Claim, PROPERTIES, checked, file_notes, guesses, refusal, skipped_files, skipped_id,
         violation, warnings,
     };

@@ -1,8 +1,8 @@
 //! The settings of one server.
 
 use crate::rule::RuleSet;
-use crate::servers::NodeSet;
 use crate::types::LocalSpan;
+use crate::types::node_set::NodeSet;
 
 /// The settings of one server. Every optional mechanism has a switch here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 //! These let an exhaustive search treat states as equal that no later step can tell apart.
 
 use crate::node::Node;
-use crate::role::Role;
-use crate::servers::NodeSet;
+use crate::node::role::Role;
 use crate::storage::Persistent;
+use crate::types::node_set::NodeSet;
 use crate::types::{Index, LocalTime, Term};
 
 /// The persistent state as the server has it in memory.

@@ -1,11 +1,11 @@
 //! Log compaction (§7, thesis §5): a snapshot replaces applied entries, and is sent in chunks to
 //! followers that need compacted entries.
 
-use crate::configurations::Configurations;
-use crate::door::{Effect, Out, Timer};
-use crate::message::{Body, Chunk, SnapshotInfo};
+use crate::io::message::{Body, Chunk, SnapshotInfo};
+use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
-use crate::role::{Follower, Incoming, Role, Sending};
+use crate::node::configurations::Configurations;
+use crate::node::role::{Follower, Incoming, Role, Sending};
 use crate::rule::{Fired, Rule};
 use crate::storage::{Snapshot, Write, WriteId};
 use crate::types::{Index, LogPosition, NodeId, Term};

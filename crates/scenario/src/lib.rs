@@ -20,6 +20,7 @@ mod library;
 pub mod link;
 mod model;
 mod open;
+mod paste;
 mod play;
 mod syntax;
 
@@ -76,4 +77,5 @@ pub mod internal {
     #[cfg(feature = "fetched-texts")]
     pub use crate::library::fetched::{has_lessons, install_lessons};
     pub use crate::model::require::{HANDLERS, Requirement};
+    pub use crate::paste::{NoTable, Pasted, Rows, read as read_table};
 }

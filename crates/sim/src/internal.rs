@@ -7,10 +7,13 @@ pub use crate::cluster::console::Stamped;
 pub use crate::cluster::manual::STEP;
 pub use crate::records::mark::is_routine;
 pub use crate::server::state::Summary;
-pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, impossible_start};
-pub use crate::table::logs::{Flaw, Logs, Vote};
-pub use crate::table::past::Reign;
-pub use crate::table::witness::{Driver, Origin, Witness, is_disk_blocked};
+
+/// A table of logs, and the check that it can occur.
+pub mod table {
+    pub use crate::table::logs::{Flaw, Key, Logs, Vote, common, key, row};
+    pub use crate::table::past::Reign;
+    pub use crate::table::start::{history, impossible_start, limits};
+}
 
 use crate::NotActed;
 use crate::act::{Act, SettingAct};
@@ -114,6 +117,17 @@ pub fn set_manual(is_on: bool) -> Option<Act> {
 #[must_use]
 pub fn monitor(world: &World) -> Monitor {
     world.cluster.checks.monitor()
+}
+
+/// The term of the entry that is committed at this index, if one is.
+#[must_use]
+pub fn committed_term(world: &World, index: raft::Index) -> Option<raft::Term> {
+    world.cluster.checks.committed_term(index)
+}
+
+/// Advances the clock to a time before the next event.
+pub fn wait_until(world: &mut World, time: Time) {
+    world.wait_until(time);
 }
 
 /// The writes that a server's disk has not completed, oldest first.

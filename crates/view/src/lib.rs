@@ -50,16 +50,6 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::tools::exhaustive::state::SearchMsg;
-    pub use crate::tools::exhaustive::view::{Offer, SearchView, figure_8_title};
-    pub use crate::tools::exhaustive::worker::{SearchProgress, SearchTask};
-    pub use crate::tools::table::view::{Answers, EditorRow, EditorView};
-    /// The answers of an exhaustive search, in words.
-    pub mod exhaustive {
-        pub use crate::tools::exhaustive::sentences::{
-            bounds, grouped, hints, is_writing, obstacle, rest, scope,
-        };
-    }
     pub use crate::frame::manual_keys::manual_key;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
@@ -72,10 +62,14 @@ pub mod internal {
     pub use crate::state::embed::autoplays;
     pub use crate::state::store::Effect;
     pub use crate::text::file_name;
+    pub use crate::tools::exhaustive::state::SearchMsg;
+    pub use crate::tools::exhaustive::view::{Offer, SearchView, figure_8_title};
+    pub use crate::tools::exhaustive::worker::{SearchProgress, SearchTask};
     pub use crate::tools::handler::{ToolGroup, Toolbox};
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::LogReport;
     pub use crate::tools::share::view::Sharing;
     pub use crate::tools::table::state::{Claim, Edit, PRESETS};
+    pub use crate::tools::table::view::{Answers, EditorRow, EditorView};
     pub use trace::internal::{Limit, Note, Skipped, is_log};
 }

@@ -5,10 +5,10 @@ use crate::report::{Outcome, Report};
 use crate::state::{Phase, Workshop};
 use crate::texts::row;
 use core::fmt::Display;
+use playback::internal::search::grouped;
 use raft::Rule;
 use scenario::{Language, Line, fill, key, say};
 use sim::Property;
-use view::internal::exhaustive::grouped;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {

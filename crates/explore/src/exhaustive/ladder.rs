@@ -3,8 +3,10 @@
 //! Each rung includes the one before, so the last one that finished is the largest. A heartbeat or a command
 //! multiplies the states by far more than a term does, so a disabled rule moves the events that it needs forward.
 
-use super::bounds::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
-use super::bounds::{Bound, Bounds};
+use crate::exhaustive::bounds::Bound::{
+    Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts,
+};
+use crate::exhaustive::bounds::{Bound, Bounds};
 use raft::{Rule, RuleSet};
 use sim::Settings;
 

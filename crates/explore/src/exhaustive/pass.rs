@@ -1,9 +1,9 @@
 //! One breadth-first search within fixed bounds.
 
-use super::bounds::Bounds;
-use super::model::{Head, Model, State, Step};
-use super::pool::Map;
-use super::store::Store;
+use crate::exhaustive::bounds::Bounds;
+use crate::exhaustive::model::pool::Map;
+use crate::exhaustive::model::store::Store;
+use crate::exhaustive::model::{Head, Model, State, Step};
 use alloc::vec::Vec;
 
 /// The result of a slice of work.

@@ -1,6 +1,6 @@
 //! The ways in which a search avoids states that can show nothing new.
 
-use super::bounds::{Bound, Bounds};
+use crate::exhaustive::bounds::{Bound, Bounds};
 use raft::Rule;
 use sim::Settings;
 

@@ -1,11 +1,12 @@
 //! The replay of a path in the ordinary simulator, without which no path is shown.
 
-use super::goal::Goal;
-use super::model::{Model, Step};
-use super::replica::{Event, command};
-use super::start::Start;
+use crate::exhaustive::goal::Goal;
+use crate::exhaustive::model::replica::{Event, command};
+use crate::exhaustive::model::{Model, Step};
+use crate::exhaustive::start::Start;
+use crate::table::witness::{Driver, Witness, is_disk_blocked};
 use raft::{Message, NodeId, NodeSet};
-use sim::internal::{Driver, Monitor, Witness, is_disk_blocked};
+use sim::internal::Monitor;
 use sim::{
     Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, Run, ServerAct,
     Standing, Target, Violation, World,

@@ -1,14 +1,14 @@
 //! The search that raises its bounds step by step, and its three answers.
 
-use super::bounds::{Bound, Bounds};
-use super::goal::Goal;
-use super::ladder::{raised, with_timeouts};
-use super::model::{Model, Step};
-use super::pass::{Pass, Status};
-use super::reductions::Reductions;
-use super::replay::{Example, replay};
-use super::replica::Event;
-use super::start::{Obstacle, Start, obstacle};
+use crate::exhaustive::bounds::{Bound, Bounds};
+use crate::exhaustive::goal::Goal;
+use crate::exhaustive::ladder::{raised, with_timeouts};
+use crate::exhaustive::model::replica::Event;
+use crate::exhaustive::model::{Model, Step};
+use crate::exhaustive::pass::{Pass, Status};
+use crate::exhaustive::reductions::Reductions;
+use crate::exhaustive::replay::{Example, replay};
+use crate::exhaustive::start::{Obstacle, Start, obstacle};
 use sim::Timeline;
 
 /// The bounds of a search.

@@ -1,11 +1,14 @@
 //! The moment from which a search starts.
 
-use super::goal::Goal;
-use super::ladder::is_modelled;
-use super::replica::Replica;
+use crate::exhaustive::goal::Goal;
+use crate::exhaustive::ladder::is_modelled;
+use crate::exhaustive::model::replica::Replica;
+use crate::table::answers::{Question, Unsupported};
+use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
-use sim::internal::{Monitor, Origin, Question, Unsupported, impossible_start, monitor};
+use sim::internal::table::impossible_start;
+use sim::internal::{Monitor, monitor};
 use sim::{Act, DiskState, Property, Settings, Timeline};
 
 /// The most servers of a search.

@@ -8,7 +8,7 @@ use raft::NodeId;
 use scenario::{Language, say};
 use serde::Serialize;
 use sim::Timeline;
-use view::internal::{Answers, SearchView, exhaustive};
+use view::internal::{Answers, SearchView};
 
 /// The answers about one entry and its server.
 #[derive(Debug, Serialize)]
@@ -63,7 +63,8 @@ impl Entry {
         let votes = answers.votes.iter().map(vote);
         let sentences =
             known.map(|it| it.0).chain(votes).chain(answers.unsupported.map(str::to_owned));
-        let sentences = sentences.chain(obstacle.map(|it| exhaustive::obstacle(it, language).0));
+        let sentences = sentences
+            .chain(obstacle.map(|it| playback::internal::search::obstacle(it, language).0));
         let searches = goals.into_iter().map(|it| Search::of(timeline, it, seconds, language));
         Ok(Self {
             server: id.to_string(),
@@ -87,7 +88,7 @@ impl Search {
     fn of(timeline: &Timeline, goal: Goal, seconds: u64, language: Language) -> Outcome<Self> {
         let mut search =
             Exhaustive::new(timeline, goal, Plan::Rising, usize::from(DEFAULT_MB) << 20)
-                .map_err(|it| exhaustive::obstacle(it, language).0)?;
+                .map_err(|it| playback::internal::search::obstacle(it, language).0)?;
         let took = advance(&mut search, seconds)?;
         let (view, run) = SearchView::stopped(timeline, goal, search.report().clone(), language);
         let verdict =

@@ -6,13 +6,13 @@ use crate::arguments::Analyze;
 use crate::input::{Source, played};
 use crate::{Outcome, say};
 use entry::{Entry, vote};
+use explore::internal::{Fate, Occurrence, Question, Unsupported};
 use playback::internal::table;
 use playback::{Destination, Playback};
 use raft::NodeSet;
 use scenario::{Language, Run};
 use serde::Serialize;
 use sim::Time;
-use sim::internal::{Fate, Occurrence, Question, Unsupported};
 use std::process::ExitCode;
 
 /// The answers. A missing one is not known.

@@ -9,11 +9,11 @@ use explore::internal::{
     Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
 };
 use explore::{Failure, Found, Wanted};
+use playback::internal::search as sentences;
 use scenario::Language;
 use sim::internal::set;
 use sim::{Act, Amount, Script, Settings, Timeline, World};
 use std::process::ExitCode;
-use view::internal::exhaustive;
 
 const ENGLISH: Language = Language::ENGLISH;
 
@@ -97,7 +97,7 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
 }
 
 fn refusal(obstacle: Obstacle) -> String {
-    let (sentence, has_random) = exhaustive::obstacle(obstacle, ENGLISH);
+    let (sentence, has_random) = sentences::obstacle(obstacle, ENGLISH);
     if has_random {
         format!("{sentence} Remove --exhaustive to use the random search.")
     } else {
@@ -108,14 +108,14 @@ fn refusal(obstacle: Obstacle) -> String {
 /// The answer with its bounds and assumptions.
 fn tally(result: &Report, world: &World) -> String {
     let mut lines = Vec::new();
-    let scope = exhaustive::scope(result, ENGLISH).unwrap_or_default();
+    let scope = sentences::scope(result, ENGLISH).unwrap_or_default();
     match result.answer {
         Answer::Found(_) => lines.push(scope),
         Answer::NoneWithin(..) => {
             lines
                 .push(format!("No violation in a cluster of {} {scope}", world.settings().servers));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
-            lines.extend(exhaustive::hints(world, ENGLISH));
+            lines.extend(sentences::hints(world, ENGLISH));
         }
         Answer::NotFinished => {}
     }
@@ -124,6 +124,6 @@ fn tally(result: &Report, world: &World) -> String {
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };
-    lines.extend(exhaustive::rest(result, false, ENGLISH).map(|it| it + fix));
+    lines.extend(sentences::rest(result, false, ENGLISH).map(|it| it + fix));
     lines.join("\n")
 }

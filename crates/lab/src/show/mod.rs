@@ -12,7 +12,7 @@ use crate::arguments::Show;
 use crate::{FAILED, Outcome, link, page, say};
 use playback::OpenLog;
 use playback::internal::{Reading, refusal};
-use playback::told::broken_pattern;
+use playback::messages::broken_pattern;
 use std::fs;
 use std::process::ExitCode;
 use trace::internal::{Assumption, Options, file_pattern};

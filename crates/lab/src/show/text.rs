@@ -5,7 +5,7 @@ use playback::OpenLog;
 use playback::internal::{
     Claim, Diagnosis, Period, Quoted, checked, file_notes, guesses, noun, place, warnings, when,
 };
-use playback::told::LogFile;
+use playback::messages::LogFile;
 use scenario::{Language, say};
 use sim::Sorted;
 use trace::internal::{Details, Status, Suspect};

@@ -1,6 +1,6 @@
 //! The values that rules compare, in a form that texts can use without knowing the rule.
 
-use crate::configuration::ChangeError;
+use crate::quorum::configuration::ChangeError;
 use crate::types::{Index, LogPosition, NodeId, Round, Term};
 
 /// A value that a rule compared.

@@ -2,9 +2,9 @@
 
 use super::operand::{Example, Operand};
 use super::property::Guarantee;
-use crate::configuration::ChangeError;
+use crate::io::hash::Words;
+use crate::quorum::configuration::ChangeError;
 use crate::types::{Index, LogPosition, NodeId, Round, Term};
-use crate::words::Words;
 
 /// An upper bound for the numbers of rules, which is the size of a set of rules.
 pub(super) const ROOM: u32 = 128;

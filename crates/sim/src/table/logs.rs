@@ -9,18 +9,23 @@ use raft::{NodeId, NodeSet};
 pub struct Logs(pub Vec<Vec<u64>>);
 
 /// The last term and the length: the greater log is more up to date (§5.4.1).
-pub(super) type Key = (u64, usize);
+pub type Key = (u64, usize);
 
-pub(super) fn key(log: &[u64]) -> Key {
+/// The key of a log.
+#[must_use]
+pub fn key(log: &[u64]) -> Key {
     (log.last().copied().unwrap_or(0), log.len())
 }
 
 /// The length of the common prefix.
-pub(super) fn common(one: &[u64], other: &[u64]) -> usize {
+#[must_use]
+pub fn common(one: &[u64], other: &[u64]) -> usize {
     one.iter().zip(other).take_while(|(a, b)| a == b).count()
 }
 
-pub(super) const fn row(id: NodeId) -> usize {
+/// The position of a server's log in a table.
+#[must_use]
+pub const fn row(id: NodeId) -> usize {
     id.number() as usize - 1
 }
 
@@ -128,12 +133,14 @@ impl Logs {
     }
 
     /// The lowest key that wins an election.
-    pub(super) fn bar(&self) -> Key {
+    #[must_use]
+    pub fn bar(&self) -> Key {
         self.electable().iter().map(|id| key(self.of(id))).min().unwrap_or_default()
     }
 
     /// The common prefix of the logs at or above a key.
-    pub(super) fn prefix_from(&self, bar: Key) -> &[u64] {
+    #[must_use]
+    pub fn prefix_from(&self, bar: Key) -> &[u64] {
         let high = self.0.iter().map(Vec::as_slice).filter(|log| bar <= key(log));
         high.reduce(|prefix, log| &prefix[..common(prefix, log)]).unwrap_or_default()
     }

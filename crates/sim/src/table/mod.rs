@@ -1,11 +1,7 @@
-//! Questions about a table of logs: can it occur, who can be elected, and which entries can be lost?
+//! A table of logs, and the check that a run's initial logs can occur in Raft.
 //!
-//! `logs`, `past` and `future` reason about terms alone. They assume fixed members, intact disks, and a future
-//! that starts with no leader and no message in flight. `witness` replays their claims on the real core, and
-//! `answers` applies them to a run only where the assumptions hold.
+//! `explore` asks the other questions about a table, and replays the answers on the real core.
 
-pub(crate) mod answers;
-mod future;
 pub(crate) mod logs;
 pub(crate) mod past;
-pub(crate) mod witness;
+pub(crate) mod start;

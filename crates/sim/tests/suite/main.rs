@@ -17,7 +17,6 @@ mod sessions;
 mod snapshots;
 mod spent;
 mod storms;
-mod tables;
 mod timeline;
 mod transfers;
 mod watches;

@@ -3,7 +3,7 @@
 use crate::state::choice::Opening;
 use crate::state::foreign::exercise_after;
 use crate::state::store::Store;
-use playback::told::count_broken;
+use playback::messages::count_broken;
 use playback::{Lesson, OpenLog};
 use scenario::{Language, Word, say};
 use sim::{Standing, World, internal};

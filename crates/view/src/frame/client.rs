@@ -4,7 +4,7 @@ use super::clock::span;
 use crate::state::console::{ConsoleError, is_get, usages};
 use crate::state::store::Store;
 use crate::text::words::{self, Language};
-use playback::told::entry::{changed, short};
+use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
 use scenario::say;
 use sim::{

@@ -6,7 +6,7 @@ use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
-use playback::told::is_usual;
+use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};

@@ -5,7 +5,7 @@ use crate::saved::is_safe;
 use crate::state::layout::Layout;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::told::{self, Concern, command, entry};
+use playback::messages::{self, Concern, command, entry};
 use playback::{Observed, OpenLog, Seen};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
@@ -89,7 +89,7 @@ const MAX_STORED: usize = 6;
 impl Logs {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
         let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
-        let about = told::index(&store.play);
+        let about = messages::index(&store.play);
         let (first, columns) = Self::columns(
             Layout { columns: Table::fit(store, last).columns, ..store.layout },
             last,
@@ -106,7 +106,7 @@ impl Logs {
             (None, None) => Vec::new(),
         };
         for row in &mut rows {
-            row.concern = about.zip(told::concern(&store.play, row.id));
+            row.concern = about.zip(messages::concern(&store.play, row.id));
         }
         name_configurations(&mut rows);
         Self { first, columns: columns as usize, last, rows }

@@ -61,7 +61,9 @@ pub use motion::{Motion, Moving};
 pub use notice::NoticeView;
 pub use overview::{Lane, Overview};
 pub use pair::Names;
-pub use playback::told::{BrokenView, Concern, LeftOutView, LineView, LogFile, StepKind, StepView};
+pub use playback::messages::{
+    BrokenView, Concern, LeftOutView, LineView, LogFile, StepKind, StepView,
+};
 pub use question::{AimView, AnswerView, GoalView, QuestionView};
 pub use roles::{EdgeView, Roles};
 pub use timeline::{Band, BesideView, FlightView, MarkerKind, MarkerView, Piece, TimelineView};

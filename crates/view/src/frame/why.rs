@@ -3,7 +3,7 @@
 use super::clock;
 use crate::state::store::Store;
 use crate::text::fields::message_fields;
-use playback::{OpenLog, told};
+use playback::{OpenLog, messages};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
 use sim::{Action, Record};
@@ -159,7 +159,7 @@ fn of_log(log: &OpenLog, language: Language) -> Vec<Why> {
         record: moment.record,
         time: clock::brief(moment.time),
         term: moment.state.term,
-        headline: told::says(log, moment, language),
+        headline: messages::says(log, moment, language),
         reasons: Vec::new(),
         detail: log.trace.line(moment.line).chars().take(MOST_LETTERS).collect(),
     };

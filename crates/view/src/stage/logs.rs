@@ -3,7 +3,7 @@
 use crate::saved::is_safe;
 use crate::state::plan::Plan;
 use playback::Playback;
-use playback::told::entry::{UNKNOWN, label, short};
+use playback::messages::entry::{UNKNOWN, label, short};
 use raft::{Entry, Index, Node, Payload, Term};
 use sim::{Asked, Command, World};
 

@@ -386,5 +386,5 @@ impl Store {
 
 pub(crate) fn is_start_impossible(play: &Playback) -> bool {
     let settings = play.timeline().world().settings();
-    !settings.start.is_empty() && sim::internal::impossible_start(settings).is_some()
+    !settings.start.is_empty() && sim::internal::table::impossible_start(settings).is_some()
 }

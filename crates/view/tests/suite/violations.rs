@@ -4,7 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use explore::{Mix, Search, Wanted};
-use playback::told::BrokenView;
+use playback::messages::BrokenView;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};

@@ -1,6 +1,5 @@
 //! The What if panel: the answers about a moment, and the exhaustive search.
 
-pub(crate) mod sentences;
 pub(crate) mod state;
 pub(crate) mod story;
 mod update;

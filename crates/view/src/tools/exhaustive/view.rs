@@ -1,9 +1,9 @@
 //! The answer of an exhaustive search, as the What if panel shows it.
 
 use crate::state::store::Store;
-use crate::tools::exhaustive::sentences;
 use crate::tools::exhaustive::story::Story;
 use explore::internal::{Answer, Bounds, Goal, Report, obstacle};
+use playback::internal::search;
 use scenario::{Language, Scenario, say};
 use sim::Timeline;
 
@@ -80,14 +80,6 @@ pub fn figure_8_title(is_later: bool, language: Language) -> &'static str {
     }
 }
 
-pub(in crate::tools) fn question(goal: Goal, language: Language) -> String {
-    match goal {
-        Goal::Violation(_) => say!(language, "search-violation").to_owned(),
-        Goal::Loss(it) => say!(language, "search-loss", index = it.index, term = it.term),
-        Goal::Election(id) => say!(language, "search-election", server = id),
-    }
-}
-
 impl SearchView {
     /// True if it asks whether an entry can be lost.
     #[must_use]
@@ -98,7 +90,7 @@ impl SearchView {
     fn unanswered(goal: Goal, language: Language) -> Self {
         Self {
             goal,
-            question: question(goal, language),
+            question: search::question(goal, language),
             verdict: None,
             steps: Vec::new(),
             sentences: Vec::new(),
@@ -120,7 +112,7 @@ impl SearchView {
         }
         let mut view = Self::unanswered(goal, language);
         if let Some(it) = obstacle(timeline, goal) {
-            let (sentence, has_random) = sentences::obstacle(it, language);
+            let (sentence, has_random) = search::obstacle(it, language);
             view.sentences.push(sentence);
             let can_start = has_random && store.code().is_none() && store.can_find_from_now();
             view.offer = can_start.then_some(Offer::Random);
@@ -156,9 +148,9 @@ impl SearchView {
         } else {
             report.halt.is_none().then_some(Offer::Further)
         };
-        view.rest = sentences::rest(report, is_running, language)
+        view.rest = search::rest(report, is_running, language)
             .filter(|_| report.bounds != Bounds::default());
-        let scope = sentences::scope(report, language);
+        let scope = search::scope(report, language);
         match &report.answer {
             Answer::Found(story) => {
                 let [.., last] = texts(goal, story, language);
@@ -174,7 +166,7 @@ impl SearchView {
             }
             Answer::NoneWithin(..) => {
                 view.verdict = Some((say!(language, "table-no"), scope.unwrap_or_default()));
-                view.sentences = sentences::hints(timeline.world(), language);
+                view.sentences = search::hints(timeline.world(), language);
                 view.assumes = true;
             }
             Answer::NotFinished if is_running => {}

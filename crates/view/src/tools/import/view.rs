@@ -2,7 +2,7 @@
 
 use crate::state::store::Store;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
-use playback::told::LogFile;
+use playback::messages::LogFile;
 use scenario::say;
 
 /// The drawer of a log.

@@ -6,7 +6,7 @@ use crate::frame::marks::{self, Mark};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
-use playback::told::entry;
+use playback::messages::entry;
 use raft::{NodeId, Role, Rule, Term};
 use scenario::{Language, Metric, cost_of_one, described, say};
 use sim::{Edge, MessageKind, Server, Standing, Time, World};

@@ -1,6 +1,5 @@
 //! The log editor.
 
-pub(crate) mod paste;
 pub(crate) mod state;
 mod update;
 pub(crate) mod view;

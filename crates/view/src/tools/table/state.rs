@@ -1,7 +1,7 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
-use crate::tools::table::paste::{Pasted, Rows};
 use raft::{NodeId, NodeSet};
+use scenario::internal::{Pasted, Rows};
 use sim::InitialLogs;
 
 /// A message to the log editor, or a question about an entry.

@@ -3,13 +3,13 @@
 use crate::state::choice::Tab;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use crate::tools::table::paste::{self, Pasted};
 use crate::tools::table::state::{Claim, Edit, Editor, PRESETS};
+use explore::internal::{Fate, Occurrence, Question};
 use playback::Opening;
 use playback::internal::table;
 use raft::NodeId;
+use scenario::internal::{Pasted, read_table};
 use scenario::{Scenario, say};
-use sim::internal::{Fate, Occurrence, Question};
 use sim::{InitialLogs, Timeline};
 
 impl Store {
@@ -51,7 +51,7 @@ impl Store {
             }
             (Edit::Undo, Some(editor)) => editor.undo(),
             (Edit::Type(text), Some(editor)) => (editor.text, editor.pasted) = (text, None),
-            (Edit::Paste(text), Some(editor)) => match paste::read(&text) {
+            (Edit::Paste(text), Some(editor)) => match read_table(&text) {
                 Pasted::Certain(rows) => editor.load(&rows),
                 other @ (Pasted::Uncertain(..) | Pasted::Refused(_)) => {
                     (editor.text, editor.pasted) = (Some(text), Some(other))

@@ -1,14 +1,15 @@
 //! The log editor, and the answers about a server and an entry.
 
 use crate::state::store::Store;
-use crate::tools::exhaustive::view::{SearchView, question as question_about};
-use crate::tools::table::paste::{NoTable, Pasted, Rows};
+use crate::tools::exhaustive::view::SearchView;
 use crate::tools::table::state::Editor;
+use explore::internal::{Fate, Occurrence, Question};
 use explore::internal::{Goal, obstacle};
+use playback::internal::search;
 use playback::internal::table::{self, FailedElection};
 use raft::{Index, LogPosition, NodeId, NodeSet, Term};
+use scenario::internal::{NoTable, Pasted, Rows};
 use scenario::{Language, key, say};
-use sim::internal::{Fate, Occurrence, Question};
 use sim::{InitialLogs, Timeline};
 
 /// The answers about a server and one of its entries.
@@ -113,7 +114,8 @@ impl Answers {
             term.map(|it| Goal::Loss(LogPosition { index: Index(index as u64), term: Term(*it) }));
         let is_lost = answers.fate.as_ref().is_some_and(|it| it.1);
         let word = language.say(if is_lost { key!("table-yes") } else { key!("table-no") });
-        answers.heading = loss.filter(|_| is_known).map(|it| (question_about(it, language), word));
+        answers.heading =
+            loss.filter(|_| is_known).map(|it| (search::question(it, language), word));
         // Votes in flight and changing logs can elect a server that the present logs would not.
         let may_change = !question.is_at_rest() && !question.logs.electable().contains(id);
         let is_open =

@@ -1,0 +1,329 @@
+//! The states of a cluster, and the steps between them.
+
+pub(crate) mod pool;
+pub(crate) mod replica;
+pub(crate) mod store;
+pub(crate) mod tables;
+
+use crate::exhaustive::bounds::{Bound, Bounds};
+use crate::exhaustive::goal::Goal;
+use crate::exhaustive::ladder::repeats_timeouts;
+use crate::exhaustive::model::replica::Event;
+use crate::exhaustive::model::tables::{Aging, Outcome, Properties, ServerInfo, Tables, bit};
+use crate::exhaustive::reductions::{Reductions, waits_for_disk};
+use crate::exhaustive::start::{MOST_SERVERS, Start};
+use alloc::vec::Vec;
+use raft::{Log, LogPosition, Node, Term};
+use sim::Property;
+
+/// A cluster, by the numbers that its model gives to servers, messages and check histories.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    pub(crate) head: Head,
+    /// The events that are left; terms are not counted here.
+    pub(crate) left: Bounds,
+    /// The messages in flight, ascending.
+    pub(crate) messages: Vec<u32>,
+}
+
+/// The part of a state that a covering state must share.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Head {
+    pub(crate) servers: [u32; MOST_SERVERS],
+    pub(crate) monitor: u32,
+    /// The lowest term in which steps are still taken.
+    pub(crate) phase: u32,
+}
+
+/// An event at one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// The server, counted from 0.
+    pub(crate) server: usize,
+    pub(crate) event: Event,
+    /// True if a copy of the message stays in flight.
+    pub(crate) duplicates: bool,
+}
+
+/// The transition system of one search.
+#[derive(Clone, Debug)]
+pub struct Model {
+    pub(crate) tables: Tables,
+    pub(crate) reductions: Reductions,
+    pub(crate) size: usize,
+    first: State,
+    goal: Goal,
+    bounds: Bounds,
+    /// The logs at the moment of the question, which the recovery may have changed.
+    present_logs: Vec<Log>,
+    /// The highest term at the start.
+    known_term: Term,
+    /// True if a disk is stalled at the start.
+    starts_stalled: bool,
+}
+
+impl Model {
+    /// The model of a start. The reductions must be among those of [`Reductions::sound`].
+    #[must_use]
+    pub fn new(start: &Start, goal: Goal, bounds: Bounds, mut reductions: Reductions) -> Self {
+        let starts_stalled = !start.stalled.is_empty();
+        reductions.orders &= !starts_stalled || waits_for_disk(&start.settings);
+        reductions.is_symmetric &= reductions.orders && !matches!(goal, Goal::Election(_));
+        let mut tables = Tables::new(start.settings, start.clocks.clone(), reductions.forgets);
+        let mut first = State { left: bounds, ..State::default() };
+        for (number, replica) in first.head.servers.iter_mut().zip(&start.replicas) {
+            *number = tables.add_replica(replica.clone());
+        }
+        first.head.monitor = tables.add_monitor(start.monitor.clone());
+        for message in &start.messages {
+            insert(&mut first.messages, tables.add_message(message.clone()));
+        }
+        let (size, known_term) = (start.replicas.len(), start.term);
+        let present_logs =
+            start.origin.world.servers().iter().map(|it| it.node().log().clone()).collect();
+        let mut model = Self {
+            tables,
+            reductions,
+            size,
+            first: State::default(),
+            goal,
+            bounds,
+            present_logs,
+            known_term,
+            starts_stalled,
+        };
+        first.messages.retain(|it| !model.is_dead(&first.head, *it));
+        model.first = first;
+        model
+    }
+
+    /// The state at the start.
+    #[must_use]
+    pub const fn first(&self) -> &State {
+        &self.first
+    }
+
+    /// The servers of a state.
+    pub fn nodes(&self, state: &State) -> impl Iterator<Item = &Node> {
+        state.head.servers[..self.size].iter().map(|it| &self.tables.replicas[*it].node)
+    }
+
+    fn info(&self, head: &Head, server: usize) -> &ServerInfo {
+        &self.tables.server_info[head.servers[server] as usize]
+    }
+
+    /// Lists the steps that may be possible in a state.
+    pub fn steps(&self, State { head, left, messages }: &State, steps: &mut Vec<Step>) {
+        steps.clear();
+        let twins = self.twins(head);
+        let mut add = |server: usize, event, duplicates| {
+            if twins >> server & 1 == 0 {
+                steps.push(Step { server, event, duplicates });
+            }
+        };
+        for copies in messages.chunk_by(|one, other| one == other) {
+            let server = self.tables.message_info[copies[0] as usize].to;
+            add(server, Event::Receive(copies[0]), false);
+            if 0 < left[Bound::Duplicates] {
+                add(server, Event::Receive(copies[0]), true);
+            }
+        }
+        let command = self.bounds[Bound::Commands] - left[Bound::Commands];
+        for server in 0..self.size {
+            let it = self.info(head, server);
+            let may = |bound| 0 < left[bound] && u64::from(head.phase) <= it.term.0;
+            let events = [
+                (it.has_election_timer, Event::ElectionTimeout),
+                (it.has_heartbeat_timer && may(Bound::Heartbeats), Event::HeartbeatTimeout),
+                (it.is_leader && may(Bound::Commands), Event::Command(command.wrapping_add(1))),
+                (may(Bound::Crashes) || it.has_free_crash, Event::Crash),
+                (!it.is_stalled && may(Bound::Stalls), Event::Stall),
+                (it.is_stalled, Event::Sync),
+            ];
+            events.into_iter().filter(|it| it.0).for_each(|(_, event)| add(server, event, false));
+        }
+    }
+
+    /// The dormant servers that equal a lower one, one bit each. Neither has sent anything in this term, so the
+    /// others treat both alike; in a term that began before the start, they may not.
+    fn twins(&self, head: &Head) -> u16 {
+        if !self.reductions.is_symmetric || u64::from(head.phase) <= self.known_term.0 {
+            return 0;
+        }
+        let is_twin = |server: &usize| {
+            let it = self.info(head, *server);
+            it.term.0 < head.phase.into()
+                && (0..*server).any(|lower| self.info(head, lower).symmetry_key == it.symmetry_key)
+        };
+        (1..self.size).filter(is_twin).fold(0, |all, server| all | 1 << server)
+    }
+
+    /// The first state of a new term without the servers' names; none for any other state.
+    pub(crate) fn anonymous(&self, old: &State, new: &State) -> Option<(Head, Bounds)> {
+        let is_new_term =
+            old.head.phase < new.head.phase && self.known_term.0 < new.head.phase.into();
+        let mut head = Some(new.head).filter(|_| self.reductions.is_symmetric && is_new_term)?;
+        head.servers = self.symmetry_keys(&head);
+        Some((head, new.left))
+    }
+
+    /// The servers' symmetry keys, ascending.
+    fn symmetry_keys(&self, head: &Head) -> [u32; MOST_SERVERS] {
+        let mut all = [0; MOST_SERVERS];
+        (0..self.size).for_each(|server| all[server] = self.info(head, server).symmetry_key);
+        sim::ascend(&mut all[..self.size], |it| *it);
+        all
+    }
+
+    /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
+    /// the bounds or a reduction leaves it out.
+    pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
+        let (from, before) = (old.head.servers[step.server], *self.info(&old.head, step.server));
+        let outcome = self.tables.outcome(from, step.event);
+        let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
+        let is_postponed = self.postpones_order(&old.head);
+        let new_terms = if is_postponed { 0 } else { self.bounds[Bound::Terms] };
+        let last_term = self.known_term.0 + u64::from(new_terms);
+        let is_idle = outcome.to == from && outcome.sent.0 == outcome.sent.1;
+        if last_term < term.0 || term.0 < old.head.phase.into() || is_idle && self.reductions.covers
+        {
+            return None;
+        }
+        (new.head, new.left) = (old.head, old.left);
+        let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
+        let is_free = step.event == Event::Crash && before.has_free_crash;
+        if let Some(bound) = cost(step, may_repeat).filter(|_| !is_free) {
+            new.left[bound] = old.left[bound].checked_sub(1)?;
+        }
+        new.messages.clone_from(&old.messages);
+        if let (Event::Receive(message), false) = (step.event, step.duplicates) {
+            new.messages.remove(old.messages.binary_search(&message).ok()?);
+        }
+        let begins_phase =
+            self.reductions.orders && !is_postponed && u64::from(old.head.phase) < term.0;
+        if begins_phase {
+            self.begin_phase(&mut new.head, term);
+        }
+        new.head.servers[step.server] = outcome.to;
+        if begins_phase || durable_term != before.durable_term || before.is_candidate {
+            new.messages.retain(|it| !self.is_dead(&new.head, *it));
+        }
+        for message in &self.tables.sent[outcome.sent.0 as usize..outcome.sent.1 as usize] {
+            if !self.is_dead(&new.head, *message) {
+                insert(&mut new.messages, *message);
+            }
+        }
+        Some(self.reaches_goal(&mut new.head, (from, step), outcome))
+    }
+
+    /// True if steps are not ordered by term yet, and no new term begins, because a disk is still stalled.
+    #[inline]
+    fn postpones_order(&self, head: &Head) -> bool {
+        self.starts_stalled
+            && self.reductions.orders
+            && (0..self.size).any(|server| self.info(head, server).is_stalled)
+    }
+
+    /// True if a message can no longer change anything.
+    #[inline]
+    fn is_dead(&self, head: &Head, message: u32) -> bool {
+        let label = &self.tables.message_info[message as usize];
+        let receiver = self.info(head, label.to);
+        let term = receiver.durable_term;
+        let is_late = |is_granted| label.term == term && !(is_granted && receiver.is_candidate);
+        self.reductions.prunes
+            && !label.outlives_term
+            && (label.term.0 < term.0.max(head.phase.into()) || label.vote.is_some_and(is_late))
+    }
+
+    /// Makes the servers of earlier terms dormant, and forgets the history that only they could contradict.
+    fn begin_phase(&mut self, head: &mut Head, term: Term) {
+        head.phase = term.0 as u32;
+        for server in 0..self.size {
+            if self.info(head, server).term < term {
+                head.servers[server] = self.tables.dormant(head.servers[server], term);
+            }
+        }
+        if !matches!(self.goal, Goal::Violation(_)) {
+            return;
+        }
+        head.monitor = self.tables.aged(head.monitor, Aging::ForgetBefore(term));
+        // From now on an old entry can only be copied from a log.
+        if self.known_term < term {
+            head.monitor = self.tables.aged(head.monitor, Aging::ForgetWrites);
+            for symmetry_key in &self.symmetry_keys(head)[..self.size] {
+                head.monitor = self.tables.aged(head.monitor, Aging::Know(*symmetry_key));
+            }
+        }
+    }
+
+    fn reaches_goal(
+        &mut self,
+        head: &mut Head,
+        (from, step): (u32, Step),
+        outcome: Outcome,
+    ) -> bool {
+        let replicas = &self.tables.replicas;
+        match self.goal {
+            Goal::Violation(property) => {
+                (outcome.is_checked || outcome.writes)
+                    && self.violated(head, (from, step.event), outcome) & property.map_or(!0, bit)
+                        != 0
+            }
+            Goal::Loss(LogPosition { index, term }) => {
+                let has = |log: &Log| log.holds(index, term);
+                let mut all = head.servers[..self.size].iter().map(|it| &replicas[*it]);
+                outcome.writes && !all.any(|it| has(it.node.log()) || has(&it.disk().log))
+            }
+            Goal::Election(id) => {
+                let old = &replicas[from].node;
+                let was_leader = self.tables.server_info[from as usize].is_leader;
+                let wins = !was_leader && self.info(head, step.server).is_leader;
+                wins && old.id() == id && *old.log() == self.present_logs[step.server]
+            }
+        }
+    }
+
+    fn violated(
+        &mut self,
+        head: &mut Head,
+        (from, event): (u32, Event),
+        outcome: Outcome,
+    ) -> Properties {
+        let (known, mut broken) = (self.tables.monitors[head.monitor].committed_through(), 0);
+        if outcome.is_checked {
+            (head.monitor, broken) = self.tables.verdict(head.monitor, from, event);
+        }
+        let Tables { replicas, monitors, server_info, .. } = &self.tables;
+        let (monitor, servers) = (&monitors[head.monitor], &head.servers[..self.size]);
+        let commits = known < monitor.committed_through();
+        let mut leaders = servers.iter().filter(|it| server_info[**it as usize].is_leader);
+        if commits && !leaders.all(|it| monitor.is_complete(&replicas[*it].node)) {
+            broken |= bit(Property::LeaderCompleteness);
+        }
+        let disks = servers.iter().map(|it| (replicas[*it].node.id(), &replicas[*it].disk().log));
+        if (commits || outcome.writes)
+            && !monitor.is_kept(replicas[from].node.configuration().0, disks)
+        {
+            broken |= bit(Property::CommittedIsKept);
+        }
+        broken
+    }
+}
+
+/// The bound that a step counts against.
+const fn cost(step: Step, may_repeat: bool) -> Option<Bound> {
+    match step.event {
+        Event::ElectionTimeout if may_repeat => Some(Bound::Timeouts),
+        Event::HeartbeatTimeout => Some(Bound::Heartbeats),
+        Event::Crash => Some(Bound::Crashes),
+        Event::Stall => Some(Bound::Stalls),
+        Event::Command(_) => Some(Bound::Commands),
+        Event::Receive(_) if step.duplicates => Some(Bound::Duplicates),
+        Event::ElectionTimeout | Event::Sync | Event::Receive(_) => None,
+    }
+}
+
+fn insert(messages: &mut Vec<u32>, message: u32) {
+    messages.insert(messages.partition_point(|it| *it < message), message);
+}

@@ -1,0 +1,196 @@
+//! One server with its disk and timers, and its reaction to an input.
+
+use alloc::format;
+use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
+use raft::internal::{dormant, persistent};
+use raft::{
+    Effect, Index, Input, LocalTime, Log, Message, Node, Output, Persistent, Request, RequestId,
+    Role, Term, Timer, Words, Write, WriteId,
+};
+use sim::internal::{Monitor, SentVote, Summary, configure, last_vote, pending_writes};
+use sim::{Command, DiskState, Server, Settings, Violation, World};
+
+/// Something that happens to one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Event {
+    ElectionTimeout,
+    HeartbeatTimeout,
+    /// A crash and the restart after it.
+    Crash,
+    /// The disk stalls.
+    Stall,
+    /// The disk works again, and completes its writes.
+    Sync,
+    /// A client's command. Each has another number, so that Log Matching can tell them apart.
+    Command(u8),
+    /// The message with this number arrives.
+    Receive(u32),
+}
+
+/// The command with this number.
+pub(crate) fn command(number: u8) -> Command {
+    Command::Put { key: "x".into(), value: format!("{number}") }
+}
+
+/// A server that is up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Replica {
+    pub(crate) node: Node,
+    /// The disk, if it differs from the node's memory.
+    disk: Option<Persistent>,
+    /// The writes that a stalled disk has not completed.
+    pub(crate) writes: Vec<(WriteId, Write)>,
+    pub(crate) is_stalled: bool,
+    /// True if its next crash counts against no bound, because it loses writes that were unfinished at the start.
+    pub(crate) has_free_crash: bool,
+    pub(crate) has_election_timer: bool,
+    pub(crate) has_heartbeat_timer: bool,
+    vote: Option<SentVote>,
+}
+
+/// The surroundings of a step.
+pub(crate) struct Context<'a> {
+    pub(crate) settings: &'a Settings,
+    pub(crate) now: LocalTime,
+    pub(crate) monitor: &'a mut Monitor,
+    pub(crate) sent: Vec<Message>,
+    pub(crate) broken: Vec<Violation>,
+}
+
+impl Replica {
+    /// A server of a world in which only stalled disks have unfinished writes; none if it is down.
+    pub(crate) fn of(world: &World, server: &Server) -> Option<Self> {
+        let (running, mut node) = (server.running()?, server.node().clone());
+        configure(&mut node, world.settings());
+        let disk = server.disk().durable();
+        Some(Self {
+            disk: (disk != persistent(&node)).then(|| disk.clone()),
+            writes: pending_writes(server).cloned().collect(),
+            is_stalled: server.disk().state() == DiskState::Stalled,
+            has_free_crash: false,
+            has_election_timer: running.runs(Timer::Election).is_some(),
+            has_heartbeat_timer: running.runs(Timer::Heartbeat).is_some(),
+            vote: last_vote(world, node.id()),
+            node,
+        })
+    }
+
+    /// The contents of the disk.
+    pub(crate) fn disk(&self) -> &Persistent {
+        self.disk.as_ref().unwrap_or_else(|| persistent(&self.node))
+    }
+
+    /// The server once `phase` has begun without it. It can start that term only from the one before.
+    pub(crate) fn dormant(&self, phase: Term, settings: &Settings) -> Self {
+        let is_leader = matches!(self.node.role(), Role::Leader(_));
+        let can_campaign =
+            self.has_election_timer && !is_leader && self.node.current_term().0 + 1 == phase.0;
+        let mut node = dormant(&self.node, Term(if can_campaign { phase.0 - 1 } else { 0 }));
+        configure(&mut node, settings);
+        Self {
+            node,
+            disk: None,
+            writes: Vec::new(),
+            is_stalled: false,
+            has_free_crash: false,
+            has_election_timer: can_campaign,
+            has_heartbeat_timer: false,
+            vote: None,
+        }
+    }
+
+    /// The server after an event. `message` is the one that it receives.
+    pub(crate) fn after(
+        &self,
+        event: Event,
+        message: Option<&Message>,
+        context: &mut Context<'_>,
+    ) -> Self {
+        let (mut new, mut disk) = (self.clone(), self.disk().clone());
+        let input = match event {
+            Event::ElectionTimeout => {
+                new.has_election_timer = false;
+                Some(Input::Timeout(Timer::Election))
+            }
+            Event::HeartbeatTimeout => {
+                new.has_heartbeat_timer = false;
+                Some(Input::Timeout(Timer::Heartbeat))
+            }
+            Event::Crash => {
+                new.node.crash(disk.clone());
+                configure(&mut new.node, context.settings);
+                (new.has_election_timer, new.has_heartbeat_timer) = (true, false);
+                new.writes.clear();
+                None
+            }
+            Event::Stall | Event::Sync => {
+                new.is_stalled = event == Event::Stall;
+                None
+            }
+            Event::Command(number) => {
+                Some(Input::Client(Request { id: RequestId(0), command: command(number).encode() }))
+            }
+            Event::Receive(_) => message.cloned().map(Input::Receive),
+        };
+        input.into_iter().for_each(|input| new.step(input, context));
+        while !new.is_stalled && !new.writes.is_empty() {
+            let (id, write) = new.writes.remove(0);
+            disk.write(&write);
+            new.step(Input::Persisted(id), context);
+        }
+        // A dormant server gets its timer back when it learns of the new term.
+        let is_follower = matches!(new.node.role(), Role::Follower(_));
+        new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
+        new.has_free_crash &= !new.writes.is_empty();
+        new.writes.shrink_to_fit();
+        new.disk = (disk != *persistent(&new.node)).then_some(disk);
+        new
+    }
+
+    fn step(&mut self, input: Input, context: &mut Context<'_>) {
+        let (before, mut output) = (Summary::of(&self.node), Output::default());
+        self.node.step(context.now, input, &mut output);
+        let change = (&before, &self.node);
+        context.monitor.observe(change, &output.effects, &mut self.vote, &mut context.broken);
+        for effect in output.effects {
+            let runs = matches!(effect, Effect::Reset(_));
+            match effect {
+                Effect::Send(message) => context.sent.push(message),
+                Effect::Persist(id, write) => self.writes.push((id, write)),
+                Effect::Reset(timer) | Effect::Stop(timer) => match timer {
+                    Timer::Election => self.has_election_timer = runs,
+                    Timer::Heartbeat => self.has_heartbeat_timer = runs,
+                },
+                Effect::Apply { .. }
+                | Effect::Reply(..)
+                | Effect::TakeSnapshot(_)
+                | Effect::Restore => {}
+            }
+        }
+    }
+}
+
+/// Hashes the end of a log; the rest seldom differs within one search.
+pub(crate) fn hash_log(log: &Log, state: &mut impl Hasher) {
+    log.last_index().hash(state);
+    let recent = log.iter_from(Index(log.last_index().0.saturating_sub(8).max(1)));
+    recent.for_each(|(_, entry)| entry.words(&mut |word| state.write_u64(word)));
+}
+
+impl Hash for Replica {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let node = &self.node;
+        (node.id(), node.current_term(), node.voted_for(), node.commit_index()).hash(state);
+        (node.leader(), self.writes.len(), self.is_stalled, self.vote).hash(state);
+        hash_log(node.log(), state);
+        match node.role() {
+            Role::Follower(_) => {}
+            Role::PreCandidate(it) => (it.tally.votes, 0_u8).hash(state),
+            Role::Candidate(it) => it.tally.votes.hash(state),
+            Role::Leader(it) => {
+                it.peers.iter().for_each(|peer| (peer.next_index, peer.match_index).hash(state));
+            }
+        }
+    }
+}

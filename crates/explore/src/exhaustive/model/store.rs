@@ -1,0 +1,223 @@
+//! The states that a search has seen, in the order in which it saw them.
+//!
+//! States are kept whole, as variable-length integers, so no hash collision can hide one. A state is addressed by
+//! the position of its record:
+//!
+//! ```text
+//! parent | previous with the same head, signature | head | events left | messages
+//!          (only with covering)
+//! ```
+
+use crate::exhaustive::bounds::{Bound, Bounds};
+use crate::exhaustive::model::State;
+use crate::exhaustive::model::pool::hash;
+use alloc::vec::Vec;
+use hashbrown::HashTable;
+
+/// The position of no record.
+const NONE: u32 = u32::MAX;
+/// The offsets of a record's fixed fields.
+const PREVIOUS: usize = 4;
+const SIGNATURE: usize = 8;
+const COVERING_HEADER: usize = 16;
+
+/// The form of the records of one search.
+#[derive(Clone, Debug)]
+struct Layout {
+    servers: usize,
+    /// True if a state counts as seen when one that covers it was.
+    covers: bool,
+    /// The events that are left at the start, and the kinds of which there are some.
+    first: Bounds,
+    counted: Vec<Bound>,
+}
+
+/// A set of states that is also the queue of a breadth-first search.
+#[derive(Clone, Debug)]
+pub(crate) struct Store {
+    layout: Layout,
+    bytes: Vec<u8>,
+    len: usize,
+    /// The newest record with each key. The key is the head, or without covering the whole state.
+    newest: HashTable<u32>,
+    /// The state that is being added.
+    scratch: Vec<u8>,
+}
+
+#[inline]
+fn write(bytes: &mut Vec<u8>, mut number: u32) {
+    while 0x7f < number {
+        bytes.push(number as u8 | 0x80);
+        number >>= 7;
+    }
+    bytes.push(number as u8);
+}
+
+#[inline]
+fn read(bytes: &mut &[u8]) -> u32 {
+    let (mut number, mut shift) = (0, 0);
+    while let [byte, rest @ ..] = *bytes {
+        (*bytes, number) = (rest, number | u32::from(byte & 0x7f) << shift);
+        if *byte <= 0x7f {
+            break;
+        }
+        shift += 7;
+    }
+    number
+}
+
+#[inline]
+fn field<const N: usize>(bytes: &[u8], at: usize) -> [u8; N] {
+    bytes[at..].first_chunk().copied().unwrap_or([0; N])
+}
+
+/// One bit for each message's number modulo 64, which rules out most covering states at once.
+fn signature(state: &State) -> u64 {
+    state.messages.iter().fold(0, |all, it| all | 1 << (it % 64))
+}
+
+impl Layout {
+    const fn header(&self) -> usize {
+        if self.covers { COVERING_HEADER } else { PREVIOUS }
+    }
+
+    /// Writes a state, and returns the length of its key.
+    fn encode(&self, State { head, left, messages }: &State, bytes: &mut Vec<u8>) -> usize {
+        bytes.clear();
+        head.servers[..self.servers].iter().for_each(|it| write(bytes, *it));
+        write(bytes, head.monitor);
+        write(bytes, head.phase);
+        let (head_end, mut last) = (bytes.len(), 0);
+        self.counted.iter().for_each(|it| write(bytes, left[*it].into()));
+        write(bytes, messages.len() as u32);
+        messages.iter().for_each(|it| write(bytes, it - core::mem::replace(&mut last, *it)));
+        if self.covers { head_end } else { bytes.len() }
+    }
+
+    /// The key of the record at a position.
+    fn key<'a>(&self, bytes: &'a [u8], at: u32) -> &'a [u8] {
+        let all = &bytes[at as usize + self.header()..];
+        let mut rest = all;
+        (0..self.servers + 2).for_each(|_| _ = read(&mut rest));
+        if !self.covers {
+            self.counted.iter().for_each(|_| _ = read(&mut rest));
+            (0..read(&mut rest)).for_each(|_| _ = read(&mut rest));
+        }
+        &all[..all.len() - rest.len()]
+    }
+
+    /// True if these stored events and messages include those of a state.
+    fn includes(&self, mut bytes: &[u8], state: &State) -> bool {
+        if !self.counted.iter().all(|it| u32::from(state.left[*it]) <= read(&mut bytes)) {
+            return false;
+        }
+        let (count, mut last) = (read(&mut bytes), 0);
+        let mut stored = (0..count).map(|_| {
+            last += read(&mut bytes);
+            last
+        });
+        state.messages.iter().all(|it| stored.find(|known| it <= known) == Some(*it))
+    }
+
+    /// True if the record at `at`, or an earlier one with the same head, covers a state.
+    fn is_covered(&self, bytes: &[u8], (mut at, key): (u32, usize), state: &State) -> bool {
+        let wanted = signature(state);
+        while at != NONE {
+            let record = &bytes[at as usize..];
+            let lacks = wanted & !u64::from_le_bytes(field(record, SIGNATURE));
+            if lacks == 0 && self.includes(&record[COVERING_HEADER + key..], state) {
+                return true;
+            }
+            at = u32::from_le_bytes(field(record, PREVIOUS));
+        }
+        false
+    }
+}
+
+impl Store {
+    /// A store with its first state, at position 0.
+    pub(crate) fn new(first: &State, servers: usize, covers: bool) -> Self {
+        let is_counted = |it: &Bound| *it != Bound::Terms && 0 < first.left[*it];
+        let counted = Bound::ALL.into_iter().filter(is_counted).collect();
+        let layout = Layout { servers, covers, first: first.left, counted };
+        let mut store = Self {
+            layout,
+            bytes: Vec::new(),
+            len: 0,
+            newest: HashTable::new(),
+            scratch: Vec::new(),
+        };
+        store.add(first, 0);
+        store
+    }
+
+    /// The number of states.
+    pub(crate) const fn len(&self) -> usize {
+        self.len
+    }
+
+    /// The position after the last record.
+    pub(crate) const fn end(&self) -> usize {
+        self.bytes.len()
+    }
+
+    /// The memory in bytes.
+    pub(crate) fn bytes(&self) -> usize {
+        self.bytes.capacity() + self.newest.allocation_size()
+    }
+
+    /// The positions from the first state to this one.
+    pub(crate) fn path(&self, at: usize) -> Vec<usize> {
+        let parent =
+            |at: &usize| (0 < *at).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
+        let mut all: Vec<usize> = core::iter::successors(Some(at), parent).collect();
+        all.reverse();
+        all
+    }
+
+    /// Reads the state at a position, and returns the position of the next.
+    pub(crate) fn read(&self, at: usize, State { head, left, messages }: &mut State) -> usize {
+        let bytes = &mut &self.bytes[at + self.layout.header()..];
+        head.servers[..self.layout.servers].fill_with(|| read(bytes));
+        (head.monitor, head.phase, *left) = (read(bytes), read(bytes), self.layout.first);
+        self.layout.counted.iter().for_each(|it| left[*it] = read(bytes) as u8);
+        let mut last = 0;
+        messages.clear();
+        for _ in 0..read(bytes) {
+            last += read(bytes);
+            messages.push(last);
+        }
+        self.bytes.len() - bytes.len()
+    }
+
+    /// Adds a state unless it counts as seen.
+    pub(crate) fn add(&mut self, state: &State, parent: usize) {
+        let Self { layout, bytes, newest, scratch, .. } = self;
+        let length = layout.encode(state, scratch);
+        let (key, at) = (&scratch[..length], bytes.len() as u32);
+        let (hashed, header) = (hash(key), layout.header());
+        let previous = match newest
+            .find_mut(hashed, |it| bytes[*it as usize + header..].starts_with(key))
+        {
+            Some(known) if !layout.covers || layout.is_covered(bytes, (*known, length), state) => {
+                return;
+            }
+            Some(known) => core::mem::replace(known, at),
+            None => {
+                newest.insert_unique(hashed, at, |it| hash(layout.key(bytes, *it)));
+                NONE
+            }
+        };
+        // Doubling would leave up to half of the largest allocation unused.
+        if bytes.capacity() - bytes.len() < header + scratch.len() {
+            bytes.reserve_exact(bytes.len() / 4 + header + scratch.len());
+        }
+        bytes.extend_from_slice(&(parent as u32).to_le_bytes());
+        if layout.covers {
+            bytes.extend_from_slice(&previous.to_le_bytes());
+            bytes.extend_from_slice(&signature(state).to_le_bytes());
+        }
+        bytes.extend_from_slice(scratch);
+        self.len += 1;
+    }
+}

@@ -1,0 +1,253 @@
+//! Numbered server states, messages and check histories, with the result of each step between them.
+//!
+//! Millions of cluster states share some thousands of server states, so most steps are a lookup.
+
+use crate::exhaustive::model::pool::{Map, Pool, hash};
+use crate::exhaustive::model::replica::{Context, Event, Replica, hash_log};
+use alloc::vec::Vec;
+use core::hash::{BuildHasher, Hash, Hasher};
+use foldhash::fast::FixedState;
+use raft::internal::forget_unread;
+use raft::{Body, Index, LocalTime, Log, Message, Role, Term, Words};
+use sim::internal::Monitor;
+use sim::{Property, Settings};
+
+/// A set of properties, one bit each.
+pub(crate) type Properties = u16;
+
+pub(crate) const fn bit(property: Property) -> Properties {
+    1 << property as u16
+}
+
+/// The facts about a server state that every step needs.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ServerInfo {
+    pub(crate) term: Term,
+    /// The term on disk, below which no crash can take it.
+    pub(crate) durable_term: Term,
+    pub(crate) has_free_crash: bool,
+    pub(crate) is_leader: bool,
+    pub(crate) is_candidate: bool,
+    pub(crate) is_stalled: bool,
+    pub(crate) has_election_timer: bool,
+    pub(crate) has_heartbeat_timer: bool,
+    /// The number of its [`SymmetryKey`].
+    pub(crate) symmetry_key: u32,
+}
+
+/// The part of a server state that names no server. It is all of a dormant server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct SymmetryKey {
+    log: Log,
+    commit: Index,
+    term: Term,
+    can_time_out: bool,
+    is_wiped: bool,
+}
+
+/// The facts about a message that every step needs.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct MessageInfo {
+    /// The receiver, counted from 0.
+    pub(crate) to: usize,
+    pub(crate) term: Term,
+    /// For the reply to a vote request: true if it grants the vote.
+    pub(crate) vote: Option<bool>,
+    /// True if it matters even after its term. With stickiness a leader ignores candidates, and learns of their
+    /// term only when they reject its requests.
+    pub(crate) outlives_term: bool,
+}
+
+/// The result of an event at one server.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Outcome {
+    pub(crate) to: u32,
+    /// The range of its messages in [`Tables::sent`].
+    pub(crate) sent: (u32, u32),
+    /// True if the checks have something to remember or to report.
+    pub(crate) is_checked: bool,
+    /// True if the log has changed, in memory or on disk.
+    pub(crate) writes: bool,
+}
+
+/// A change of the check history other than a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Aging {
+    ForgetBefore(Term),
+    ForgetWrites,
+    /// Remember the log of this symmetry key.
+    Know(u32),
+}
+
+/// The numbered values and the known steps.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tables {
+    pub(crate) settings: Settings,
+    pub(crate) clocks: Vec<LocalTime>,
+    /// True if unread fields are cleared.
+    pub(crate) forgets: bool,
+    pub(crate) replicas: Pool<Replica>,
+    pub(crate) server_info: Vec<ServerInfo>,
+    pub(crate) messages: Pool<Message>,
+    pub(crate) message_info: Vec<MessageInfo>,
+    pub(crate) monitors: Pool<Monitor>,
+    pub(crate) sent: Vec<u32>,
+    symmetry_keys: Pool<SymmetryKey>,
+    outcomes: Map<(u32, Event), Outcome>,
+    verdicts: Map<(u32, u32, Event), (u32, Properties)>,
+    dormant: Map<(u32, Term), u32>,
+    aged: Map<(u32, Aging), u32>,
+}
+
+/// The heap memory of a server state and of a check history, on average. Logs grow in chunks of 64 entries.
+const REPLICA_BYTES: usize = 600;
+const MONITOR_BYTES: usize = 3_000;
+
+impl Tables {
+    pub(crate) fn new(settings: Settings, clocks: Vec<LocalTime>, forgets: bool) -> Self {
+        Self { settings, clocks, forgets, ..Self::default() }
+    }
+
+    /// An estimate of the memory in bytes.
+    pub(crate) fn bytes(&self) -> usize {
+        let pools = self.replicas.bytes(REPLICA_BYTES + size_of::<ServerInfo>())
+            + self.monitors.bytes(MONITOR_BYTES)
+            + self.messages.bytes(size_of::<MessageInfo>())
+            + self.symmetry_keys.bytes(REPLICA_BYTES);
+        let maps = self.outcomes.allocation_size() + self.verdicts.allocation_size();
+        pools + maps + self.dormant.allocation_size() + self.aged.allocation_size()
+    }
+
+    pub(crate) fn add_replica(&mut self, mut replica: Replica) -> u32 {
+        if self.forgets {
+            forget_unread(&mut replica.node);
+        }
+        let (number, is_new) = self.replicas.add(hash(&replica), replica);
+        if is_new {
+            let it = &self.replicas[number];
+            let (term, commit) = (it.node.current_term(), it.node.commit_index());
+            let mut state = FixedState::default().build_hasher();
+            (term, commit).hash(&mut state);
+            hash_log(it.node.log(), &mut state);
+            let (can_time_out, is_wiped) = (it.has_election_timer, it.disk().replaced);
+            let symmetry_key =
+                SymmetryKey { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
+            self.server_info.push(ServerInfo {
+                term,
+                durable_term: it.disk().current_term,
+                has_free_crash: it.has_free_crash,
+                is_leader: matches!(it.node.role(), Role::Leader(_)),
+                is_candidate: matches!(it.node.role(), Role::Candidate(_)),
+                is_stalled: it.is_stalled,
+                has_election_timer: it.has_election_timer,
+                has_heartbeat_timer: it.has_heartbeat_timer,
+                symmetry_key: self.symmetry_keys.add(state.finish(), symmetry_key).0,
+            });
+        }
+        number
+    }
+
+    pub(crate) fn add_message(&mut self, message: Message) -> u32 {
+        let mut state = FixedState::default().build_hasher();
+        message.words(&mut |word| state.write_u64(word));
+        let vote = if let Body::RequestVoteResponse { granted } = message.body {
+            Some(granted)
+        } else {
+            None
+        };
+        let is_request = matches!(
+            message.body,
+            Body::AppendEntriesRequest { .. } | Body::RequestVoteRequest { .. }
+        );
+        let outlives_term = is_request && self.settings.raft.stickiness;
+        let (to, term) = (usize::from(message.to.number()) - 1, message.term);
+        let label = MessageInfo { to, term, vote, outlives_term };
+        let (number, is_new) = self.messages.add(state.finish(), message);
+        self.message_info.extend(is_new.then_some(label));
+        number
+    }
+
+    pub(crate) fn add_monitor(&mut self, monitor: Monitor) -> u32 {
+        self.monitors.add(hash(&monitor), monitor).0
+    }
+
+    /// Runs the core, and returns the new state, the messages and the violated properties.
+    fn run(
+        &self,
+        from: u32,
+        event: Event,
+        monitor: &mut Monitor,
+    ) -> (Replica, Vec<Message>, Properties) {
+        let old = &self.replicas[from];
+        let now = self.clocks[usize::from(old.node.id().number()) - 1];
+        let (sent, broken) = (Vec::new(), Vec::new());
+        let mut context = Context { settings: &self.settings, now, monitor, sent, broken };
+        let message = if let Event::Receive(it) = event { Some(&self.messages[it]) } else { None };
+        let new = old.after(event, message, &mut context);
+        (new, context.sent, context.broken.iter().fold(0, |all, it| all | bit(it.property)))
+    }
+
+    #[inline]
+    pub(crate) fn outcome(&mut self, from: u32, event: Event) -> Outcome {
+        let known = self.outcomes.get(&(from, event)).copied();
+        known.unwrap_or_else(|| self.new_outcome(from, event))
+    }
+
+    #[cold]
+    fn new_outcome(&mut self, from: u32, event: Event) -> Outcome {
+        // A step that leaves an empty history empty changes no other history either.
+        let mut monitor = Monitor::default();
+        let (new, messages, broken) = self.run(from, event, &mut monitor);
+        let old = &self.replicas[from];
+        let writes = old.node.log() != new.node.log() || old.disk().log != new.disk().log;
+        let first = self.sent.len() as u32;
+        for message in messages {
+            let number = self.add_message(message);
+            self.sent.push(number);
+        }
+        let outcome = Outcome {
+            to: self.add_replica(new),
+            sent: (first, self.sent.len() as u32),
+            is_checked: broken != 0 || monitor != Monitor::default(),
+            writes,
+        };
+        self.outcomes.insert((from, event), outcome);
+        outcome
+    }
+
+    /// The check history after an event, and the properties that the event violates.
+    pub(crate) fn verdict(&mut self, monitor: u32, from: u32, event: Event) -> (u32, Properties) {
+        if let Some(known) = self.verdicts.get(&(monitor, from, event)) {
+            return *known;
+        }
+        let mut new = self.monitors[monitor].clone();
+        let (.., broken) = self.run(from, event, &mut new);
+        let verdict = (self.add_monitor(new), broken);
+        self.verdicts.insert((monitor, from, event), verdict);
+        verdict
+    }
+
+    pub(crate) fn dormant(&mut self, replica: u32, phase: Term) -> u32 {
+        if let Some(known) = self.dormant.get(&(replica, phase)) {
+            return *known;
+        }
+        let number = self.add_replica(self.replicas[replica].dormant(phase, &self.settings));
+        self.dormant.insert((replica, phase), number);
+        number
+    }
+
+    pub(crate) fn aged(&mut self, monitor: u32, aging: Aging) -> u32 {
+        if let Some(known) = self.aged.get(&(monitor, aging)) {
+            return *known;
+        }
+        let mut new = self.monitors[monitor].clone();
+        match aging {
+            Aging::ForgetBefore(term) => new.forget_before(term),
+            Aging::ForgetWrites => new.forget_writes(),
+            Aging::Know(symmetry_key) => new.know(&self.symmetry_keys[symmetry_key].log),
+        }
+        let number = self.add_monitor(new);
+        self.aged.insert((monitor, aging), number);
+        number
+    }
+}

@@ -1,0 +1,217 @@
+//! Random clusters, and the moments at which a rule that is off would have decided.
+
+use crate::faults::{Fault, Share};
+use crate::judge::{Failure, Found, Played, Wanted};
+use crate::random::attempt::{Attempt, LENGTH};
+use crate::random::coverage::Reached;
+use crate::random::probe::probe;
+use crate::random::recipe::Recipe;
+use crate::random::rng::Dice;
+use crate::random::schedule::{self, Schedule};
+use crate::random::theme::{self, Theme};
+use crate::shrink::Past;
+use alloc::vec::Vec;
+use raft::Term;
+use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Standing, Time};
+
+/// The most moments that are kept.
+const MOST_MOMENTS: usize = 64;
+
+/// The source of random runs.
+#[derive(Clone, Debug)]
+pub(crate) struct Worlds {
+    wanted: Wanted,
+    /// The run from whose end each one goes on; none if each begins anew.
+    pub(crate) begin: Option<Attempt>,
+    dice: Dice,
+    /// Runs up to moments at which a rule that is off would have decided. Most runs go on from one.
+    moments: Vec<(Attempt, Theme)>,
+    /// The place of the moment that the next one replaces.
+    oldest: usize,
+    pub(crate) reached: Reached,
+    /// The last cluster of another program, and the newest term that it had under its faults.
+    pub(crate) last: Option<(Script, Term)>,
+    /// True if a user server reached a limit in the last run.
+    pub(crate) is_at_limit: bool,
+}
+
+impl Worlds {
+    pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
+        let (dice, reached) = (Dice::new(seed), Reached::NONE);
+        Self {
+            wanted,
+            begin: None,
+            dice,
+            moments: Vec::new(),
+            oldest: 0,
+            reached,
+            last: None,
+            is_at_limit: false,
+        }
+    }
+
+    /// The part that every run has in common; none if each begins anew.
+    pub(crate) fn past(&self) -> Option<Past> {
+        let begin = self.begin.as_ref()?;
+        Some((begin.script.acts.len(), begin.run.world().now()))
+    }
+
+    /// Plays a random run until a wanted property breaks, or to its end.
+    pub(crate) fn play(&mut self, played: &mut Played) -> Option<Found> {
+        if self.wanted.settings.own.is_some() {
+            return self.play_user_server(played);
+        }
+        let goes_on = !self.moments.is_empty() && !self.dice.once_in(4);
+        let place = if goes_on { self.dice.below(self.moments.len()) } else { usize::MAX };
+        let (mut attempt, theme, waits) = match self.moments.get(place) {
+            Some((attempt, theme)) => (attempt.clone(), *theme, false),
+            None => self.fresh(),
+        };
+        let records = attempt.records;
+        played.worlds += 1;
+        if !goes_on && self.dice.once_in(2) {
+            let (mix, dice) = (self.wanted.mix, &mut self.dice);
+            Recipe { attempt: &mut attempt, mix, dice }.follow(theme, waits);
+        }
+        self.disturb(&mut attempt, theme);
+        self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
+        if waits {
+            mend(&mut attempt);
+            // The length of a run is known before it is played, closely enough for a slice of work.
+            played.records += attempt.records - records + 1_000;
+            return attempt.wait_for_agreement();
+        }
+        attempt.play(attempt.end);
+        played.records += attempt.records - records;
+        attempt.found()
+    }
+
+    /// Plays a schedule of short terms or random faults, and then checks progress.
+    fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
+        self.wanted.mix = self.wanted.mix.with(Fault::Members, Share::Never);
+        let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
+        let (mut attempt, theme, waits) = self.fresh();
+        let records = attempt.records;
+        if !self.dice.once_in(3) {
+            if varies_settings && self.begin.is_none() {
+                schedule::configure(&mut settings, &mut self.dice);
+                attempt = Attempt::new(Script { settings, ..attempt.script }, property);
+            }
+            Schedule::play(&mut attempt, mix, &mut self.dice);
+        } else {
+            if self.dice.once_in(2) {
+                Recipe { attempt: &mut attempt, mix, dice: &mut self.dice }.follow(theme, false);
+            }
+            self.disturb(&mut attempt, theme);
+        }
+        let terms = attempt.run.world().servers().iter().map(|it| it.node().current_term());
+        let term = terms.max().unwrap_or_default();
+        if attempt.run.world().settings().is_timely() && (property.is_none() || waits) {
+            let mut running = attempt.run.world().all();
+            let is_bare = mix.has(Fault::Crashes) && self.dice.once_in(2);
+            for _ in 0..if is_bare { running.len() - running.majority() } else { 0 } {
+                running.remove(running.iter().nth(self.dice.below(running.len()))?);
+            }
+            probe(&mut attempt, running, self.dice.once_in(4));
+        } else {
+            attempt.play(attempt.end);
+        }
+        self.last = Some((attempt.script.clone(), term));
+        (played.worlds, played.records) =
+            (played.worlds + 1, played.records + attempt.records - records + 1);
+        self.is_at_limit = attempt.is_at_limit();
+        if self.is_at_limit {
+            // One more record takes a replay over the limit.
+            let at = attempt.run.world().next().map_or(attempt.run.world().now(), |(at, _)| at);
+            return Some(Found { script: attempt.script, failure: Failure::Stuck, at });
+        }
+        attempt.found()
+    }
+
+    /// A cluster from its beginning, its theme, and whether its run ends with a quiet time.
+    fn fresh(&mut self) -> (Attempt, Theme, bool) {
+        let Wanted { mut settings, property, varies_settings, .. } = self.wanted;
+        let is_own = settings.own.is_some();
+        let theme = if is_own {
+            Theme::of_program(&mut self.dice)
+        } else {
+            Theme::of(settings.raft.off, &mut self.dice)
+        };
+        if let Some(begin) = &self.begin {
+            return (begin.clone(), theme, property.is_some_and(Property::is_of_time));
+        }
+        let waits = match property {
+            Some(property) => property.is_of_time(),
+            None => theme.can_get_stuck() && self.dice.once_in(4),
+        };
+        if varies_settings {
+            theme.set(&mut settings, &mut self.dice);
+            if !is_own && self.dice.once_in(if settings.raft.off.is_empty() { 2 } else { 8 }) {
+                theme::extend(&mut settings, &mut self.dice);
+            }
+            if waits {
+                theme::hurry(&mut settings);
+            }
+        }
+        let seed = 1 + self.dice.word() % 1_000_000;
+        let script = Script { settings, seed, acts: Vec::new() };
+        (Attempt::new(script, property), theme, waits)
+    }
+
+    /// Performs random acts of the theme, and keeps the moments at which a rule that is off would
+    /// have decided.
+    fn disturb(&mut self, attempt: &mut Attempt, theme: Theme) {
+        let most = self.dice.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
+        let gap = LENGTH.0 / (most as u64 + 1);
+        for count in 0..most {
+            let now = attempt.run.world().now();
+            let until = now + Span(self.dice.word() % (2 * gap));
+            let until = Time(until.0 / 1_000 * 1_000).max(now);
+            if attempt.end <= until {
+                return;
+            }
+            while let Some(is_missed) = attempt.step(until) {
+                if is_missed {
+                    self.keep(attempt, theme);
+                }
+            }
+            let act = self.act(attempt, theme, count);
+            if attempt.is_over() || act.is_some_and(|act| !attempt.perform(act)) {
+                return;
+            }
+        }
+    }
+
+    /// An act that is possible now.
+    fn act(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Act> {
+        const TRIES: usize = 4;
+        let world = attempt.run.world();
+        (0..TRIES).find_map(|_| {
+            let act =
+                theme.deed(self.wanted.mix, &mut self.dice)?.act(world, count + 1, &mut self.dice);
+            act.filter(|act| world.allows(act).is_ok())
+        })
+    }
+
+    /// Keeps a moment to go on from.
+    fn keep(&mut self, attempt: &Attempt, theme: Theme) {
+        let moment = (attempt.clone(), theme);
+        if self.moments.len() < MOST_MOMENTS {
+            self.moments.push(moment);
+        } else {
+            self.moments[self.oldest] = moment;
+            self.oldest = (self.oldest + 1) % MOST_MOMENTS;
+        }
+    }
+}
+
+/// Heals the network and restarts every server: from now on nothing prevents a leader.
+fn mend(attempt: &mut Attempt) {
+    let servers = attempt.run.world().servers().iter();
+    let down = servers.filter(|server| server.standing() == Standing::Down);
+    let down: Vec<_> = down.map(|server| server.node().id()).collect();
+    for server in down {
+        attempt.perform(ServerAct::Restart(server));
+    }
+    attempt.perform(LinkAct::Heal());
+}

@@ -1,0 +1,41 @@
+//! The end of a user server's run: faults stop, and a new command must commit.
+
+use crate::judge::MOST_WAITING;
+use crate::liveness::{Liveness, LivenessWatch, is_idle};
+use crate::random::attempt::Attempt;
+use raft::NodeSet;
+use sim::{ClientAct, DiskAct, DiskState, LinkAct, ServerAct, Target, Time, World};
+
+/// Heals the cluster, leaves exactly these servers running, and checks that they make progress. A
+/// thorough check also waits to see that the leader lasts.
+pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) {
+    if attempt.is_over() {
+        return;
+    }
+    attempt.most += MOST_WAITING;
+    attempt.perform(LinkAct::Heal());
+    for id in attempt.run.world().all().iter() {
+        attempt.perform(DiskAct::Becomes(id, DiskState::Fine));
+        attempt.perform(if running.contains(id) {
+            ServerAct::Restart(id)
+        } else {
+            ServerAct::Crash(id)
+        });
+    }
+    watch(attempt, is_idle);
+    if attempt.perform(ClientAct::Put("x".into(), "last".into(), Target::Leader)) {
+        watch(attempt, if is_thorough { |_| false } else { is_idle });
+    }
+}
+
+/// Plays on until the check has a result, or until `is_enough`.
+fn watch(attempt: &mut Attempt, is_enough: fn(&World) -> bool) {
+    let mut watch = LivenessWatch::new(&attempt.script, attempt.run.world());
+    while !attempt.is_over() && !is_enough(attempt.run.world()) {
+        match watch.observe(attempt.run.world()) {
+            Some(Liveness::Stalled(_)) => return attempt.stall(),
+            None if attempt.step(Time::NEVER).is_some() => {}
+            Some(Liveness::Live | Liveness::Unknown) | None => return,
+        }
+    }
+}

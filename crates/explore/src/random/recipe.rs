@@ -1,0 +1,184 @@
+//! Recipes: beginnings of runs that chance alone seldom comes upon. Random acts follow.
+
+use crate::faults::{Fault, Mix};
+use crate::random::attempt::Attempt;
+use crate::random::rng::Dice;
+use crate::random::theme::Theme;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use raft::NodeId;
+use sim::{
+    ClientAct, ClockAct, LinkAct, MessageAct, MessageKind, ReadBy, ServerAct, Several, Span,
+    Standing, Target, Time, Ways, World,
+};
+
+/// A run that is being prepared.
+pub(crate) struct Recipe<'a> {
+    pub(crate) attempt: &'a mut Attempt,
+    pub(crate) mix: Mix,
+    pub(crate) dice: &'a mut Dice,
+}
+
+impl Recipe<'_> {
+    /// Prepares a run of this theme. `waits` is true if the cluster must agree at its end. None if
+    /// the recipe cannot be followed here; what it did until then stays.
+    pub(crate) fn follow(mut self, theme: Theme, waits: bool) -> Option<()> {
+        match theme {
+            Theme::Reads | Theme::Leases => self.ask_an_old_leader(theme == Theme::Leases),
+            Theme::Elections => self.ask_late_for_a_vote(),
+            Theme::Log if waits => self.stand_often_in_vain(),
+            Theme::Log | Theme::Snapshots => self.write_to_an_old_leader(),
+            Theme::Disks | Theme::LostDisks | Theme::Sessions | Theme::Members => None,
+        }
+    }
+
+    /// Cuts off a leader, lets the others elect a new one and write there, and asks the old one. It
+    /// may have a slow clock, or be about to hand leadership over.
+    fn ask_an_old_leader(&mut self, by_lease: bool) -> Option<()> {
+        self.needs(Fault::Links)?;
+        self.wait(600);
+        let (leader, others) = self.leader_and_others()?;
+        if by_lease {
+            if self.mix.has(Fault::Clocks) && self.dice.once_in(2) {
+                self.attempt.perform(ClockAct::Rate(leader, 550_000));
+            } else if self.mix.has(Fault::Messages) {
+                // TimeoutNow bypasses the lease. The act comes when the old leader has given up,
+                // and answers clients again.
+                self.attempt.perform(ServerAct::Transfer(self.dice.of(&others)?));
+                let late = Several::Kind(MessageKind::TimeoutNow);
+                self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
+                let now = self.attempt.run.world().now();
+                self.attempt.play(now + Span::ms(400 + 10 * (self.dice.word() % 10)));
+            }
+        }
+        // The server hears nobody, and perhaps nobody hears it.
+        let deaf = Ways { from: None, to: Some(leader), both: false };
+        let cut_off = if self.dice.once_in(2) { Ways::around(leader) } else { deaf };
+        self.attempt.perform(LinkAct::Cut(cut_off));
+        self.until(Span::ms(10), |world| world.leader() != Some(leader));
+        self.write(Target::Leader);
+        self.wait(60);
+        let by = if by_lease { ReadBy::Lease } else { ReadBy::ReadIndex };
+        self.attempt.perform(ClientAct::Read(String::from("x"), by, Target::Server(leader)));
+        Some(())
+    }
+
+    /// Lets a leader that is cut off take writes that nobody else has, while the others go on.
+    fn write_to_an_old_leader(&mut self) -> Option<()> {
+        self.needs(Fault::Links)?;
+        self.wait(600);
+        let (leader, _) = self.leader_and_others()?;
+        if self.mix.has(Fault::Messages) && self.dice.once_in(2) {
+            // An acknowledgement is sent when it may not be true any more.
+            self.write(Target::Leader);
+            self.wait(60);
+            let late = Several::Kind(MessageKind::Acknowledgement);
+            self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
+        }
+        self.attempt.perform(LinkAct::Cut(Ways::around(leader)));
+        for _ in 0..self.dice.below(5) {
+            self.write(Target::Server(leader));
+        }
+        self.until(Span::ms(10), |world| world.leader() != Some(leader));
+        for _ in 0..self.dice.below(4) {
+            self.write(Target::Leader);
+        }
+        self.wait(100);
+        self.attempt.perform(LinkAct::Heal());
+        Some(())
+    }
+
+    /// Delays a candidate's request for votes until another server leads the same term. That one has
+    /// an entry of its own, so that its first request for entries is refused.
+    fn ask_late_for_a_vote(&mut self) -> Option<()> {
+        for fault in [Fault::Links, Fault::Messages, Fault::Crashes] {
+            self.needs(fault)?;
+        }
+        self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
+        self.wait(300);
+        let (early, others) = self.leader_and_others()?;
+        let late = self.dice.of(&others)?;
+        self.attempt.perform(LinkAct::Cut(Ways { from: Some(early), to: None, both: false }));
+        self.write(Target::Leader);
+        self.wait(60);
+        self.attempt.perform(ServerAct::Crash(early));
+        self.attempt.perform(LinkAct::Heal());
+        self.attempt.perform(ServerAct::Restart(early));
+        // The candidate does not learn that the election is over.
+        self.attempt.perform(LinkAct::Cut(Ways { from: Some(early), to: Some(late), both: false }));
+        self.attempt.perform(ServerAct::ElectionTimeout(late));
+        let stands = |world: &World| {
+            world.server(late).is_some_and(|server| server.standing() == Standing::Candidate)
+        };
+        self.until(Span::ms(5), stands);
+        let requests = self.attempt.run.world().messages();
+        let requests = requests.filter(|it| it.id.from == late);
+        let requests: Vec<_> = requests.map(|it| it.id).collect();
+        for request in &requests {
+            self.attempt.perform(MessageAct::Delay(*request, Span::ms(1_000)));
+        }
+        self.attempt.perform(ServerAct::ElectionTimeout(early));
+        self.until(Span::ms(5), |world| world.leader() == Some(early));
+        let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
+        for voter in &voters {
+            self.attempt.perform(ServerAct::ElectionTimeout(*voter));
+        }
+        let follows = |world: &World, id: &NodeId| {
+            world.server(*id).is_some_and(|server| server.standing() == Standing::Follower)
+        };
+        self.until(Span::ms(1), |world| voters.iter().all(|voter| follows(world, voter)));
+        for request in requests {
+            self.attempt.perform(MessageAct::Deliver(request));
+        }
+        Some(())
+    }
+
+    /// Restarts a server that lacks an entry, with a fast clock, and the leader too: it stands
+    /// before all others, and cannot win.
+    fn stand_often_in_vain(&mut self) -> Option<()> {
+        self.needs(Fault::Crashes)?;
+        self.needs(Fault::Clocks)?;
+        self.wait(600);
+        let (leader, others) = self.leader_and_others()?;
+        let fast = self.dice.of(&others)?;
+        self.attempt.perform(ServerAct::Crash(fast));
+        self.write(Target::Leader);
+        self.wait(100);
+        self.attempt.perform(ClockAct::Rate(fast, 2_000_000));
+        self.attempt.perform(ServerAct::Crash(leader));
+        self.attempt.perform(ServerAct::Restart(fast));
+        Some(())
+    }
+
+    fn needs(&self, fault: Fault) -> Option<()> {
+        self.mix.has(fault).then_some(())
+    }
+
+    fn leader_and_others(&self) -> Option<(NodeId, Vec<NodeId>)> {
+        let world = self.attempt.run.world();
+        let leader = world.leader()?;
+        Some((leader, world.all().iter().filter(|id| *id != leader).collect()))
+    }
+
+    fn write(&mut self, to: Target) {
+        let value = self.dice.below(90).to_string();
+        self.attempt.perform(ClientAct::Put(String::from("x"), value, to));
+    }
+
+    /// Plays on for a random time of at most so many milliseconds.
+    fn wait(&mut self, ms: u64) {
+        let now = self.attempt.run.world().now().0 / 10_000 * 10_000;
+        self.attempt.play(Time(now + 10_000 * (1 + self.dice.word() % (ms / 10))));
+    }
+
+    /// Plays on in such steps until this is so, or for forty of them.
+    fn until(&mut self, step: Span, is_so: impl Fn(&World) -> bool) {
+        for _ in 0..40 {
+            if is_so(self.attempt.run.world()) {
+                return;
+            }
+            let now = self.attempt.run.world().now();
+            self.attempt.play(now + step);
+        }
+    }
+}

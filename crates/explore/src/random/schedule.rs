@@ -1,0 +1,237 @@
+//! Runs made of many short terms, each with its own leader, reach and late messages.
+//!
+//! Random faults seldom elect a server twice with another leader in between, or deliver a reply in a
+//! later term of the same leader. Here that is the normal case.
+
+use crate::faults::{Fault, Mix};
+use crate::liveness::round_trip;
+use crate::random::attempt::Attempt;
+use crate::random::rng::Dice;
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use raft::NodeId;
+use sim::{
+    ClientAct, InFlight, LinkAct, MessageAct, MessageKind, Server, ServerAct, Settings, Several,
+    Span, SpanRange, Standing, Target, Ways, World,
+};
+
+/// The delay of a held message, in round trips: longer than a schedule.
+const HELD: u64 = 100;
+
+/// A run under construction.
+pub(crate) struct Schedule<'a> {
+    attempt: &'a mut Attempt,
+    mix: Mix,
+    dice: &'a mut Dice,
+    /// The leaders so far, in order.
+    leaders: Vec<NodeId>,
+    /// The sender, receiver and kind of the messages that are held back.
+    held: Vec<(NodeId, NodeId, MessageKind)>,
+}
+
+/// Chooses a network so fast that the schedule's terms are over before most timers fire.
+pub(crate) fn configure(settings: &mut Settings, dice: &mut Dice) {
+    settings.servers = dice.of(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
+    settings.link.latency = SpanRange::ms(1, 1);
+    settings.disk_sync = SpanRange::ms(1, 1);
+}
+
+impl<'a> Schedule<'a> {
+    pub(crate) fn play(attempt: &'a mut Attempt, mix: Mix, dice: &'a mut Dice) {
+        let mut schedule = Self { attempt, mix, dice, leaders: Vec::new(), held: Vec::new() };
+        for _ in 0..4 + schedule.dice.below(3) {
+            if let Some(leader) = schedule.elect() {
+                schedule.lead(leader);
+                schedule.leaders.push(leader);
+            }
+        }
+        schedule.attempt.perform(LinkAct::Heal());
+        for (from, to, kind) in schedule.held {
+            schedule.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
+        }
+    }
+
+    /// Starts elections until a chosen server wins; none if it does not.
+    fn elect(&mut self) -> Option<NodeId> {
+        let candidate = self.candidate()?;
+        self.attempt.perform(LinkAct::Heal());
+        // A deposed leader that does not know it yet learns of the newer term.
+        if self.attempt.perform(ServerAct::HeartbeatTimeout(candidate)) {
+            self.wait(|_| false);
+        }
+        // A candidate that is one vote short must lose to a rival, whatever replies it gets.
+        let (all, is_short) = (self.attempt.run.world().all(), self.dice.once_in(10));
+        if is_short || self.dice.once_in(8) {
+            self.cut(candidate, if is_short { all.len() - all.majority() + 1 } else { 1 });
+        }
+        for round in 0..3 {
+            if self.dice.once_in(if round == 0 { 10 } else { 2 }) {
+                let rival = self.any()?;
+                self.attempt.perform(ServerAct::ElectionTimeout(rival));
+            }
+            self.attempt.perform(ServerAct::ElectionTimeout(candidate));
+            if is_short {
+                let world = self.attempt.run.world();
+                let rival = all.iter().find(|id| !world.connects(candidate, *id))?;
+                self.attempt.perform(ServerAct::ElectionTimeout(rival));
+            }
+            self.release(candidate);
+            if round == 0 && (is_short || self.dice.once_in(6)) {
+                self.interfere(&[MessageKind::Vote, MessageKind::Vote, MessageKind::VoteRequest]);
+            }
+            if self.wait(|world| world.leader() == Some(candidate)) {
+                return Some(candidate);
+            }
+        }
+        None
+    }
+
+    /// The next candidate: mostly one that can win, and often a former leader.
+    fn candidate(&mut self) -> Option<NodeId> {
+        let world = self.attempt.run.world();
+        let end = |server: &Server| {
+            let last = server.node().log().last_position();
+            (last.term, last.index)
+        };
+        let can_win = |one: &&Server| {
+            let voters = world.servers().iter().filter(|other| end(other) <= end(one));
+            world.all().majority() <= voters.count() && world.leader() != Some(one.node().id())
+        };
+        let mut all: Vec<NodeId> =
+            world.servers().iter().filter(can_win).map(|it| it.node().id()).collect();
+        if all.iter().any(|id| self.leaders.contains(id)) && !self.dice.once_in(4) {
+            all.retain(|id| self.leaders.contains(id));
+        }
+        if self.dice.once_in(8) { self.any() } else { self.dice.of(&all) }
+    }
+
+    /// Lets a new leader replicate to some of the servers, for a few heartbeats.
+    fn lead(&mut self, leader: NodeId) {
+        let all = self.attempt.run.world().all();
+        // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and
+        // a returning one mostly spreads those that it has.
+        let (spare, is_returning) = (all.len() - all.majority(), self.leaders.contains(&leader));
+        let (unreachable, commands, rounds) = if is_returning {
+            ([0, spare, spare, spare, spare + 1, spare + 1], [0, 0, 0, 0, 1, 2], 2..5)
+        } else {
+            ([0, spare, spare + 1, spare + 1, spare + 1, all.len()], [0, 0, 1, 1, 2, 3], 0..3)
+        };
+        let unreachable = self.dice.of(&unreachable).unwrap_or(0);
+        self.cut(leader, unreachable);
+        (0..self.dice.of(&commands).unwrap_or(0)).for_each(|_| self.write(leader));
+        for _ in 0..rounds.start + self.dice.below(rounds.len()) {
+            self.wait(|_| false);
+            self.release(leader);
+            self.attempt.perform(ServerAct::HeartbeatTimeout(leader));
+            match self.dice.below(if is_returning { 24 } else { 9 }) {
+                0..5 => self.interfere(&[MessageKind::Acknowledgement]),
+                5 | 6 => self.interfere(&[
+                    MessageKind::Entries,
+                    MessageKind::Heartbeat,
+                    MessageKind::Refusal,
+                ]),
+                7 => self.write(leader),
+                8 => self.reboot(),
+                _ => {}
+            }
+        }
+        self.wait(|_| false);
+    }
+
+    /// Cuts the links from a server to some others. Replies to it stay in flight.
+    fn cut(&mut self, from: NodeId, count: usize) {
+        let mut others: Vec<NodeId> =
+            self.attempt.run.world().all().iter().filter(|id| *id != from).collect();
+        // A former leader either keeps its conflicting entries, or has them overwritten.
+        let cuts_rivals = self.dice.once_in(2);
+        for _ in 0..if self.mix.has(Fault::Links) { count.min(others.len()) } else { 0 } {
+            let turn = self.dice.below(others.len());
+            others.rotate_left(turn);
+            let preferred = others.iter().position(|id| self.leaders.contains(id) == cuts_rivals);
+            let to = others.swap_remove(preferred.unwrap_or(0));
+            self.attempt.perform(LinkAct::Cut(Ways {
+                from: Some(from),
+                to: Some(to),
+                both: false,
+            }));
+        }
+    }
+
+    /// Waits for messages of one of these kinds, and holds them back, duplicates them, or both.
+    fn interfere(&mut self, kinds: &[MessageKind]) {
+        let Some(kind) = self.dice.of(kinds).filter(|_| self.mix.has(Fault::Messages)) else {
+            return;
+        };
+        let since = self.attempt.run.world().now();
+        let is_it =
+            |it: &&InFlight| since <= it.sent_at && MessageKind::from(&it.message.body) == kind;
+        let first = |world: &World| {
+            world.messages().filter(is_it).map(|it| it.id).find(|id| world.connects(id.from, id.to))
+        };
+        self.wait(|world| first(world).is_some());
+        // Other servers answer in the same microsecond.
+        self.attempt.play(self.attempt.run.world().now());
+        let world = self.attempt.run.world();
+        let arriving = world
+            .messages()
+            .filter(is_it)
+            .map(|it| it.id)
+            .filter(|id| world.connects(id.from, id.to));
+        let chosen: Vec<_> =
+            arriving.take(if self.dice.once_in(2) { 1 } else { world.all().len() }).collect();
+        let (delay, is_duplicated) = (
+            Span(HELD * round_trip(world).0),
+            self.dice.once_in(if kind == MessageKind::Vote { 2 } else { 4 }),
+        );
+        for id in chosen {
+            let messages = Several::Way(id.from, id.to, kind);
+            if is_duplicated {
+                self.attempt.perform(MessageAct::DuplicateAll(messages));
+            }
+            if !is_duplicated || self.dice.once_in(2) {
+                self.attempt.perform(MessageAct::DelayAll(messages, delay));
+                self.held.push((id.from, id.to, kind));
+            }
+        }
+    }
+
+    /// Delivers some held messages, above all replies that this server could take for current ones.
+    fn release(&mut self, server: NodeId) {
+        let standing = self.attempt.run.world().server(server).map(Server::standing);
+        let leads_again = standing == Some(Standing::Leader) && self.leaders.contains(&server);
+        self.held.retain(|&(from, to, kind)| {
+            let is_tempting = to == server && (leads_again || kind == MessageKind::Vote);
+            let is_due = self.dice.once_in(if is_tempting { 2 } else { 12 });
+            !(is_due && self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind))))
+        });
+    }
+
+    fn reboot(&mut self) {
+        if let Some(id) = self.any().filter(|_| self.mix.has(Fault::Crashes)) {
+            self.attempt.perform(ServerAct::Crash(id));
+            self.attempt.perform(ServerAct::Restart(id));
+        }
+    }
+
+    fn write(&mut self, leader: NodeId) {
+        let value = self.attempt.script.acts.len().to_string();
+        self.attempt.perform(ClientAct::Put("x".into(), value, Target::Server(leader)));
+    }
+
+    fn any(&mut self) -> Option<NodeId> {
+        let all = self.attempt.run.world().all();
+        all.iter().nth(self.dice.below(all.len()))
+    }
+
+    /// Plays for a round trip and a half. True if it ended early because `is_done`.
+    fn wait(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
+        let world = self.attempt.run.world();
+        let until = world.now() + Span(round_trip(world).0 * 3 / 2);
+        while !is_done(self.attempt.run.world()) {
+            if self.attempt.step(until).is_none() {
+                return false;
+            }
+        }
+        true
+    }
+}

@@ -1,0 +1,152 @@
+//! The search: random clusters until one breaks, then shorter and shorter runs, again and again.
+
+use crate::judge::{Found, MOST_RECORDS, Played, Wanted};
+use crate::random::attempt::Attempt;
+use crate::random::coverage::Reached;
+use crate::random::generator::Worlds;
+use crate::shrink::Shrinker;
+use sim::{Script, Time};
+
+/// A search as a value.
+#[derive(Clone, Debug)]
+pub struct Search {
+    worlds: Worlds,
+    shrinker: Option<Shrinker>,
+    shortest: Option<Found>,
+    played: Played,
+}
+
+/// The state of a search after a slice of work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The number of clusters played so far.
+    pub worlds: u64,
+    /// The number of records played so far.
+    pub records: u64,
+    /// The present work.
+    pub phase: Phase,
+    /// True if this slice found the first run, or a shorter one.
+    pub is_shorter: bool,
+}
+
+/// The present work of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// Plays random clusters.
+    Searches,
+    /// Shortens a run.
+    Shortens {
+        /// The number of its acts.
+        acts: usize,
+    },
+}
+
+impl Search {
+    /// A search that has done nothing yet.
+    #[must_use]
+    pub const fn new(mut wanted: Wanted, seed: u64) -> Self {
+        // The search needs messages and timers that happen by themselves.
+        wanted.settings.manual = false;
+        let worlds = Worlds::new(wanted, seed);
+        let played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
+        Self { worlds, shrinker: None, shortest: None, played }
+    }
+
+    /// A search that goes on from this moment of a run, which stays as it is up to there. The rules
+    /// that are off in the wanted settings are off from then on; the other settings are the run's.
+    /// None if a property broke before, or if the run has too many records.
+    #[must_use]
+    pub fn after(wanted: Wanted, script: Script, at: Time, seed: u64) -> Option<Self> {
+        let begin = Attempt::after(script, at, wanted.settings.raft.off, wanted.property)?;
+        let mut search = Self::new(wanted, seed);
+        search.played.most = begin.most;
+        search.worlds.begin = Some(begin);
+        Some(search)
+    }
+
+    /// Plays at least this many records more, unless a user server reaches a limit.
+    pub fn advance(&mut self, records: u64) -> Progress {
+        let (end, mut is_shorter) = (self.played.records.saturating_add(records), false);
+        while self.played.records < end {
+            match &mut self.shrinker {
+                None => {
+                    is_shorter |= self.look();
+                    if is_at_limit(self) {
+                        break;
+                    }
+                }
+                Some(shrinker) => {
+                    if !shrinker.advance(&mut self.played) {
+                        is_shorter |= self.accept();
+                    }
+                }
+            }
+        }
+        let phase = match &self.shrinker {
+            None => Phase::Searches,
+            Some(shrinker) => Phase::Shortens { acts: shrinker.best.script.acts.len() },
+        };
+        Progress { worlds: self.played.worlds, records: self.played.records, phase, is_shorter }
+    }
+
+    /// The shortest run found so far.
+    #[must_use]
+    pub const fn shortest(&self) -> Option<&Found> {
+        self.shortest.as_ref()
+    }
+
+    /// Takes the last random cluster that ran another program, with its newest term at its last fault.
+    pub const fn take_last(&mut self) -> Option<(Script, raft::Term)> {
+        self.worlds.last.take()
+    }
+
+    /// The rules that decided something so far.
+    #[must_use]
+    pub const fn reached(&self) -> Reached {
+        self.worlds.reached
+    }
+
+    /// Plays a random cluster. True if it is the first that fails: that run is there at once.
+    fn look(&mut self) -> bool {
+        let found = self.worlds.play(&mut self.played);
+        let Some(found) = found.filter(|found| self.played.is_safe_with_rules(found)) else {
+            return false;
+        };
+        let is_first = self.shortest.is_none() && self.played.is_no_luck(&found);
+        if is_first {
+            self.shortest = Some(found.clone());
+        }
+        // Each replay of a run that reaches a limit can take seconds.
+        self.shrinker = (!is_at_limit(self)).then(|| Shrinker::new(found, self.worlds.past()));
+        is_first
+    }
+
+    /// True if the shortened run is the shortest, and no luck. It is taken over then.
+    fn accept(&mut self) -> bool {
+        let Some(Shrinker { best, .. }) = self.shrinker.take() else { return false };
+        let length = |found: &Found| run_length(&found.script, found.at);
+        let is_shorter = self.shortest.as_ref().is_none_or(|last| length(&best) < length(last));
+        if !is_shorter || !self.played.is_no_luck(&best) {
+            return false;
+        }
+        self.shortest = Some(best);
+        true
+    }
+}
+
+/// True if a user server reached a limit in the last run of this search.
+#[must_use]
+pub const fn is_at_limit(search: &Search) -> bool {
+    search.worlds.is_at_limit
+}
+
+/// The run of a user server that is being shortened. Unlike others, it needs no final check against luck.
+#[must_use]
+pub fn half_shortened(search: &Search) -> Option<&Found> {
+    search.shrinker.as_ref().map(|it| &it.best).filter(|it| it.script.settings.own.is_some())
+}
+
+/// The order of failing runs: a shorter one has fewer actions, then fewer servers, then an earlier end.
+pub const fn run_length<T>(script: &sim::Script, end: T) -> (usize, u8, T) {
+    (script.acts.len(), script.settings.servers, end)
+}

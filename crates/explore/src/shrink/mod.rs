@@ -1,0 +1,180 @@
+//! Makes a found run shorter, one candidate at a time.
+
+pub(crate) mod effect;
+pub(crate) mod influence;
+
+use crate::judge::{Found, MOST_RECORDS, Played};
+use alloc::vec::Vec;
+use sim::{Amount, Cue, Script, Setting, Span, Time};
+
+/// The ways in which a run is made simpler, in the order in which they are tried.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Pass {
+    /// Drops a part of the acts: this many at once.
+    Drop(usize),
+    /// Takes away a server.
+    Servers,
+    /// Sets a setting to its default.
+    Settings,
+    /// Rounds the times of acts to multiples of so many microseconds.
+    Round(u64),
+    /// Drops an act, with another seed.
+    Reseed,
+    Over,
+}
+
+/// The part of a run that stays as it is: the number of its acts, and its end.
+pub(crate) type Past = (usize, Time);
+
+/// A run that is being made shorter.
+#[derive(Clone, Debug)]
+pub(crate) struct Shrinker {
+    pub(crate) best: Found,
+    pass: Pass,
+    /// The place within the pass.
+    place: usize,
+    /// True if a candidate was accepted since the first pass.
+    is_shorter: bool,
+    /// The part that stays as it is; none if everything may change.
+    past: Option<Past>,
+}
+
+/// The number of other seeds that are tried for each act.
+const SEEDS: usize = 12;
+
+impl Shrinker {
+    pub(crate) fn new(found: Found, past: Option<Past>) -> Self {
+        let pass = first_pass(&found.script);
+        Self { best: found, pass, place: 0, is_shorter: false, past }
+    }
+
+    /// Tries one candidate. False if there are no more.
+    pub(crate) fn advance(&mut self, played: &mut Played) -> bool {
+        let Some(candidate) = self.candidate() else { return self.next_pass() };
+        // A run that breaks later than this is no simpler.
+        let end = self.best.at + Span::ms(400);
+        let failed = played.fails_like(&candidate, &self.best.failure, end);
+        let found = failed.map(|(failure, at)| {
+            let script = without_later(candidate, at);
+            Found { script, failure, at }
+        });
+        match found.filter(|found| played.is_safe_with_rules(found)) {
+            Some(found) => {
+                self.best = found;
+                self.is_shorter = true;
+                // The next part has moved to this place.
+            }
+            None => self.place += 1,
+        }
+        true
+    }
+
+    /// The next candidate of this pass; none after its last.
+    fn candidate(&self) -> Option<Script> {
+        let script = &self.best.script;
+        let (acts, place) = (script.acts.len(), self.place);
+        let first = self.past.map_or(0, |(acts, _)| acts);
+        match self.pass {
+            Pass::Drop(size) => {
+                // From the end on: later acts depend on earlier ones.
+                let end = acts.checked_sub(place * size).filter(|end| first < *end)?;
+                Some(without(script, end.saturating_sub(size).max(first), end))
+            }
+            Pass::Servers | Pass::Settings | Pass::Reseed if self.past.is_some() => None,
+            // Part of a table of logs may be impossible.
+            Pass::Servers if !script.settings.start.is_empty() => None,
+            Pass::Servers => {
+                let servers = script.settings.servers.checked_sub(1 + place as u8)?;
+                let mut fewer = script.clone();
+                fewer.settings.servers = servers;
+                // Another program may need an answer to be elected.
+                let least = u8::from(script.settings.own.is_some());
+                (place < 1 && least < servers).then_some(fewer)
+            }
+            Pass::Settings => {
+                let is_free = |row: &&Setting| {
+                    let is_rules = matches!(row.unsaid, Amount::Rules(_));
+                    // Acts on clocks rely on the allowance for them.
+                    let is_needed = ["servers", "raft clock-drift"].contains(&row.name);
+                    !is_rules && !is_needed && !row.is_usual(&script.settings)
+                };
+                let setting = Setting::ALL.iter().filter(is_free).nth(place)?;
+                let mut plain = script.clone();
+                setting.set(&mut plain.settings, setting.unsaid);
+                Some(plain)
+            }
+            Pass::Round(unit) => {
+                let rounded = |cue: &Cue| Time((cue.at.0 + unit / 2) / unit * unit);
+                let is_rough = |(_, cue): &(usize, &Cue)| {
+                    let is_later = self.past.is_none_or(|(_, end)| end < rounded(cue));
+                    is_later && (cue.at != rounded(cue) || 0 < cue.after)
+                };
+                let acts = script.acts.iter().enumerate().skip(first);
+                let (at, _) = acts.filter(is_rough).nth(place)?;
+                let mut round = script.clone();
+                let cue = &mut round.acts[at];
+                (cue.at, cue.after) = (rounded(cue), 0);
+                sim::ascend(&mut round.acts, |cue| (cue.at, cue.after));
+                Some(round)
+            }
+            Pass::Reseed => {
+                let (act, more) = (place / SEEDS, place % SEEDS);
+                let end = acts.checked_sub(act).filter(|end| 0 < *end)?;
+                let seed = 1 + more as u64;
+                Some(Script { seed, ..without(script, end - 1, end) })
+            }
+            Pass::Over => None,
+        }
+    }
+
+    /// True if there is another pass.
+    fn next_pass(&mut self) -> bool {
+        self.place = 0;
+        self.pass = match self.pass {
+            Pass::Drop(size) if 1 < size => Pass::Drop(size / 2),
+            Pass::Drop(_) => Pass::Servers,
+            Pass::Servers => Pass::Settings,
+            Pass::Settings => Pass::Round(100_000),
+            Pass::Round(100_000) => Pass::Round(10_000),
+            Pass::Round(10_000) => Pass::Round(1_000),
+            Pass::Round(_) => Pass::Reseed,
+            Pass::Reseed if core::mem::take(&mut self.is_shorter) => first_pass(&self.best.script),
+            Pass::Reseed | Pass::Over => Pass::Over,
+        };
+        self.pass != Pass::Over
+    }
+}
+
+fn first_pass(script: &Script) -> Pass {
+    Pass::Drop((script.acts.len() / 2).max(1))
+}
+
+/// The script without the acts from `begin` to `end`.
+pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
+    let acts = script.acts.iter().enumerate();
+    let acts: Vec<Cue> = acts
+        .filter(|(place, _)| !(begin..end).contains(place))
+        .map(|(_, cue)| cue.clone())
+        .collect();
+    Script { acts, ..script.clone() }
+}
+
+/// The script without the acts after the violation.
+fn without_later(mut script: Script, at: Time) -> Script {
+    script.acts.retain(|cue| cue.at <= at);
+    script
+}
+
+/// Shortens a failing run within a budget of records. Also returns the numbers of actions on the way,
+/// from the first run's to the last one's.
+#[must_use]
+pub fn shrink(found: Found, records: u64) -> (Found, Vec<u32>) {
+    let mut lengths = alloc::vec![found.script.acts.len() as u32];
+    let mut played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
+    let mut shrinker = Shrinker::new(found, None);
+    while played.records < records && shrinker.advance(&mut played) {
+        lengths.push(shrinker.best.script.acts.len() as u32);
+    }
+    lengths.dedup();
+    (shrinker.best, lengths)
+}

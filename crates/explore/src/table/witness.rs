@@ -1,0 +1,240 @@
+//! The replay of leaders' work on the real core, as steps in manual mode.
+
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use raft::{Index, Log, NodeId, NodeSet};
+use sim::internal::table::Reign;
+use sim::internal::{STEP, script_so_far, set, wait_until};
+use sim::{
+    Act, Amount, ClientAct, Cue, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Script,
+    Server, ServerAct, Settings, Several, Standing, Target, Time, Timeline, World,
+};
+
+/// A run on the real core that shows a claim.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Witness {
+    /// The run.
+    pub script: Script,
+    /// The time at which the steps begin.
+    pub begins: Time,
+    /// The work of each leader, with its real term, and the time at which it is done.
+    pub reigns: Vec<(Time, Reign)>,
+    /// True if the steps switch the leader's no-op off.
+    pub skips_noop: bool,
+    /// True if the steps limit each message to one entry.
+    pub limits_batch: bool,
+}
+
+/// A world that is steered step by step.
+#[derive(Clone, Debug)]
+pub struct Driver {
+    /// The world after the steps so far.
+    pub world: World,
+    /// The run so far.
+    pub witness: Witness,
+    /// For each server, the last term of which it may learn. Empty if there is no limit.
+    pub(super) limits: Vec<u64>,
+}
+
+/// The most steps of a witness; a scenario can hold no more actions.
+const MOST_STEPS: usize = 10_000;
+/// The most timeouts that a candidate takes to reach its term.
+const MOST_TIMEOUTS: usize = 300;
+
+/// True if the server's disk begins no write.
+#[must_use]
+pub(crate) const fn is_disk_blocked(server: &Server) -> bool {
+    matches!(server.disk().state(), DiskState::Stalled | DiskState::Full)
+}
+
+/// A moment of a run, from which drivers start.
+#[derive(Clone, Debug)]
+pub struct Origin {
+    /// The world at that moment.
+    pub world: World,
+    /// The script up to that moment.
+    script: Script,
+    /// The number of events at exactly this time that have happened.
+    after: u32,
+}
+
+impl Origin {
+    /// The current moment of a run.
+    #[must_use]
+    pub fn of(timeline: &Timeline) -> Self {
+        let (world, after) = (timeline.world().clone(), timeline.moment().1);
+        Self { world, script: script_so_far(timeline), after }
+    }
+
+    /// The start of a run with these settings.
+    pub(super) fn new(settings: Settings) -> Self {
+        let script = Script { settings, ..Script::default() };
+        Self { world: World::new(settings, script.seed), script, after: 0 }
+    }
+
+    /// Continues the run in manual mode. That mode completes writes at once, except on the disks of `stalled`, which
+    /// stall first.
+    #[must_use]
+    pub fn drive(self, stalled: NodeSet) -> Option<Driver> {
+        let Self { world, script, after } = self;
+        let (begins, is_manual) = (world.now(), world.settings().manual);
+        let witness =
+            Witness { script, begins, reigns: Vec::new(), skips_noop: false, limits_batch: false };
+        let mut driver = Driver { world, witness, limits: Vec::new() };
+        for id in stalled.iter() {
+            // A disk that is stalled already refuses the action.
+            let act = DiskAct::Becomes(id, DiskState::Stalled).into();
+            driver.perform(Cue { at: begins, after, act });
+        }
+        if !is_manual {
+            driver.perform(Cue { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
+        }
+        driver.settle();
+        Some(driver)
+    }
+}
+
+impl Driver {
+    /// Continues a run from its current moment.
+    #[must_use]
+    pub fn at(timeline: &Timeline) -> Option<Self> {
+        Origin::of(timeline).drive(NodeSet::EMPTY)
+    }
+
+    fn settle(&mut self) {
+        while let Some((_, event)) = self.world.next() {
+            self.world.step(event);
+        }
+    }
+
+    fn perform(&mut self, cue: Cue) -> Option<()> {
+        self.world
+            .allows(&cue.act)
+            .ok()
+            .filter(|()| self.witness.script.acts.len() < MOST_STEPS)?;
+        wait_until(&mut self.world, cue.at);
+        self.world.step(cue.act.clone());
+        self.witness.script.acts.push(cue);
+        Some(())
+    }
+
+    /// Takes a step; none, without a change, if it is not possible.
+    pub fn step(&mut self, act: impl Into<Act>) -> Option<()> {
+        self.perform(Cue { at: self.world.now() + STEP, after: 0, act: act.into() })?;
+        self.settle();
+        Some(())
+    }
+
+    fn log(&self, id: NodeId) -> Option<&Log> {
+        Some(self.world.server(id)?.node().log())
+    }
+
+    fn term(&self, id: NodeId) -> u64 {
+        self.world.server(id).map_or(0, |it| it.node().current_term().0)
+    }
+
+    fn leads(&self, id: NodeId) -> bool {
+        self.world.server(id).is_some_and(|it| it.standing() == Standing::Leader)
+    }
+
+    /// Heals the network, starts every server and repairs every disk.
+    pub fn recover(&mut self) {
+        self.recover_except(NodeSet::EMPTY);
+    }
+
+    /// Recovers everything but the disks of `stalled`. Steps that change nothing are refused, and so left out.
+    pub fn recover_except(&mut self, stalled: NodeSet) {
+        self.step(LinkAct::Heal());
+        if 0 < self.world.settings().link.loss_ppm {
+            set::<Act>("network loss", Amount::Share(0)).and_then(|it| self.step(it));
+        }
+        for id in self.world.all().iter() {
+            self.step(ServerAct::Restart(id));
+            self.step(ServerAct::Resume(id));
+            if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {
+                self.step(DiskAct::Becomes(id, DiskState::Fine));
+            }
+        }
+    }
+
+    /// Switches the leader's no-op off.
+    pub(super) fn skip_noop(&mut self) -> Option<()> {
+        self.witness.skips_noop = true;
+        self.step(set::<Act>("raft leader-noop", Amount::Switch(false))?)
+    }
+
+    /// Plays the work of these leaders, each in its term or else in the next unused one. None if the core does
+    /// not follow.
+    pub(super) fn play(&mut self, reigns: &[Reign]) -> Option<()> {
+        for reign in reigns {
+            let length = self.log(reign.leader)?.last_index().0 as usize + reign.appends;
+            // With more entries per message, a follower would get more than its prefix.
+            let is_partial =
+                reign.copies.iter().any(|(_, copied)| *copied < length || reign.appends == 0);
+            if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
+                self.witness.limits_batch = true;
+            }
+            let term = self.elect(reign.leader, reign.term)?;
+            while (self.log(reign.leader)?.last_index().0 as usize) < length {
+                let value = self.log(reign.leader)?.last_index().next().0.to_string();
+                self.step(ClientAct::Put("x".into(), value, Target::Server(reign.leader)))?;
+            }
+            for (follower, copied) in &reign.copies {
+                self.copy(reign.leader, *follower, Index(*copied as u64))?;
+            }
+            self.witness.reigns.push((self.world.now(), Reign { term, ..reign.clone() }));
+        }
+        Some(())
+    }
+
+    /// Elects a server in this term, or in the next unused one if that is later. Returns the term.
+    fn elect(&mut self, id: NodeId, term: u64) -> Option<u64> {
+        let term = self.world.all().iter().map(|it| self.term(it) + 1).fold(term, u64::max);
+        if self.leads(id) {
+            self.step(ServerAct::Crash(id))?;
+            self.step(ServerAct::Restart(id))?;
+        }
+        let has_pre_vote = self.world.settings().raft.pre_vote;
+        for _ in 0..MOST_TIMEOUTS {
+            if term <= self.term(id) + 1 || has_pre_vote {
+                break;
+            }
+            self.step(ServerAct::ElectionTimeout(id))?;
+            if self.leads(id) {
+                // A single server wins at once.
+                self.step(ServerAct::Crash(id))?;
+                self.step(ServerAct::Restart(id))?;
+            }
+        }
+        self.step(MessageAct::DropAll(Several::All));
+        self.step(ServerAct::ElectionTimeout(id))?;
+        for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
+            if limit < term {
+                self.step(MessageAct::Drop(MessageId { from: id, to, number: 0 }))?;
+            }
+        }
+        // Requests and replies, twice with a pre-vote.
+        for _ in 0..4 {
+            if !self.leads(id) {
+                self.step(MessageAct::DeliverAll(Several::All))?;
+            }
+        }
+        self.leads(id).then(|| self.term(id))
+    }
+
+    /// Exchanges messages until the follower has the leader's entry at this index.
+    fn copy(&mut self, leader: NodeId, follower: NodeId, index: Index) -> Option<()> {
+        let term = self.log(leader)?.term_at(index)?;
+        let oldest = |from, to| MessageAct::Deliver(MessageId { from, to, number: 0 });
+        // Each entry takes a request and a reply, and so does each step back.
+        for _ in 0..8 * (self.log(leader)?.last_index().0 + 2) {
+            if self.log(follower)?.holds(index, term) {
+                return Some(());
+            }
+            self.step(oldest(leader, follower))
+                .or_else(|| self.step(oldest(follower, leader)))
+                .or_else(|| self.step(ServerAct::HeartbeatTimeout(leader)))?;
+        }
+        None
+    }
+}

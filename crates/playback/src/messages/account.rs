@@ -1,0 +1,161 @@
+//! The explanation of the property that broke at the moment that is shown.
+
+use super::broken::{BrokenView, Concern, StepKind, StepView};
+use super::{entry, lines, table};
+use crate::clock;
+use crate::playback::Playback;
+use raft::{Index, NodeId};
+use scenario::{Language, say};
+use sim::internal::table::impossible_start;
+use sim::{Account, Step};
+
+impl BrokenView {
+    /// The explanation of the property that broke here, if it is open.
+    #[must_use]
+    pub fn of(playback: &Playback, language: Language) -> Option<Self> {
+        if let Some(log) = playback.log() {
+            return lines::account(log, language);
+        }
+        let account = playback.account()?;
+        let id = account.violation.property.id();
+        let name = language.part("property", id, 0);
+        let steps: Vec<StepView> = (1..)
+            .zip(&account.steps)
+            .map(|(number, step)| view(playback, account, number, step, language))
+            .collect();
+        let when = account.steps.last().map(|step| clock::brief(step.record.time));
+        let time = format!("{} s", when.unwrap_or_default());
+        let entries = index(playback).map(|index| entries(playback, account, index, language));
+        let mut says = scenario::explain_violation(&account.violation, language);
+        if let Some((logs, flaw)) = impossible_start(playback.timeline().world().settings()) {
+            says = format!(
+                "{says} {} {}",
+                say!(language, "table-start-cause"),
+                table::flaw(&logs, flaw, language)
+            );
+        }
+        Some(Self {
+            title: say!(language, "broke-at", property = name, time = time),
+            says,
+            sentence: language.part("property", id, 3),
+            section: account.violation.property.section(),
+            entries: entries.unwrap_or_default(),
+            told: say!(language, "broke-steps", steps = steps.len(), records = account.broke),
+            steps,
+            can_play_again: !playback.timeline().world().settings().raft.off.is_empty(),
+            cause: None,
+            next: None,
+        })
+    }
+}
+
+fn view(
+    playback: &Playback,
+    account: &Account,
+    number: usize,
+    step: &Step,
+    language: Language,
+) -> StepView {
+    let told = step.told.as_ref().zip(step.server);
+    let headline = match told {
+        Some((fired, server)) => scenario::internal::did_in(&step.record, server, fired, language),
+        None if playback.timeline().world().settings().own.is_some() => {
+            scenario::headline_of_program(&step.record, language)
+        }
+        None => scenario::headline(&step.record, language),
+    };
+    let off = step.off.map(|rule| {
+        let is_off = say!(language, "broke-off", rule = rule.id());
+        (is_off, language.part("keeps", rule.id(), 0))
+    });
+    StepView {
+        number,
+        record: step.record.number,
+        at: step.record.time,
+        time: clock::brief(step.record.time),
+        server: step.server,
+        term: step.term,
+        kind: kind(account, step),
+        headline,
+        section: told.map_or("", |(fired, _)| fired.rule().section()),
+        off,
+        line: None,
+        is_here: playback.record() == step.record.number,
+    }
+}
+
+fn kind(account: &Account, step: &Step) -> StepKind {
+    if step.record.number == account.broke {
+        StepKind::Break
+    } else if step.is_fault() {
+        StepKind::Fault
+    } else {
+        StepKind::Rule
+    }
+}
+
+/// The entries that the affected servers hold at this index.
+fn entries(
+    playback: &Playback,
+    account: &Account,
+    index: Index,
+    language: Language,
+) -> Vec<String> {
+    let holds = |server: NodeId| {
+        let holder = playback.timeline().world().server(server)?;
+        let (node, disk) = (holder.node(), holder.disk().durable());
+        Some(match node.log().entry(index) {
+            Some(held) => {
+                let entry = entry::label(node, index, &held.payload, entry::short);
+                let term = held.term;
+                if disk.log.holds(index, term) {
+                    say!(
+                        language,
+                        "broke-entry",
+                        server = server,
+                        entry = entry,
+                        term = term,
+                        index = index
+                    )
+                } else {
+                    say!(
+                        language,
+                        "broke-unwritten",
+                        server = server,
+                        entry = entry,
+                        term = term,
+                        index = index
+                    )
+                }
+            }
+            None if index <= node.log().compacted().index => {
+                say!(language, "broke-compacted", server = server, index = index)
+            }
+            None => say!(language, "broke-no-entry", server = server, index = index),
+        })
+    };
+    account.concerned().iter().filter_map(holds).collect()
+}
+
+/// The step of the explanation that concerns this server last.
+#[must_use]
+pub fn concern(playback: &Playback, server: NodeId) -> Option<Concern> {
+    if let Some(log) = playback.log() {
+        return lines::concern(log, server);
+    }
+    let account = playback.account()?;
+    account.concerned().contains(server).then_some(())?;
+    let place = account.steps.iter().rposition(|step| step.server == Some(server))?;
+    let step = &account.steps[place];
+    Some(Concern { number: place + 1, kind: kind(account, step), term: step.term })
+}
+
+/// The index of the entry that the explanation is about.
+#[must_use]
+pub fn index(playback: &Playback) -> Option<Index> {
+    let violation = match playback.log() {
+        Some(log) => &log.account()?.violation,
+        None => &playback.account()?.violation,
+    };
+    Some(violation.index).filter(|index| Index::ZERO < *index)
+}

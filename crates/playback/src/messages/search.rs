@@ -1,0 +1,125 @@
+//! The answers of an exhaustive search, in words.
+
+use explore::internal::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
+use scenario::{Language, key, say};
+use sim::World;
+
+/// A number with a comma between its groups of three digits.
+#[must_use]
+pub fn grouped(count: usize) -> String {
+    if count < 1_000 {
+        count.to_string()
+    } else {
+        format!("{},{:03}", grouped(count / 1_000), count % 1_000)
+    }
+}
+
+/// `2 more terms, 1 crash, no commands, …`.
+#[must_use]
+pub fn bounds(bounds: Bounds, language: Language) -> String {
+    let name = |bound: Bound| {
+        let text = language.part("bound", bound.id(), bounds[bound].min(2).into());
+        scenario::fill(text, &[("count", &bounds[bound])])
+    };
+    // Without pre-votes and quorum checks, timeouts have no bound of their own.
+    let applies = |bound: &Bound| *bound != Bound::Timeouts || 0 < bounds[*bound];
+    Bound::ALL.into_iter().filter(applies).map(name).collect::<Vec<_>>().join(", ")
+}
+
+/// The bounds to which the answer applies.
+#[must_use]
+pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
+    match report.answer {
+        Answer::Found(_) => {
+            let bounds = bounds(report.bounds, language);
+            let line = match report.depth {
+                _ if !report.is_shortest => key!("search-found-within"),
+                Some(_) => key!("search-shortest-depth"),
+                None => key!("search-shortest"),
+            };
+            Some(
+                language
+                    .say_of(line, &[("bounds", &bounds), ("count", &report.depth.unwrap_or(0))]),
+            )
+        }
+        Answer::NoneWithin(within, states) => Some(say!(
+            language,
+            "search-checked",
+            bounds = bounds(within, language),
+            states = grouped(states)
+        )),
+        Answer::NotFinished => None,
+    }
+}
+
+/// The bounds that have no answer, and why.
+#[must_use]
+pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Option<String> {
+    let line = match (&report.answer, report.halt) {
+        (Answer::Found(_), _) | (_, Some(Halt::Complete)) => return None,
+        (_, Some(Halt::Memory)) => key!("search-memory"),
+        (_, Some(Halt::Replay)) => key!("search-replay"),
+        (_, None) if is_running => key!("search-running"),
+        (_, None) => key!("search-stopped"),
+    };
+    let (bounds, states) = (bounds(report.bounds, language), grouped(report.states));
+    Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
+}
+
+/// True if a disk has unfinished writes.
+#[must_use]
+pub fn is_writing(world: &World) -> bool {
+    world.servers().iter().any(|it| 0 < it.disk().waiting())
+}
+
+/// The remarks on a "No": the behaviour of servers without each disabled rule, and the setting that hides its effect.
+#[must_use]
+pub fn hints(world: &World, language: Language) -> Vec<String> {
+    let settings = world.settings();
+    let hint = |rule: raft::Rule| {
+        let instead = language.part("off", rule.id(), 0);
+        let unmet = requirement(rule).filter(|it| !it.is_met(settings));
+        let unmet =
+            unmet.map(|it| say!(language, "search-hint", rule = rule.id(), line = it.line()));
+        [say!(language, "found-rule", rule = rule.id(), instead = instead)].into_iter().chain(unmet)
+    };
+    settings.raft.off.iter().flat_map(hint).collect()
+}
+
+/// The reason why there is no search, and true if the random search can help.
+#[must_use]
+pub fn obstacle(obstacle: Obstacle, language: Language) -> (String, bool) {
+    let name = |it: sim::Property| language.part("property", it.id(), 0);
+    let feature = match obstacle {
+        Obstacle::Membership => key!("search-no-membership"),
+        Obstacle::Snapshots => key!("search-no-snapshots"),
+        Obstacle::Leases => key!("search-no-leases"),
+        Obstacle::Paxos => key!("search-no-paxos"),
+        Obstacle::Program => key!("search-no-program"),
+        Obstacle::Sessions => key!("search-no-sessions"),
+        Obstacle::CorruptDisk => key!("search-no-corruption"),
+        Obstacle::Servers => key!("search-no-servers"),
+        Obstacle::Rule(it) => return (say!(language, "search-no-rule", rule = it.id()), true),
+        Obstacle::Property(it) => {
+            return (say!(language, "search-no-property", property = name(it)), true);
+        }
+        Obstacle::Violated(it) => {
+            return (say!(language, "search-violated", property = name(it)), false);
+        }
+        Obstacle::ImpossibleStart => {
+            return (say!(language, "unsupported-start").to_owned(), false);
+        }
+        Obstacle::TooLong => return (say!(language, "search-too-long").to_owned(), false),
+    };
+    (language.say(feature).to_owned(), true)
+}
+
+/// The question that a search answers.
+#[must_use]
+pub fn question(goal: Goal, language: Language) -> String {
+    match goal {
+        Goal::Violation(_) => say!(language, "search-violation").to_owned(),
+        Goal::Loss(it) => say!(language, "search-loss", index = it.index, term = it.term),
+        Goal::Election(id) => say!(language, "search-election", server = id),
+    }
+}

@@ -1,0 +1,278 @@
+//! The answers about a table of logs, in sentences and as runs with notes.
+
+use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
+use raft::{NodeId, NodeSet};
+use scenario::{Language, Moment, Scenario, Text, key, say};
+use sim::internal::table::{Flaw, Logs, Reign, Vote};
+use sim::{Script, Time};
+
+/// The reason why a table cannot occur.
+#[must_use]
+pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
+    let term = |id: NodeId, index: usize| logs.of(id).get(index - 1).copied().unwrap_or_default();
+    match flaw {
+        Flaw::Decreases(server, index) => {
+            let (before, term) = (term(server, index - 1), term(server, index));
+            say!(
+                language,
+                "flaw-decreases",
+                server = server,
+                term = term,
+                before = before,
+                index = index
+            )
+        }
+        Flaw::Mismatch([server, other], index, earlier) => {
+            let term = term(server, index);
+            say!(
+                language,
+                "flaw-mismatch",
+                server = server,
+                other = other,
+                term = term,
+                index = index,
+                earlier = earlier
+            )
+        }
+        Flaw::StartsTwice(term, [(server, index), (other, later)]) => {
+            say!(
+                language,
+                "flaw-starts-twice",
+                term = term,
+                server = server,
+                index = index,
+                other = other,
+                later = later
+            )
+        }
+        Flaw::NoWinner(term) => say!(language, "flaw-no-winner", term = term),
+        Flaw::TermsTooLow(term) => say!(language, "flaw-terms-too-low", term = term),
+        Flaw::TermBelowLog(server) => say!(language, "flaw-term-below", server = server),
+        Flaw::NoMajority(term) => say!(language, "flaw-no-majority", term = term),
+        Flaw::NeedsLaterTerm(term) => say!(language, "flaw-later-term", term = term),
+    }
+}
+
+/// The answer to whether a table can occur.
+#[must_use]
+pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
+    let logs = &question.logs;
+    match answer {
+        Occurrence::Possible(witness)
+            if witness.reigns.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
+        {
+            say!(language, "table-possible-later", term = logs.highest())
+        }
+        Occurrence::Possible(_) => say!(language, "table-possible").to_owned(),
+        Occurrence::Impossible(why) if why.depends_on_size() => {
+            let verdict = say!(language, "table-impossible-with", count = logs.0.len());
+            let larger = question.larger_cluster();
+            let larger = larger.map(|count| say!(language, "table-possible-with", count = count));
+            let all = [verdict, flaw(logs, *why, language)].into_iter().chain(larger);
+            all.collect::<Vec<_>>().join(" ")
+        }
+        Occurrence::Impossible(why) => {
+            let (verdict, size) =
+                (say!(language, "table-impossible"), say!(language, "table-any-size"));
+            format!("{verdict} {} {size}", flaw(logs, *why, language))
+        }
+        Occurrence::Unknown => say!(language, "table-unknown").to_owned(),
+    }
+}
+
+/// An election that a table needs, and that its leader cannot win.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailedElection {
+    /// A server with the leader's log.
+    pub candidate: NodeId,
+    /// The servers that may have voted for it.
+    pub voters: NodeSet,
+    /// The explanation.
+    pub sentence: String,
+    /// The other servers' votes, as in [`votes`].
+    pub votes: Vec<(bool, String, &'static str)>,
+}
+
+/// The election that shows why a table cannot occur, if there is one.
+#[must_use]
+pub fn failed_election(
+    logs: &Logs,
+    answer: &Occurrence,
+    language: Language,
+) -> Option<FailedElection> {
+    let Occurrence::Impossible(flaw) = answer else { return None };
+    let (candidate, before) = logs.failed_election(*flaw)?;
+    let (all, voters) = (logs.servers(), before.voters(candidate));
+    let is_copy = |id: &NodeId| *id != candidate && logs.of(*id) != before.of(*id);
+    let copies: NodeSet = all.iter().filter(is_copy).collect();
+    let copied = (true, copies.to_string(), say!(language, "elect-copy"));
+    let others = votes_of(all.without(copies), &before, candidate, language);
+    Some(FailedElection {
+        candidate,
+        voters,
+        sentence: say!(
+            language,
+            "elect-failed",
+            term = logs.highest(),
+            server = candidate,
+            count = voters.len(),
+            all = all.len(),
+            servers = all.without(voters).to_string().replace(' ', ", ")
+        ),
+        votes: Some(copied).filter(|_| !copies.is_empty()).into_iter().chain(others).collect(),
+    })
+}
+
+/// The reason why the logs alone do not answer.
+#[must_use]
+pub fn unsupported(reason: Unsupported, language: Language) -> &'static str {
+    language.say(match reason {
+        Unsupported::ImpossibleStart => key!("unsupported-start"),
+        Unsupported::RuleOff => key!("unsupported-rule"),
+        Unsupported::DamagedDisk => key!("unsupported-disk"),
+        Unsupported::Membership => key!("unsupported-members"),
+        Unsupported::Snapshot => key!("unsupported-snapshot"),
+        Unsupported::Paxos => key!("unsupported-paxos"),
+        Unsupported::Program => key!("unsupported-program"),
+    })
+}
+
+/// The answer to whether a server can be elected.
+#[must_use]
+pub fn election(logs: &Logs, server: NodeId, language: Language) -> String {
+    let (count, all) = (logs.voters(server).len(), logs.0.len());
+    let line = if logs.electable().contains(server) { key!("elect-yes") } else { key!("elect-no") };
+    let last = match logs.of(server).last() {
+        Some(term) => say!(language, "elect-last", term = term, index = logs.of(server).len()),
+        None => say!(language, "elect-empty").to_owned(),
+    };
+    format!(
+        "{} {last}",
+        language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)])
+    )
+}
+
+/// The other servers' votes for a candidate, by reason: true if granted, the servers, and the reason.
+#[must_use]
+pub fn votes(
+    logs: &Logs,
+    candidate: NodeId,
+    language: Language,
+) -> Vec<(bool, String, &'static str)> {
+    votes_of(logs.servers(), logs, candidate, language)
+}
+
+fn votes_of(
+    servers: NodeSet,
+    logs: &Logs,
+    candidate: NodeId,
+    language: Language,
+) -> Vec<(bool, String, &'static str)> {
+    let group = |vote: Vote| {
+        let voters: NodeSet = servers
+            .iter()
+            .filter(|id| *id != candidate && logs.vote(candidate, *id) == vote)
+            .collect();
+        let (is_granted, line) = match vote {
+            Vote::LowerTerm => (true, key!("elect-lower")),
+            Vote::NotLonger => (true, key!("elect-not-longer")),
+            Vote::Longer => (false, key!("elect-longer")),
+            Vote::HigherTerm => (false, key!("elect-higher")),
+        };
+        (!voters.is_empty()).then(|| (is_granted, voters.to_string(), language.say(line)))
+    };
+    Vote::ALL.into_iter().filter_map(group).collect()
+}
+
+/// The answer to whether an entry can still be lost.
+#[must_use]
+pub fn fate(
+    question: &Question<'_>,
+    (server, index): (NodeId, usize),
+    answer: &Fate,
+    language: Language,
+) -> String {
+    let term = question.logs.of(server).get(index - 1).copied().unwrap_or_default();
+    let entry = say!(language, "fate-entry", server = server, index = index, term = term);
+    let (first, more) = match answer {
+        Fate::Committed => (say!(language, "fate-committed", entry = entry), None),
+        Fate::Safe => (say!(language, "fate-safe", entry = entry), None),
+        Fate::Lost(witness) => {
+            let leader =
+                witness.reigns.last().map(|(_, it)| it.leader.to_string()).unwrap_or_default();
+            let first = match witness.reigns.len() - 1 {
+                0 => say!(language, "fate-lost", entry = entry, leader = leader),
+                count => {
+                    let lost = say!(
+                        language,
+                        "fate-lost-later",
+                        entry = entry,
+                        leader = leader,
+                        count = count
+                    );
+                    // One election overwrites the entry with any batch size.
+                    if witness.limits_batch {
+                        format!("{lost} {}", say!(language, "fate-batch"))
+                    } else {
+                        lost
+                    }
+                }
+            };
+            (first, witness.skips_noop.then(|| say!(language, "fate-no-noop")))
+        }
+        Fate::Unknown => {
+            let busy = (!question.is_at_rest()).then(|| say!(language, "fate-not-at-rest"));
+            (
+                say!(language, "fate-unknown", entry = entry),
+                question.doubt().map(|it| unsupported(it, language)).or(busy),
+            )
+        }
+    };
+    more.map_or(first.clone(), |more| format!("{first} {more}"))
+}
+
+/// The work of one leader.
+#[must_use]
+pub fn reign(reign: &Reign, language: Language) -> String {
+    let mut said = vec![say!(language, "witness-wins", server = reign.leader, term = reign.term)];
+    match reign.appends {
+        0 => {}
+        1 => said.push(say!(language, "witness-appends.one").to_owned()),
+        count => said.push(say!(language, "witness-appends", count = count)),
+    }
+    let copies: Vec<String> = reign
+        .copies
+        .iter()
+        .map(|it| say!(language, "witness-copy", server = it.0, index = it.1))
+        .collect();
+    said.extend(
+        (!copies.is_empty()).then(|| say!(language, "witness-copies", copies = copies.join(", "))),
+    );
+    said.join(" ")
+}
+
+/// A witness as a scenario with a note for each leader, between a first note and a last sentence.
+#[must_use]
+pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Scenario {
+    let notes: Vec<_> = witness.reigns.iter().map(|(at, it)| (*at, reign(it, language))).collect();
+    let end = notes.last().map_or(witness.begins, |it| it.0);
+    narrated(witness.script, (witness.begins, &notes, end), texts, language)
+}
+
+/// A script with a title, a first note, these notes and a last sentence.
+#[must_use]
+pub fn narrated(
+    script: Script,
+    (begin, notes, end): (Time, &[(Time, String)], Time),
+    [title, first, last]: &[String; 3],
+    language: Language,
+) -> Scenario {
+    let title = Text::default().with(language, title);
+    let mut scenario = Scenario { title, script, ..Scenario::default() };
+    let notes = notes.iter().map(|(at, note)| (*at, note));
+    for (at, note) in [(begin, first)].into_iter().chain(notes).chain([(end, last)]) {
+        scenario.say(Moment::new(at), language, note);
+    }
+    scenario.end = scenario.usual_end();
+    scenario
+}

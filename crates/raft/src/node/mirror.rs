@@ -1,0 +1,93 @@
+//! A node that shows the state of a server which another program runs.
+//!
+//! Whoever reads a node reads that server then: panels, checks, histories, expectations.
+
+use crate::config::Config;
+use crate::log::{Entries, Payload};
+use crate::node::Node;
+use crate::node::configurations::Configurations;
+use crate::node::role::{Candidate, Follower, Leader, Progress, Role, Tally};
+use crate::quorum::configuration::Configuration;
+use crate::storage::durable::Durable;
+use crate::types::node_set::NodeSet;
+use crate::types::{Index, NodeId, Term};
+use alloc::vec::Vec;
+
+/// The role of such a server, with what can be shown of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Acting {
+    /// A follower of this leader, if it knows one.
+    Follower(Option<NodeId>),
+    /// A candidate with these votes.
+    Candidate(NodeSet),
+    /// A leader, with `nextIndex` and `matchIndex` of each other server.
+    Leader(Vec<(NodeId, Index, Index)>),
+}
+
+/// The state of such a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mirror {
+    /// `currentTerm`.
+    pub term: Term,
+    /// `votedFor`.
+    pub voted_for: Option<NodeId>,
+    /// The entries after this index, if the log changed there.
+    pub log: Option<(Index, Entries)>,
+    /// The role.
+    pub acting: Acting,
+    /// `commitIndex`.
+    pub commit_index: Index,
+    /// `lastApplied`.
+    pub last_applied: Index,
+    /// The last index that is on disk.
+    pub durable: Index,
+}
+
+impl Node {
+    /// Shows this state.
+    pub fn mirror(&mut self, shown: Mirror) {
+        self.persistent.current_term = shown.term;
+        self.persistent.voted_for = shown.voted_for;
+        if let Some((previous, entries)) = shown.log {
+            self.mirror_log(previous, &entries);
+        }
+        self.role = match shown.acting {
+            Acting::Follower(leader) => Role::Follower(Follower::of(leader)),
+            Acting::Candidate(votes) => {
+                let tally = Tally { votes, denied: NodeSet::EMPTY };
+                Role::Candidate(Candidate { tally, ..Candidate::default() })
+            }
+            Acting::Leader(others) => {
+                let progress = |(id, next_index, match_index)| Progress {
+                    match_index,
+                    ..Progress::new(id, next_index)
+                };
+                let peers = others.into_iter().map(progress).collect();
+                Role::Leader(Leader { peers, ..Leader::default() })
+            }
+        };
+        (self.commit_index, self.last_applied) = (shown.commit_index, shown.last_applied);
+        self.durable = Durable::of(&self.persistent);
+        self.durable.cut(shown.durable, shown.term);
+    }
+
+    fn mirror_log(&mut self, previous: Index, entries: &Entries) {
+        let mut new = entries.as_slice().iter();
+        let has_members = new.any(|entry| matches!(entry.payload, Payload::Configuration(_)));
+        let cuts_members = previous < self.configurations.index;
+        self.persistent.log.replace_after(previous, entries);
+        if has_members || cuts_members {
+            let first = Configuration::of(self.config.voters);
+            self.configurations = Configurations::of(&self.persistent, first);
+        }
+    }
+
+    /// A node of this program in the same state, with all of it on disk: what would it do?
+    #[must_use]
+    pub fn in_its_place(&self) -> Self {
+        let mut ours = self.clone();
+        ours.config = Config::new(self.config.voters);
+        ours.durable = Durable::of(&ours.persistent);
+        ours
+    }
+}

@@ -1,0 +1,124 @@
+//! Majorities: of one set of voters, and of two sets at once (thesis §4.3).
+
+pub(crate) mod configuration;
+
+use crate::types::node_set::NodeSet;
+use crate::types::{Index, NodeId};
+
+/// The state of an election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum VoteResult {
+    /// A majority denied its vote.
+    Lost,
+    /// Neither is decided.
+    Pending,
+    /// A majority granted its vote.
+    Won,
+}
+
+/// A sum that decides, and what it must reach.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sum {
+    /// The voters that agree.
+    pub agree: u32,
+    /// The voters that must.
+    pub needed: u32,
+}
+
+impl Sum {
+    /// Counts those of `voters` that agree. Nobody else counts.
+    #[must_use]
+    pub const fn of(voters: NodeSet, agree: NodeSet) -> Self {
+        let needed = if voters.is_empty() { 0 } else { voters.majority() };
+        Self { agree: voters.and(agree).len() as u32, needed: needed as u32 }
+    }
+
+    /// True if it decides.
+    #[must_use]
+    pub const fn is_enough(self) -> bool {
+        self.needed <= self.agree
+    }
+}
+
+/// The sums by which a configuration decides (thesis §4.3).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sums {
+    /// The sum of the old configuration, while both decide together.
+    pub old: Option<Sum>,
+    /// The sum of the latest configuration.
+    pub new: Sum,
+}
+
+impl Sums {
+    /// True if they decide: both, if there are two.
+    #[must_use]
+    pub fn are_enough(self) -> bool {
+        self.new.is_enough() && self.old.is_none_or(Sum::is_enough)
+    }
+}
+
+impl VoteResult {
+    /// The state of an election among `voters`. Without voters it is won.
+    #[must_use]
+    pub const fn of(voters: NodeSet, granted: NodeSet, denied: NodeSet) -> Self {
+        let needed = voters.majority();
+        if Sum::of(voters, granted).is_enough() {
+            Self::Won
+        } else if voters.len() < needed + voters.and(denied).len() {
+            Self::Lost
+        } else {
+            Self::Pending
+        }
+    }
+
+    /// "Agreement requires separate majorities from both": the worse of two results.
+    #[must_use]
+    pub fn and(self, other: Self) -> Self {
+        self.min(other)
+    }
+}
+
+/// The greatest index that a majority of `voters` has, according to `copies`. Without voters there
+/// is no limit.
+#[must_use]
+pub fn committed_index(
+    voters: NodeSet,
+    copies: impl Iterator<Item = (NodeId, Index)> + Clone,
+) -> Index {
+    if voters.is_empty() {
+        return Index(u64::MAX);
+    }
+    let of_voters = copies.filter(|(id, _)| voters.contains(*id)).map(|(_, index)| index);
+    held_by(voters.majority(), of_voters)
+}
+
+/// The greatest index that at least `needed` of these copies reach.
+pub(crate) fn held_by(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
+    let is_held = |index| needed <= copies.clone().filter(|copy| index <= *copy).count();
+    copies.clone().fold(Index::ZERO, |greatest, index| {
+        if greatest < index && is_held(index) { index } else { greatest }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Counted by hand for three and four voters: votes granted, votes denied, result.
+    #[test]
+    fn an_election_is_lost_once_too_few_are_left() {
+        let (won, lost, pending) = (VoteResult::Won, VoteResult::Lost, VoteResult::Pending);
+        let rows = [
+            (3, [(0, 0, pending), (1, 1, pending), (2, 1, won), (1, 2, lost), (0, 3, lost)]),
+            (4, [(2, 1, pending), (3, 0, won), (2, 2, lost), (0, 1, pending), (0, 2, lost)]),
+        ];
+        for (voters, elections) in rows {
+            for (granted, denied, result) in elections {
+                let granted = NodeSet::first(granted);
+                let denied = NodeSet::first(voters).without(NodeSet::first(voters - denied));
+                let told = VoteResult::of(NodeSet::first(voters), granted, denied);
+                assert_eq!(told, result, "{granted} | {denied} of {voters}");
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+mod commit;
+mod follower;
+mod leader;
+mod sender;

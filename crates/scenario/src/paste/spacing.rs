@@ -1,0 +1,62 @@
+//! Wide gaps in a table that is aligned with spaces. Such a gap may be an empty cell, or the start of another column.
+
+use alloc::vec::Vec;
+
+/// The spaces around the terms of one line.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Spacing {
+    line: usize,
+    /// The column of the first term, and the number of spaces before it.
+    column: usize,
+    padding: usize,
+    /// The narrowest and the widest gap between two terms.
+    gaps: (usize, usize),
+}
+
+impl Spacing {
+    /// The spacing of a line that ends in `rest`, which starts with this list. None without terms, or with
+    /// separators between them.
+    pub(super) fn of(line: usize, text: &str, rest: &str, list: &str) -> Option<Self> {
+        let start = list.find(|it: char| it.is_ascii_digit())?;
+        let terms = Some(&list[start..]).filter(|_| !list.contains([',', '\t', '|', ';']))?;
+        let before = text.strip_suffix(&rest[start..])?;
+        let widths = terms.trim_end().split(|it| it != ' ').map(str::len).filter(|it| 0 < *it);
+        Some(Self {
+            line,
+            column: before.chars().count(),
+            padding: before.len() - before.trim_end_matches(' ').len(),
+            gaps: widths.fold((usize::MAX, 0), |(least, most), it| (least.min(it), most.max(it))),
+        })
+    }
+}
+
+/// The first line with room for another term, between its terms or before them.
+pub(super) fn first_gap(lines: &[Spacing]) -> Option<usize> {
+    let least = |of: fn(&Spacing) -> usize| lines.iter().map(of).min().unwrap_or(0);
+    let (gap, column, padding) =
+        (least(|it| it.gaps.0), least(|it| it.column), least(|it| it.padding));
+    let has_room = |it: &&Spacing| {
+        gap.saturating_mul(2) < it.gaps.1 || gap < (it.column - column).min(it.padding - padding)
+    };
+    lines.iter().find(has_room).map(|it| it.line)
+}
+
+/// True if a row is padded with spaces, and one of its cells is not below its heading. The cells after the last
+/// heading must be at most two spaces apart.
+pub(super) fn is_misaligned(header: &str, row: &str) -> bool {
+    let spans = |text: &str| {
+        let mut end = 0;
+        let span = |word: &str| (end, end + word.chars().count(), end += word.chars().count() + 1);
+        text.split(' ')
+            .map(span)
+            .filter(|it| it.0 < it.1)
+            .map(|it| (it.0, it.1))
+            .collect::<Vec<_>>()
+    };
+    let (headings, cells) = (spans(header), spans(row));
+    let is_off = |(place, cell): (usize, &(usize, usize))| match headings.get(place) {
+        Some(heading) => heading.1 <= cell.0 || cell.1 <= heading.0,
+        None => cells[..place].last().is_some_and(|last| last.1 + 2 < cell.0),
+    };
+    row.trim_end().contains("  ") && cells.iter().enumerate().any(is_off)
+}
