@@ -19,7 +19,7 @@ pub fn forget_unread(node: &mut Node) {
     let config = node.config;
     node.now = LocalTime(0);
     node.last_contact = node.last_contact.filter(|_| config.pre_vote || config.stickiness);
-    node.durable.forget_cut();
+    node.durable.forget_truncation();
     match &mut node.role {
         Role::Follower(_) => {}
         Role::PreCandidate(it) => it.tally.denied = NodeSet::EMPTY,
@@ -29,7 +29,7 @@ pub fn forget_unread(node: &mut Node) {
                 it.answered = NodeSet::EMPTY;
             }
             if !config.eager_commit {
-                it.peers.iter_mut().for_each(|peer| peer.told_commit = Index::ZERO);
+                it.peers.iter_mut().for_each(|peer| peer.sent_commit = Index::ZERO);
             }
         }
     }

@@ -24,18 +24,19 @@ mod types;
 #[allow(deprecated, reason = "programs written for earlier versions keep working")]
 pub use compat::Property;
 pub use config::Config;
-pub use io::hash::Words;
 pub use io::message::{Body, Conflict, Message, SnapshotInfo, Verdict};
 pub use io::{Answer, Effect, Input, Out, Output, ReadMode, Request, Timer};
 pub use log::chunked::Chunked;
 pub use log::{Entries, Entry, Log, Payload};
 pub use node::Node;
 pub use node::mirror::{Acting, Mirror};
-pub use node::role::{Candidate, Follower, Leader, PreCandidate, Progress, Role, Tally, Transfer};
+pub use node::progress::Progress;
+pub use node::role::{Candidate, Follower, Leader, PreCandidate, Role, Tally, Transfer};
 pub use quorum::configuration::{Change, ChangeError, Configuration, MemberChange};
 pub use quorum::{Sum, Sums, VoteResult, committed_index};
 pub use rule::{Fired, Guarantee, Operand, Rule, RuleSet};
 pub use storage::{Persistent, Snapshot, Write, WriteId};
+pub use types::hash::Words;
 pub use types::node_set::NodeSet;
 pub use types::{
     Command, Index, LocalSpan, LocalTime, LogPosition, NodeId, RequestId, Round, Term,

@@ -1,11 +1,14 @@
-//! Log compaction (§7, thesis §5): a snapshot replaces applied entries, and is sent in chunks to
-//! followers that need compacted entries.
+//! Log compaction (§7, thesis §5): a snapshot replaces applied entries, and InstallSnapshot (Figure 13) sends it in
+//! chunks to followers that need compacted entries.
+//!
+//! Invariant: a snapshot covers only committed entries, and holds the configuration as of its last entry.
 
 use crate::io::message::{Body, Chunk, SnapshotInfo};
-use crate::io::{Effect, Out, Timer};
+use crate::io::{Effect, Out};
 use crate::node::Node;
 use crate::node::configurations::Configurations;
-use crate::node::role::{Follower, Incoming, Role, Sending};
+use crate::node::progress::OutgoingSnapshot;
+use crate::node::role::{Follower, IncomingSnapshot, Role};
 use crate::rule::{Fired, Rule};
 use crate::storage::{Snapshot, Write, WriteId};
 use crate::types::{Index, LogPosition, NodeId, Term};
@@ -23,14 +26,23 @@ impl Node {
     /// elected.
     #[must_use]
     pub fn can_compact(&self) -> bool {
-        let knows = self.configurations.as_of(self.last_applied).is_some();
-        knows && self.snapshot_asked < self.last_applied && !self.config.paxos
+        let knows_configuration = self.configurations.as_of(self.last_applied).is_some();
+        knows_configuration && self.snapshot_requested < self.last_applied && !self.config.paxos
+    }
+
+    /// Requests a snapshot after every `snapshot_every` applied entries.
+    pub(crate) fn request_snapshot_if_due(&mut self, out: &mut impl Out) {
+        let interval = u64::from(self.config.snapshot_every);
+        if 0 < interval && interval <= self.last_applied.0.saturating_sub(self.snapshot_requested.0)
+        {
+            self.request_snapshot(out);
+        }
     }
 
     /// Requests the state machine's state, if a new snapshot would cover more than the last one.
-    pub(crate) fn ask_for_snapshot(&mut self, out: &mut impl Out) {
+    pub(crate) fn request_snapshot(&mut self, out: &mut impl Out) {
         if self.can_compact() {
-            self.snapshot_asked = self.last_applied;
+            self.snapshot_requested = self.last_applied;
             out.effect(Effect::TakeSnapshot(self.last_applied));
         }
     }
@@ -66,10 +78,10 @@ impl Node {
         let id = WriteId::Snapshot { last: snapshot.last };
         let write = Write::Snapshot { snapshot: Arc::new(snapshot), keeps, compact };
         if keeps {
-            self.write_appended(out);
+            self.persist_entries(out);
         }
         self.persistent.write(&write);
-        self.durable.asked_for_all(&self.persistent.log);
+        self.durable.record_full_request(&self.persistent.log);
         self.persist(id, write, out);
     }
 
@@ -87,28 +99,26 @@ impl Node {
             self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);
             return;
         }
-        if !self.follow(leader, out) {
+        if !self.recognize_leader(leader, out) {
             return;
         }
-        self.save_vote(out);
-        out.effect(Effect::Reset(Timer::Election));
         if last.index <= self.commit_index {
             out.fired(Fired::HasSnapshot { last });
-        } else if let Some(bytes) = self.take_chunk(leader, chunk, out) {
+        } else if let Some(bytes) = self.receive_chunk(leader, chunk, out) {
             self.install(chunk.about, bytes, out);
         } else {
             return;
         }
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.incoming = None;
-            following.agrees_up_to(last.index);
+            following.record_match(last.index);
         }
         self.pending.matched = Some(last.index);
     }
 
     /// Appends the chunk if it is the next one, and returns the state once it is complete.
-    /// Otherwise tells the leader where to continue.
-    fn take_chunk(
+    /// Otherwise replies with the offset at which to continue.
+    fn receive_chunk(
         &mut self,
         leader: NodeId,
         chunk: Chunk<'_>,
@@ -117,8 +127,8 @@ impl Node {
         let Chunk { about: SnapshotInfo { last, .. }, offset, data, done } = chunk;
         let Role::Follower(follower) = &mut self.role else { return None };
         let following = follower.following.as_mut()?;
-        let begun = following.incoming.take().filter(|incoming| incoming.last == last);
-        let mut bytes = begun.map_or(Vec::new(), |incoming| incoming.bytes);
+        let partial = following.incoming.take().filter(|incoming| incoming.last == last);
+        let mut bytes = partial.map_or(Vec::new(), |incoming| incoming.bytes);
         let wanted = bytes.len() as u64;
         let too_long = Snapshot::LONGEST < wanted + data.len() as u64 || Index::MAX < last.index;
         if offset == wanted && !too_long {
@@ -131,7 +141,7 @@ impl Node {
             out.fired(Fired::RefusesChunk { last, offset, wanted });
         }
         let offset = bytes.len() as u64;
-        following.incoming = Some(Incoming { last, bytes });
+        following.incoming = Some(IncomingSnapshot { last, bytes });
         self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);
         None
     }
@@ -149,20 +159,20 @@ impl Node {
             out.fired(Fired::KeepsSuffix { last });
         } else {
             out.fired(Fired::DropsLog { last, last_index });
-            // Committed entries are the same in the snapshot; the rest is not on the disk any more.
-            self.durable.cut(self.commit_index, self.current_term());
+            // Committed entries are the same in the snapshot; later entries no longer count as durable.
+            self.durable.truncate(self.commit_index, self.current_term());
             self.configurations = Configurations::new(configured_at, configuration);
         }
         let snapshot = Snapshot { last, configuration, configured_at, state: bytes.into() };
         self.write_snapshot(snapshot, keeps, last.index, out);
         self.commit_index = last.index;
         self.last_applied = last.index;
-        self.snapshot_asked = last.index;
+        self.snapshot_requested = last.index;
         out.effect(Effect::Restore);
     }
 
     /// Handles a follower's request for the next chunk.
-    pub(crate) fn on_chunk_taken(
+    pub(crate) fn on_install_snapshot_response(
         &mut self,
         from: NodeId,
         term: Term,
@@ -170,23 +180,23 @@ impl Node {
         offset: u64,
         out: &mut impl Out,
     ) {
-        let sent = |of: &Sending| of.snapshot.last == last;
-        let Some((desk, peer)) = self
-            .answered_by(from, term)
-            .filter(|(_, peer)| peer.sending.as_ref().is_some_and(sent))
+        let sent = |of: &OutgoingSnapshot| of.snapshot.last == last;
+        let Some((sender, peer)) = self
+            .record_response(from, term)
+            .filter(|(_, peer)| peer.outgoing.as_ref().is_some_and(sent))
         else {
             out.fired(Fired::StaleResponse { from, theirs: term });
             return;
         };
-        // The same again answers a chunk that was sent twice; the next is on its way.
-        if peer.wants_chunk(last, offset) {
-            desk.send_snapshot(peer, out);
+        // An unchanged offset answers a duplicate chunk; the next chunk is already in flight.
+        if peer.seek_snapshot(last, offset) {
+            sender.send_snapshot(peer, out);
         }
     }
 
     /// True if the entry before the new ones is compacted here. It was committed, so the leader has
     /// the same.
-    pub(crate) fn is_compacted(&mut self, previous: LogPosition, out: &mut impl Out) -> bool {
+    pub(crate) fn matches_compacted(&mut self, previous: LogPosition, out: &mut impl Out) -> bool {
         let compacted = self.log().compacted();
         if compacted.index <= previous.index {
             return false;

@@ -1,203 +1,150 @@
-//! Leader election (§5.2) and its restriction (§5.4.1).
+//! The candidate's side of an election (Figure 2, "Rules for Servers: Candidates").
+//!
+//! Invariant: a candidate requests votes only after its new term and its vote for itself are on disk.
 
-use crate::io::message::{Body, RequestVote};
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
-use crate::node::role::{Candidate, Leader, Progress, Role};
+use crate::node::progress::Progress;
+use crate::node::role::{Candidate, Leader, Role};
 use crate::rule::{Fired, Rule};
 use crate::types::{NodeId, Term};
 
 impl Node {
-    /// Starts an election or a pre-vote, because no leader was heard for an election timeout. A
-    /// leader checks its quorum instead.
+    /// Starts an election, or a pre-vote if that is enabled. A leader checks its quorum instead.
     pub(crate) fn on_election_timeout(&mut self, out: &mut impl Out) {
         let term = self.next_term();
-        let why = match self.role {
+        let reason = match self.role {
             Role::Follower(_) | Role::PreCandidate(_) => Fired::ElectionTimeout { term },
             Role::Candidate(_) => Fired::SplitVote { term },
-            Role::Leader(_) => return self.check_authority(out),
+            Role::Leader(_) => {
+                self.on_transfer_timeout(out);
+                return self.check_quorum(out);
+            }
         };
         out.effect(Effect::Reset(Timer::Election));
-        // The server waited for its leader and for its answers as long as there is to wait.
+        // The leader has been silent for a whole timeout, so stickiness no longer protects it.
         self.last_contact = None;
-        if self.has_lost_its_identity(out) {
+        if self.has_replaced_disk(out) {
             return;
         }
-        if !self.may_stand(out) {
+        if !self.may_campaign(out) {
             out.fired(Fired::DoesNotStand { term: self.current_term() });
             if let Role::Follower(follower) = &mut self.role {
                 follower.following = None;
             }
-            self.abandon_reads(out);
-            return;
-        }
-        if self.config.pre_vote {
-            self.ask_for_pre_votes(out);
+            self.reject_waiting_reads(out);
+        } else if self.config.pre_vote {
+            self.become_pre_candidate(out);
         } else {
-            self.begin_election(why, false, out);
+            self.become_candidate(reason, false, out);
         }
     }
 
-    /// §5.2: "To begin an election, a follower increments its current term and transitions to
-    /// candidate state."
-    pub(crate) fn begin_election(&mut self, why: Fired, disrupt: bool, out: &mut impl Out) {
+    /// "On conversion to candidate, start election: increment currentTerm, vote for self". The caller resets
+    /// the election timer, and [`Self::request_votes`] continues once the vote is on disk.
+    ///
+    /// `disrupt` is true if the leader asked for this election, so that voters ignore stickiness.
+    pub(crate) fn become_candidate(&mut self, reason: Fired, disrupt: bool, out: &mut impl Out) {
         let term = self.next_term();
-        // After the greatest number there is no next term, and in this one the vote may be given.
+        // The term saturates at `u64::MAX`, and this server may have voted in that term already.
         if term == self.current_term() {
             return;
         }
-        out.fired(why);
-        self.write_appended(out);
+        out.fired(reason);
+        // Entries from the old term are written under that term.
+        self.persist_entries(out);
         self.last_contact = None;
         self.durable.vote_due = false;
         self.persistent.current_term = term;
         self.persistent.voted_for = Some(self.id);
-        self.abandon_reads(out);
-        let learned = self.own_entries_to_take_over();
+        self.reject_waiting_reads(out);
+        let learned = self.paxos_uncommitted_entries();
         self.role = Role::Candidate(Candidate { disrupt, learned, ..Candidate::default() });
-        self.save_vote(out);
+        self.persist_vote(out);
     }
 
-    /// Counts the candidate's vote for itself once it is durable, and asks the others. If it asked
-    /// earlier, a crash could make it a candidate twice in one term, and it could count votes that
-    /// were given to a longer log.
-    pub(crate) fn vote_for_itself(&mut self, out: &mut impl Out) {
-        let id = self.id;
-        let durable = self.may_give_vote();
+    /// "Send RequestVote RPCs to all other servers", once the candidate's own vote is on disk. If it sent them
+    /// earlier, a crash could make it a candidate twice in one term, and it could count votes that were given to
+    /// a longer log.
+    pub(crate) fn request_votes(&mut self, out: &mut impl Out) {
+        let (id, is_durable) = (self.id, self.may_send_vote());
         let Role::Candidate(candidate) = &mut self.role else { return };
-        if !durable || candidate.tally.votes.contains(id) {
+        let has_requested = candidate.tally.votes.contains(id);
+        if !is_durable || has_requested {
             return;
         }
         candidate.tally.count(id, true);
         let disrupt = candidate.disrupt;
         out.fired(Fired::VotesForItself { term: self.current_term() });
-        self.tell_early_vote(out);
-        let (last, commit_index) = (self.log().last_position(), self.commit_index);
-        for other in self.other_voters() {
-            let body = if self.config.paxos {
-                Body::PaxosVoteRequest { commit_index, disrupt }
-            } else {
-                Body::RequestVoteRequest { last, disrupt }
-            };
-            self.send(other, body, out);
+        self.report_early_vote(out);
+        let request = self.vote_request_body(disrupt);
+        for voter in self.other_voters() {
+            self.send(voter, request.clone(), out);
         }
-        self.count_votes(out);
+        // A single voter is its own majority.
+        self.check_election_won(out);
     }
 
-    /// Handles a RequestVote request.
-    pub(crate) fn on_request_vote(&mut self, request: RequestVote, out: &mut impl Out) {
-        let RequestVote { candidate, term, .. } = request;
-        let objections = self.objections_to_vote(request);
-        let objection = self.in_force(objections, out);
-        match objection.or_else(|| self.disowns(candidate, out)) {
-            Some(objection) => {
-                out.fired(objection);
-                let waits = matches!(self.role, Role::Follower(_));
-                if waits && self.config.disregards(Rule::RefusalKeepsTimer, out) {
-                    out.effect(Effect::Reset(Timer::Election));
-                }
-                self.send(candidate, Body::RequestVoteResponse { granted: false }, out);
+    /// Counts a vote, unless it is from an earlier term or from a server that is not a voter.
+    pub(crate) fn on_request_vote_response(
+        &mut self,
+        from: NodeId,
+        term: Term,
+        granted: bool,
+        out: &mut impl Out,
+    ) {
+        let is_current = self.current_term() <= term;
+        let (is_voter, quorum) = (self.configurations.latest.is_voter(from), self.quorum());
+        let tally = match &mut self.role {
+            Role::Candidate(candidate) if is_current && is_voter => &mut candidate.tally,
+            Role::Candidate(_) | Role::Follower(_) | Role::PreCandidate(_) | Role::Leader(_) => {
+                return out.fired(Fired::StaleResponse { from, theirs: term });
             }
-            None => {
-                out.fired(Fired::GrantsVote { candidate, term });
-                self.promise_vote(candidate, out);
-            }
-        }
-    }
-
-    /// Votes for `candidate`, which is told once the vote is on disk.
-    pub(crate) fn promise_vote(&mut self, candidate: NodeId, out: &mut impl Out) {
-        if !matches!(self.role, Role::Follower(_)) {
-            self.become_follower(None, out);
-        }
-        self.persistent.voted_for = Some(candidate);
-        out.effect(Effect::Reset(Timer::Election));
-        self.save_vote(out);
-        self.durable.vote_due = true;
-        self.give_vote(out);
-        if !self.may_give_vote() {
-            let (term, index) = (self.current_term(), self.log().last_index());
-            out.fired(Fired::WaitsForDisk { term, index });
-        }
-    }
-
-    /// The reasons to deny `candidate` a vote, in the paper's order.
-    fn objections_to_vote(
-        &self,
-        RequestVote { candidate, term, last }: RequestVote,
-    ) -> impl Iterator<Item = Fired> + use<> {
-        let current = self.current_term();
-        let stale = Fired::StaleRequest { ours: current, theirs: term };
-        let other = self.voted_for().filter(|other| *other != candidate);
-        let ours = self.log().last_position();
-        let behind = Fired::LogNotUpToDate { ours, theirs: last };
-        let voted = other.map(|voted_for| Fired::VotedForAnother { candidate, voted_for });
-        let stale = (term < current).then_some(stale);
-        stale.into_iter().chain(voted).chain((last < ours).then_some(behind))
-    }
-
-    /// Sends the granted vote once it is on disk (thesis §3.8).
-    pub(crate) fn give_vote(&mut self, out: &mut impl Out) {
-        let durable = self.may_give_vote();
-        let Some(candidate) = self.persistent.voted_for else { return };
-        if durable && core::mem::take(&mut self.durable.vote_due) {
-            self.tell_early_vote(out);
-            self.send(candidate, self.vote_for_another(), out);
-        }
-    }
-
-    /// Handles the answer to a RequestVote request.
-    pub(crate) fn on_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut impl Out) {
-        let ours = self.persistent.current_term;
-        let (is_voter, deciding) = (self.configurations.latest.is_voter(from), self.deciding());
-        let Role::Candidate(candidate) = &mut self.role else {
-            out.fired(Fired::StaleResponse { from, theirs: term });
-            return;
         };
-        if term < ours || !is_voter {
-            out.fired(Fired::StaleResponse { from, theirs: term });
-            return;
-        }
-        let said = candidate.tally.count(from, granted);
+        let count = tally.count(from, granted);
         if granted {
-            let needed = deciding.voters.majority() as u32;
-            deciding.tell_sums(Rule::CountsVote, candidate.tally.votes, said, out);
-            out.fired(Fired::CountsVote { from, votes: said, needed });
-            self.count_votes(out);
+            quorum.report_sums(Rule::CountsVote, tally.votes, count, out);
+            out.fired(Fired::CountsVote { from, votes: count, needed: quorum.majority() });
+            self.check_election_won(out);
         } else {
-            out.fired(Fired::VoteDenied { from, denied: said });
+            out.fired(Fired::VoteDenied { from, denied: count });
         }
     }
 
-    fn count_votes(&mut self, out: &mut impl Out) {
-        let Role::Candidate(candidate) = &self.role else { return };
-        let deciding = self.deciding();
-        if let Some(votes) = candidate.tally.won(deciding) {
-            let (term, needed) = (self.current_term(), deciding.voters.majority() as u32);
-            deciding.tell_sums(Rule::WinsElection, candidate.tally.votes, votes, out);
-            out.fired(Fired::WinsElection { term, votes, needed });
-            self.tell_early_win(candidate.tally, out);
-            self.become_leader(out);
-        }
+    /// "If votes received from majority of servers: become leader".
+    fn check_election_won(&mut self, out: &mut impl Out) {
+        let Role::Candidate(Candidate { tally, .. }) = self.role else { return };
+        let (term, quorum) = (self.current_term(), self.quorum());
+        let Some(votes) = tally.winning_votes(quorum) else { return };
+        quorum.report_sums(Rule::WinsElection, tally.votes, votes, out);
+        out.fired(Fired::WinsElection { term, votes, needed: quorum.majority() });
+        self.report_early_win(tally, out);
+        self.become_leader(out);
     }
 
-    /// "When a leader first comes to power, it initializes all nextIndex values to the index just
-    /// after the last one in its log" (§5.3), and appends a no-op (§8).
+    /// "When a leader first comes to power, it initializes all nextIndex values to the index just after the last
+    /// one in its log" (§5.3). It then announces itself with a no-op entry (§8), or else with a heartbeat.
     fn become_leader(&mut self, out: &mut impl Out) {
-        let next_index = self.take_over(out);
-        let members = self.configurations.latest.members().iter();
-        let others = members.filter(|id| *id != self.id);
+        let next_index = if self.config.paxos {
+            self.adopt_learned_entries(out)
+        } else {
+            self.log().last_index().next()
+        };
+        let others = self.configurations.latest.members().iter().filter(|id| *id != self.id);
         let peers = others.map(|id| Progress::new(id, next_index)).collect();
-        let begins = self.log().last_index().next();
-        self.role = Role::Leader(Leader { peers, begins, ..Leader::default() });
-        let watches = self.config.check_quorum;
-        let election = if watches { Effect::Reset } else { Effect::Stop };
-        out.effect(election(Timer::Election));
+        let first_own_index = self.log().last_index().next();
+        self.role = Role::Leader(Leader { peers, first_own_index, ..Leader::default() });
+        // A leader uses the election timer only for check-quorum.
+        if self.config.check_quorum {
+            out.effect(Effect::Reset(Timer::Election));
+        } else {
+            out.effect(Effect::Stop(Timer::Election));
+        }
         out.effect(Effect::Reset(Timer::Heartbeat));
         if self.appends_noop {
             self.append_noop(out);
-        } else if let Some((desk, leader)) = self.leading() {
-            leader.peers.iter_mut().for_each(|peer| desk.send_heartbeat(peer, out));
+        } else {
+            self.broadcast_heartbeat(out);
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Paxos in Raft's terms (Heidi Howard and Richard Mortier, "Paxos vs Raft: Have we reached consensus
 //! on distributed consensus?", 2020): only the election differs.
 //!
-//! Each term has one possible candidate, so no votes are split. Any server can win: its voters send
-//! what it may lack, and for each index it takes over the entry of the latest term, in its own term.
+//! Each term has one possible candidate, so no votes are split. Any server can win: its voters send the entries
+//! that it may lack. For each index it adopts the entry with the highest term, and rewrites it in its own term.
 //!
-//! Invariant: an entry is replaced in its place. What follows it may be committed, and stays.
+//! Invariant: entries are overwritten, never truncated, because later entries may be committed.
 
 use crate::io::Out;
 use crate::io::message::Body;
@@ -16,8 +16,8 @@ use crate::types::{Index, NodeId, Term};
 use alloc::vec::Vec;
 
 impl Node {
-    /// The term in which this server would be a candidate next. In Paxos the terms are dealt out: of
-    /// five servers, S1 has 1, 6, 11, … The greatest number has no next term.
+    /// The term of this server's next election. In Paxos each term belongs to one server: of five, S1 has
+    /// 1, 6, 11, … The result is the current term if the next one would overflow.
     pub(crate) fn next_term(&self) -> Term {
         let current = self.current_term();
         if !self.config.paxos {
@@ -30,17 +30,17 @@ impl Node {
         current.0.checked_add(ahead).map_or(current, Term)
     }
 
-    /// True if this leader knows all that was committed before it led: its first own entry is committed.
-    /// In Paxos the entries that it took over have its term, too, and the first of them says nothing.
-    pub(crate) fn knows_commits(&self) -> bool {
+    /// True if this leader has committed an entry of its own, and so knows every earlier commit. In Paxos, the
+    /// entries that it adopted also have its term, but do not count.
+    pub(crate) fn has_committed_in_term(&self) -> bool {
         let of_own_term = self.log().term_at(self.commit_index) == Some(self.current_term());
-        let is_past = |leader: &Leader| leader.begins <= self.commit_index;
+        let is_past = |leader: &Leader| leader.first_own_index <= self.commit_index;
         of_own_term
             && (!self.config.paxos || matches!(&self.role, Role::Leader(leader) if is_past(leader)))
     }
 
-    /// The entries with which a candidate begins: its own after its commit index.
-    pub(crate) fn own_entries_to_take_over(&self) -> Vec<Entry> {
+    /// A Paxos candidate's own entries after its commit index; none in Raft.
+    pub(crate) fn paxos_uncommitted_entries(&self) -> Vec<Entry> {
         if !self.config.paxos {
             return Vec::new();
         }
@@ -57,27 +57,36 @@ impl Node {
     ) {
         let current = self.current_term();
         let other = self.voted_for().filter(|other| *other != candidate);
-        let objection = if term < current {
+        let reason = if term < current {
             Some(Fired::StaleRequest { ours: current, theirs: term })
         } else if !self.config.paxos || commit_index < self.log().compacted().index {
-            // The missing entries are not here any more.
+            // The entries that the candidate needs are compacted.
             Some(Fired::NotInPaxos { term })
         } else {
             other.map(|voted_for| Fired::VotedForAnother { candidate, voted_for })
         };
-        if let Some(objection) = objection {
-            out.fired(objection);
-            let refusal = Body::PaxosVoteResponse { granted: false, entries: Entries::None };
-            self.send(candidate, refusal, out);
+        if let Some(reason) = reason {
+            out.fired(reason);
+            let denial = Body::PaxosVoteResponse { granted: false, entries: Entries::None };
+            self.send(candidate, denial, out);
             return;
         }
         out.fired(Fired::PromisesEntries { candidate, term, after: commit_index });
         self.durable.vote_after = commit_index;
-        self.promise_vote(candidate, out);
+        self.grant_vote(candidate, out);
+    }
+
+    /// The message that requests a vote.
+    pub(crate) fn vote_request_body(&self, disrupt: bool) -> Body {
+        if self.config.paxos {
+            Body::PaxosVoteRequest { commit_index: self.commit_index, disrupt }
+        } else {
+            Body::RequestVoteRequest { last: self.log().last_position(), disrupt }
+        }
     }
 
     /// The message that grants a vote.
-    pub(crate) fn vote_for_another(&self) -> Body {
+    pub(crate) fn granted_vote_body(&self) -> Body {
         if self.config.paxos {
             let entries = self.log().entries_from(self.durable.vote_after.next(), usize::MAX);
             Body::PaxosVoteResponse { granted: true, entries }
@@ -87,7 +96,7 @@ impl Node {
     }
 
     /// Handles the answer to a RequestVote request of Paxos.
-    pub(crate) fn on_paxos_vote(
+    pub(crate) fn on_paxos_vote_response(
         &mut self,
         from: NodeId,
         term: Term,
@@ -99,39 +108,36 @@ impl Node {
             && term == self.current_term()
             && let Role::Candidate(Candidate { learned, .. }) = &mut self.role
         {
-            for (place, entry) in entries.as_slice().iter().enumerate() {
-                match learned.get_mut(place) {
+            for (offset, entry) in entries.as_slice().iter().enumerate() {
+                match learned.get_mut(offset) {
                     Some(known) if known.term < entry.term => *known = entry.clone(),
                     Some(_) => {}
                     None => learned.push(entry.clone()),
                 }
             }
         }
-        self.on_vote(from, term, granted, out);
+        self.on_request_vote_response(from, term, granted, out);
     }
 
-    /// Takes over what a new leader learned, in its own term. Returns the index from which followers
-    /// need its log.
-    pub(crate) fn take_over(&mut self, out: &mut impl Out) -> Index {
+    /// Rewrites the entries that a new leader learned from its voters, in its own term. Returns the initial
+    /// `nextIndex`.
+    pub(crate) fn adopt_learned_entries(&mut self, out: &mut impl Out) -> Index {
         let (term, previous) = (self.current_term(), self.commit_index);
         let Role::Candidate(candidate) = &mut self.role else {
             return self.log().last_index().next();
         };
-        if !self.config.paxos {
-            return self.log().last_index().next();
-        }
         let mut learned = core::mem::take(&mut candidate.learned);
         learned.iter_mut().for_each(|entry| entry.term = term);
         let last = Index(previous.0 + learned.len() as u64);
         if !learned.is_empty() {
             out.fired(Fired::TakesOverEntries { first: previous.next(), last, term });
-            self.replace_places(previous, &learned.into());
+            self.overwrite(previous, &learned.into());
         }
         previous.next()
     }
 
-    /// A follower takes over a leader's entries, each in its place.
-    pub(crate) fn take_into_places(
+    /// Overwrites a follower's entries with the leader's, and keeps those that follow.
+    pub(crate) fn overwrite_entries(
         &mut self,
         previous: Index,
         entries: Entries,
@@ -146,16 +152,16 @@ impl Node {
             }
             return;
         };
-        let had = (first.0 - previous.next().0) as usize;
+        let known = (first.0 - previous.next().0) as usize;
         out.fired(if log.last_index() < first {
             Fired::AppendsEntries { first, last }
         } else {
             Fired::ReplacesEntries { first, last }
         });
-        self.replace_places(first.previous(), &entries.without_first(had));
+        self.overwrite(first.previous(), &entries.without_first(known));
     }
 
-    fn replace_places(&mut self, previous: Index, entries: &Entries) {
+    fn overwrite(&mut self, previous: Index, entries: &Entries) {
         self.durable.replaced_after(previous);
         self.persistent.log.replace_places(previous, entries);
     }

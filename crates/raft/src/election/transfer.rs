@@ -1,5 +1,7 @@
-//! Leadership transfer (thesis §3.10): a leader brings another server up to date and asks it to
-//! start an election at once.
+//! Leadership transfer (thesis §3.10): a leader brings another server up to date and asks it to start an election
+//! at once.
+//!
+//! Invariant: the leader accepts no command during a transfer, so the target can catch up.
 
 use crate::io::message::Body;
 use crate::io::{Effect, Out, Timer};
@@ -11,10 +13,10 @@ use crate::types::{NodeId, Term};
 impl Node {
     /// Starts a transfer to `target`. Clients are redirected until it leads or the transfer is
     /// aborted.
-    pub(crate) fn begin_transfer(&mut self, target: NodeId, out: &mut impl Out) {
-        let can_lead = target != self.id && self.configurations.latest.voters.contains(target);
+    pub(crate) fn start_transfer(&mut self, target: NodeId, out: &mut impl Out) {
+        let is_eligible = target != self.id && self.configurations.latest.voters.contains(target);
         let leader = match &mut self.role {
-            Role::Leader(leader) if can_lead && leader.transfer.is_none() => leader,
+            Role::Leader(leader) if is_eligible && leader.transfer.is_none() => leader,
             Role::Leader(_) | Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
                 out.fired(Fired::RefusesTransfer { target });
                 return;
@@ -22,15 +24,15 @@ impl Node {
         };
         out.fired(Fired::BeginsTransfer { target });
         leader.transfer = Some(Transfer { target, told: false, waited: false });
-        // With check-quorum the timer runs already, and starting it anew would put off the check.
+        // With check-quorum the timer runs already, and resetting it would delay the check.
         if !self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));
         }
-        self.hand_over(out);
+        self.send_timeout_now(out);
     }
 
-    /// Tells the target to start an election once it has the leader's whole log.
-    pub(crate) fn hand_over(&mut self, out: &mut impl Out) {
+    /// Sends TimeoutNow to the target once it has the leader's whole log.
+    pub(crate) fn send_timeout_now(&mut self, out: &mut impl Out) {
         let last_index = self.persistent.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.told) else {
@@ -40,7 +42,7 @@ impl Node {
         let mut peers = leader.peers.iter();
         if peers.any(|peer| peer.id == target && peer.match_index == last_index) {
             transfer.told = true;
-            leader.reads.told_to_stand = true;
+            leader.reads.sent_timeout_now = true;
             out.fired(Fired::SendsTimeoutNow { target });
             self.send(target, Body::TimeoutNow, out);
         }
@@ -48,11 +50,11 @@ impl Node {
 
     /// Aborts a transfer after an election timeout. With check-quorum the timer ran before the
     /// transfer began, so the first timeout does not count.
-    pub(crate) fn give_up_transfer(&mut self, out: &mut impl Out) {
-        let ran_before = self.config.check_quorum;
+    pub(crate) fn on_transfer_timeout(&mut self, out: &mut impl Out) {
+        let was_timer_running = self.config.check_quorum;
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = &mut leader.transfer else { return };
-        if ran_before && !transfer.waited {
+        if was_timer_running && !transfer.waited {
             transfer.waited = true;
             return;
         }
@@ -70,18 +72,18 @@ impl Node {
         match self.role {
             // The target is a candidate or leads already.
             Role::Candidate(_) | Role::Leader(_) => {}
-            Role::Follower(_) | Role::PreCandidate(_) if !self.may_stand(out) => {
+            Role::Follower(_) | Role::PreCandidate(_) if !self.may_campaign(out) => {
                 out.fired(Fired::DoesNotStand { term: ours });
             }
             Role::Follower(_) | Role::PreCandidate(_) => {
                 out.effect(Effect::Reset(Timer::Election));
-                self.begin_election(Fired::TimesOutNow { leader, term: ours.next() }, true, out);
+                self.become_candidate(Fired::TimesOutNow { leader, term: ours.next() }, true, out);
             }
         }
     }
 
     /// The server that a client should ask: the leader, or the target of a transfer.
-    pub(crate) fn turn_to(&self) -> Option<NodeId> {
+    pub(crate) fn leader_hint(&self) -> Option<NodeId> {
         match &self.role {
             Role::Leader(leader) => leader.transfer.map_or(Some(self.id), |to| Some(to.target)),
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => self.leader(),

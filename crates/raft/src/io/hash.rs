@@ -1,84 +1,21 @@
-//! Values as numbers. Digests consist of these numbers alone, so they depend on no compiler, target
-//! or derived hash.
+//! The stable encodings of inputs, effects and everything in them.
 
 use crate::io::message::{Body, Message, Verdict};
+use crate::io::{Answer, Effect, Request, Timer};
 use crate::log::{Entries, Entry, Payload};
 use crate::quorum::configuration::{ChangeError, Configuration};
 use crate::storage::{Snapshot, Write, WriteId};
-use crate::types::node_set::NodeSet;
-use crate::types::{Index, LocalTime, LogPosition, NodeId, RequestId, Round, Term};
-use alloc::sync::Arc;
+use crate::types::Round;
+use crate::types::hash::Words;
 
-/// A value as a sequence of numbers; different values give different sequences.
-pub trait Words {
-    /// Passes the value's numbers to `sink`, in a fixed order.
-    fn words(&self, sink: &mut impl FnMut(u64));
-}
-
-macro_rules! words_of_numbers {
-    ($($type:ty: $value:ident => $word:expr),* $(,)?) => {$(
-        impl Words for $type {
-            fn words(&self, sink: &mut impl FnMut(u64)) {
-                let $value = *self;
-                sink($word);
-            }
-        }
-    )*};
-}
-
-words_of_numbers! {
-    bool: value => u64::from(value),
-    u8: value => u64::from(value),
-    u32: value => u64::from(value),
-    u64: value => value,
-    NodeId: value => u64::from(value.number()),
-    NodeSet: value => value.bits(),
-    Term: value => value.0,
-    Index: value => value.0,
-    Round: value => value.0,
-    RequestId: value => value.0,
-    LocalTime: value => value.0,
-    ChangeError: value => match value {
-        ChangeError::Joint => 0,
-        ChangeError::NotJoint => 1,
-        ChangeError::NoVoters => 2,
-        ChangeError::SeveralVoters => 3,
-    },
-}
-
-impl Words for LogPosition {
+impl Words for ChangeError {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        self.term.words(sink);
-        self.index.words(sink);
-    }
-}
-
-impl<T: Words> Words for Option<T> {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        match self {
-            None => sink(0),
-            Some(value) => {
-                sink(1);
-                value.words(sink);
-            }
-        }
-    }
-}
-
-impl Words for [u8] {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        sink(self.len() as u64);
-        for chunk in self.chunks(8) {
-            let mut word = [0; 8];
-            word.iter_mut().zip(chunk).for_each(|(to, from)| *to = *from);
-            sink(u64::from_le_bytes(word));
-        }
-    }
-}
-
-impl Words for Arc<[u8]> {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        (**self).words(sink);
+        sink(match self {
+            Self::Joint => 0,
+            Self::NotJoint => 1,
+            Self::NoVoters => 2,
+            Self::SeveralVoters => 3,
+        });
     }
 }
 
@@ -264,9 +201,78 @@ impl Words for Write {
     }
 }
 
-impl<A: Words, B: Words> Words for (A, B) {
+impl Words for Timer {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        self.0.words(sink);
-        self.1.words(sink);
+        sink(match self {
+            Self::Election => 0,
+            Self::Heartbeat => 1,
+        });
+    }
+}
+
+impl Words for Request {
+    fn words(&self, sink: &mut impl FnMut(u64)) {
+        self.id.words(sink);
+        self.command.words(sink);
+    }
+}
+
+impl Words for Answer {
+    fn words(&self, sink: &mut impl FnMut(u64)) {
+        match self {
+            Self::Applied { index } => {
+                sink(0);
+                index.words(sink);
+            }
+            Self::NotLeader { leader } => {
+                sink(1);
+                leader.words(sink);
+            }
+            Self::Unknown => sink(2),
+            Self::Refused => sink(3),
+            Self::Readable { index } => {
+                sink(4);
+                index.words(sink);
+            }
+        }
+    }
+}
+
+impl Words for Effect {
+    fn words(&self, sink: &mut impl FnMut(u64)) {
+        match self {
+            Self::Send(message) => {
+                sink(0);
+                message.words(sink);
+            }
+            Self::Persist(id, write) => {
+                sink(1);
+                id.words(sink);
+                write.words(sink);
+            }
+            Self::Reset(timer) => {
+                sink(2);
+                timer.words(sink);
+            }
+            Self::Stop(timer) => {
+                sink(3);
+                timer.words(sink);
+            }
+            Self::Apply { first, last } => {
+                sink(4);
+                first.words(sink);
+                last.words(sink);
+            }
+            Self::Reply(request, answer) => {
+                sink(5);
+                request.words(sink);
+                answer.words(sink);
+            }
+            Self::TakeSnapshot(index) => {
+                sink(6);
+                index.words(sink);
+            }
+            Self::Restore => sink(7),
+        }
     }
 }

@@ -1,12 +1,13 @@
-//! The inputs and outputs of a server.
+//! The inputs and effects of a server.
+//!
+//! Invariant: a server does no I/O and reads no clock; everything that it needs or causes is one of these values.
 
-pub(crate) mod hash;
+mod hash;
 pub(crate) mod message;
 #[cfg(feature = "serde")]
 mod serde;
 
 use crate::config::Config;
-use crate::io::hash::Words;
 use crate::io::message::Message;
 use crate::quorum::Sums;
 use crate::quorum::configuration::Change;
@@ -133,12 +134,11 @@ pub trait Out {
     fn effect(&mut self, effect: Effect);
     /// Receives a rule that decided, in the order in which they fired.
     fn fired(&mut self, rule: Fired);
-    /// Receives a rule that is off and would have decided otherwise, where the algorithm goes on
-    /// without a word. Where it says so itself, [`Fired::Disregards`] fires instead.
+    /// Receives a disabled rule that would have decided otherwise, if [`Fired::Disregards`] does not report it.
     fn passed_over(&mut self, rule: Rule) {
         let _ = rule;
     }
-    /// Receives the sums behind the next fired rule, where its own numbers cannot tell them: two
+    /// Receives the sums behind the next fired rule, if its own numbers do not explain it: two
     /// configurations decide together, or a server does not count itself.
     fn counted(&mut self, rule: Rule, sums: Sums) {
         let _ = (rule, sums);
@@ -169,81 +169,5 @@ impl Out for Output {
 
     fn fired(&mut self, rule: Fired) {
         self.rules.push(rule);
-    }
-}
-
-impl Words for Timer {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        sink(match self {
-            Self::Election => 0,
-            Self::Heartbeat => 1,
-        });
-    }
-}
-
-impl Words for Request {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        self.id.words(sink);
-        self.command.words(sink);
-    }
-}
-
-impl Words for Answer {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        match self {
-            Self::Applied { index } => {
-                sink(0);
-                index.words(sink);
-            }
-            Self::NotLeader { leader } => {
-                sink(1);
-                leader.words(sink);
-            }
-            Self::Unknown => sink(2),
-            Self::Refused => sink(3),
-            Self::Readable { index } => {
-                sink(4);
-                index.words(sink);
-            }
-        }
-    }
-}
-
-impl Words for Effect {
-    fn words(&self, sink: &mut impl FnMut(u64)) {
-        match self {
-            Self::Send(message) => {
-                sink(0);
-                message.words(sink);
-            }
-            Self::Persist(id, write) => {
-                sink(1);
-                id.words(sink);
-                write.words(sink);
-            }
-            Self::Reset(timer) => {
-                sink(2);
-                timer.words(sink);
-            }
-            Self::Stop(timer) => {
-                sink(3);
-                timer.words(sink);
-            }
-            Self::Apply { first, last } => {
-                sink(4);
-                first.words(sink);
-                last.words(sink);
-            }
-            Self::Reply(request, answer) => {
-                sink(5);
-                request.words(sink);
-                answer.words(sink);
-            }
-            Self::TakeSnapshot(index) => {
-                sink(6);
-                index.words(sink);
-            }
-            Self::Restore => sink(7),
-        }
     }
 }

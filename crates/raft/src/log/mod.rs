@@ -1,10 +1,12 @@
-//! The replicated log (§5.3).
+//! The replicated log (§5.3), in memory.
+//!
+//! Invariant: indexes start at 1 and have no gaps; entries up to `Log::compacted` are replaced by a snapshot.
 
 pub(crate) mod chunked;
 pub(crate) mod positions;
 
 use crate::log::chunked::Chunked;
-use crate::log::positions::Landmarks;
+use crate::log::positions::Positions;
 use crate::quorum::configuration::Configuration;
 use crate::types::{Command, Index, LogPosition, Term};
 use alloc::sync::Arc;
@@ -132,7 +134,7 @@ pub struct Log {
     /// The last compacted entry. Its index and term still serve the consistency check.
     compacted: LogPosition,
     entries: Chunked<Entry>,
-    landmarks: Landmarks,
+    positions: Positions,
 }
 
 impl PartialEq for Log {
@@ -147,17 +149,17 @@ impl Log {
     /// Appends `entry`.
     pub fn append(&mut self, entry: Entry) {
         let is_configuration = matches!(entry.payload, Payload::Configuration(_));
-        self.landmarks.append(self.last_index().next(), entry.term, is_configuration);
+        self.positions.append(self.last_index().next(), entry.term, is_configuration);
         self.entries.push(entry);
     }
 
     /// "Delete the existing entry and all that follow it" (Figure 2).
     pub fn delete_from(&mut self, index: Index) {
-        if let Some(place) = self.place(index)
-            && place < self.entries.len()
+        if let Some(offset) = self.offset(index)
+            && offset < self.entries.len()
         {
-            self.entries.truncate(place);
-            self.landmarks.delete_from(index);
+            self.entries.truncate(offset);
+            self.positions.delete_from(index);
         }
     }
 
@@ -181,7 +183,7 @@ impl Log {
             let count = last.0.saturating_sub(self.compacted.index.0);
             self.entries.drop_front(usize::try_from(count).unwrap_or(usize::MAX));
             self.compacted = position;
-            self.landmarks.compact(last);
+            self.positions.compact(last);
         }
     }
 
@@ -191,7 +193,7 @@ impl Log {
     }
 
     /// The position of `index` in the list, if it is not compacted.
-    fn place(&self, index: Index) -> Option<usize> {
+    fn offset(&self, index: Index) -> Option<usize> {
         let before = index.0.checked_sub(self.compacted.index.0)?;
         usize::try_from(before.checked_sub(1)?).ok()
     }
@@ -206,7 +208,7 @@ impl Log {
     /// The entry at `index`.
     #[must_use]
     pub fn entry(&self, index: Index) -> Option<&Entry> {
-        self.entries.get(self.place(index)?)
+        self.entries.get(self.offset(index)?)
     }
 
     /// The term of the entry at `index`, or of the last compacted one; 0 before the first entry.
@@ -248,29 +250,29 @@ impl Log {
     /// True if both logs are equal up to `index` and neither is compacted.
     #[must_use]
     pub fn begins_as(&self, other: &Self, index: Index) -> bool {
-        let is_whole =
+        let is_complete =
             self.compacted == LogPosition::default() && other.compacted == self.compacted;
         let count = usize::try_from(index.0).unwrap_or(usize::MAX);
-        is_whole && self.entries.begins_as(&other.entries, count)
+        is_complete && self.entries.begins_as(&other.entries, count)
     }
 
-    /// At most `most` entries from `first` on.
+    /// At most `max_entries` entries from `first` on.
     #[must_use]
-    pub fn entries_from(&self, first: Index, most: usize) -> Entries {
-        self.run_from(first, most, u64::MAX)
+    pub fn entries_from(&self, first: Index, max_entries: usize) -> Entries {
+        self.run_from(first, max_entries, u64::MAX)
     }
 
-    /// At most `most` entries from `first` on, of at most `bytes` bytes; but at least one.
+    /// At most `max_entries` entries from `first` on, of at most `bytes` bytes; but at least one.
     #[must_use]
-    pub fn run_from(&self, first: Index, most: usize, bytes: u64) -> Entries {
-        let Some(place) = self.place(first) else { return Entries::None };
-        let count = self.entries.len().saturating_sub(place).min(most);
+    pub fn run_from(&self, first: Index, max_entries: usize, bytes: u64) -> Entries {
+        let Some(offset) = self.offset(first) else { return Entries::None };
+        let count = self.entries.len().saturating_sub(offset).min(max_entries);
         match count {
             0 => Entries::None,
-            1 => self.entries.get(place).cloned().map_or(Entries::None, Entries::One),
+            1 => self.entries.get(offset).cloned().map_or(Entries::None, Entries::One),
             _ => {
                 let (mut run, mut taken) = (Vec::with_capacity(count), 0);
-                for entry in self.entries.iter_from(place).take(count) {
+                for entry in self.entries.iter_from(offset).take(count) {
                     taken += entry.bytes();
                     if bytes < taken && !run.is_empty() {
                         break;
@@ -284,9 +286,9 @@ impl Log {
 
     /// The entries from `first` on, with their indexes.
     pub fn iter_from(&self, first: Index) -> impl Iterator<Item = (Index, &Entry)> {
-        let start = self.place(first).unwrap_or(0);
+        let start = self.offset(first).unwrap_or(0);
         let before = self.compacted.index.0;
-        let index = move |place| Index(before.saturating_add(place + 1));
+        let index = move |offset| Index(before.saturating_add(offset + 1));
         (start as u64..).map(index).zip(self.entries.iter_from(start))
     }
 
@@ -294,21 +296,21 @@ impl Log {
     /// index it stores for that term").
     #[must_use]
     pub fn first_of_term_at(&self, index: Index) -> Index {
-        self.landmarks.first_of_term_at(index).max(self.compacted.index.next()).min(index)
+        self.positions.first_of_term_at(index).max(self.compacted.index.next()).min(index)
     }
 
     /// The last index up to `index` whose term is not later than `term`. Terms never decrease along
     /// a log.
     #[must_use]
     pub fn last_not_after(&self, index: Index, term: Term) -> Index {
-        let later = self.landmarks.first_after(term);
+        let later = self.positions.first_after(term);
         let last = index.min(self.last_index());
         later.map_or(last, |first| last.min(first.previous()))
     }
 
     /// The indexes of the configurations after `index`.
     pub(crate) fn configurations_after(&self, index: Index) -> impl Iterator<Item = Index> {
-        self.landmarks.configurations_after(index)
+        self.positions.configurations_after(index)
     }
 }
 

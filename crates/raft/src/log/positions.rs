@@ -1,5 +1,4 @@
-//! The positions in a log at which terms begin and configurations lie, found without a walk along
-//! it.
+//! An index of where terms begin and where configurations are in a log, so that neither needs a scan.
 
 use crate::log::chunked::Chunked;
 use crate::types::{Index, Term};
@@ -7,14 +6,14 @@ use crate::types::{Index, Term};
 /// The positions at which terms begin and configurations lie. Copies share what they have in
 /// common.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Landmarks {
+pub(crate) struct Positions {
     /// The first index of each run of entries of one term, ascending. Compacted runs are removed,
     /// except the one that the first entry belongs to.
     terms: Chunked<(Index, Term)>,
     configurations: Chunked<Index>,
 }
 
-impl Landmarks {
+impl Positions {
     /// Records an entry of `term`, appended at `index`.
     pub(crate) fn append(&mut self, index: Index, term: Term, is_configuration: bool) {
         let last = self.terms.len().checked_sub(1).and_then(|last| self.terms.get(last));
@@ -69,12 +68,12 @@ mod tests {
 
     #[test]
     fn what_is_deleted_is_found_no_more_and_what_is_before_it_is() {
-        let mut landmarks = Landmarks::default();
-        landmarks.append(Index(1), Term(1), true);
-        landmarks.append(Index(2), Term(1), false);
-        landmarks.append(Index(3), Term(2), true);
-        landmarks.delete_from(Index(3));
-        assert!(landmarks.configurations.iter_from(0).eq(&[Index(1)]));
-        assert_eq!(landmarks.terms.len(), 1);
+        let mut positions = Positions::default();
+        positions.append(Index(1), Term(1), true);
+        positions.append(Index(2), Term(1), false);
+        positions.append(Index(3), Term(2), true);
+        positions.delete_from(Index(3));
+        assert!(positions.configurations.iter_from(0).eq(&[Index(1)]));
+        assert_eq!(positions.terms.len(), 1);
     }
 }

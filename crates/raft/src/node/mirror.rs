@@ -1,12 +1,12 @@
-//! A node that shows the state of a server which another program runs.
-//!
-//! Whoever reads a node reads that server then: panels, checks, histories, expectations.
+//! A node that mirrors a server which another program runs, so that panels, checks and expectations can read that
+//! server as a `Node`.
 
 use crate::config::Config;
 use crate::log::{Entries, Payload};
 use crate::node::Node;
 use crate::node::configurations::Configurations;
-use crate::node::role::{Candidate, Follower, Leader, Progress, Role, Tally};
+use crate::node::progress::Progress;
+use crate::node::role::{Candidate, Follower, Leader, Role, Tally};
 use crate::quorum::configuration::Configuration;
 use crate::storage::durable::Durable;
 use crate::types::node_set::NodeSet;
@@ -68,7 +68,7 @@ impl Node {
         };
         (self.commit_index, self.last_applied) = (shown.commit_index, shown.last_applied);
         self.durable = Durable::of(&self.persistent);
-        self.durable.cut(shown.durable, shown.term);
+        self.durable.truncate(shown.durable, shown.term);
     }
 
     fn mirror_log(&mut self, previous: Index, entries: &Entries) {

@@ -1,28 +1,29 @@
-//! One server: its state (Figure 2), the functions that handle an input, and the rule of terms
-//! (§5.1).
+//! The state of one server (Figure 2, "State"). `step` is the entry point, and the handlers are in `election`,
+//! `replication`, `membership`, `read` and `snapshot`.
+//!
+//! Invariant: `persistent` is the state in memory; `durable` records how much of it is on disk.
 
 pub(crate) mod configurations;
-pub(crate) mod disabled_rules;
-pub(crate) mod flush;
+mod disabled_rules;
 pub(crate) mod mirror;
 pub(crate) mod pending;
-pub(crate) mod persist;
+mod persist;
+pub(crate) mod progress;
 pub(crate) mod proposals;
 pub(crate) mod reads;
 pub(crate) mod role;
+mod step;
 
 use crate::config::Config;
-use crate::io::message::{AppendEntries, Body, Chunk, Message, RequestVote};
-use crate::io::{Answer, Effect, Input, Out, Timer};
+use crate::io::message::{Body, Message};
+use crate::io::{Effect, Out, Timer};
 use crate::log::{Log, Payload};
 use crate::node::configurations::Configurations;
 use crate::node::pending::Pending;
 use crate::node::role::{Follower, Role};
 use crate::quorum::configuration::Configuration;
-use crate::rule::{Fired, Rule};
 use crate::storage::durable::Durable;
 use crate::storage::{Persistent, Snapshot};
-use crate::types::node_set::NodeSet;
 use crate::types::{Index, LocalTime, NodeId, Term};
 
 /// A server of the cluster.
@@ -35,7 +36,7 @@ pub struct Node {
     pub(crate) commit_index: Index,
     pub(crate) last_applied: Index,
     /// The index of the last snapshot that was taken or requested.
-    pub(crate) snapshot_asked: Index,
+    pub(crate) snapshot_requested: Index,
     pub(crate) configurations: Configurations,
     pub(crate) role: Role,
     pub(crate) pending: Pending,
@@ -43,11 +44,11 @@ pub struct Node {
     /// §4.2.3), the lease (§6.4.1), the rounds of catching up (§4.2.1), and a follower's wait for a
     /// read index.
     pub(crate) now: LocalTime,
-    /// The leader that was last heard, and when. A newer term does not reset it: a lease relies on
-    /// every server that heard from the leader, whatever it hears from others.
+    /// The leader that last sent a request, and the time of it. A newer term does not reset it, because that
+    /// leader's lease relies on this server.
     pub(crate) last_contact: Option<(NodeId, LocalTime)>,
     /// The clock at the first step since the last start; only set if leases are used.
-    pub(crate) woke_at: Option<LocalTime>,
+    pub(crate) started_at: Option<LocalTime>,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub(crate) repairs_losses: bool,
     /// True if a new leader appends a no-op.
@@ -70,12 +71,12 @@ impl Node {
             configurations,
             commit_index: replaced,
             last_applied: replaced,
-            snapshot_asked: replaced,
+            snapshot_requested: replaced,
             role: Role::Follower(Follower::default()),
             pending: Pending::default(),
             now: LocalTime(0),
             last_contact: None,
-            woke_at: None,
+            started_at: None,
             repairs_losses: false,
             appends_noop: true,
         }
@@ -95,8 +96,8 @@ impl Node {
         *self = Self { repairs_losses, appends_noop, ..Self::new(self.id, self.config, disk) };
     }
 
-    /// Makes a leader step back behind a follower's `matchIndex` when that refuses there, as Figure 2
-    /// does. Otherwise such a refusal counts as stale, which it is unless a disk lost entries.
+    /// Sets whether a leader backtracks below a follower's `matchIndex` after a rejection there, as Figure 2 does.
+    /// By default such a rejection counts as stale, which it is unless a disk lost entries.
     pub const fn repair_losses(&mut self, is_on: bool) {
         self.repairs_losses = is_on;
     }
@@ -112,201 +113,6 @@ impl Node {
     #[doc(hidden)]
     pub const fn track_every_vote(&mut self, is_on: bool) {
         self.durable.tracks_every_vote = is_on;
-    }
-
-    /// Handles `input`, and passes the effects and the fired rules to `out`.
-    ///
-    /// `now` is what this server's own clock shows; no rule of the paper looks at it.
-    pub fn step(&mut self, now: LocalTime, input: Input, out: &mut impl Out) {
-        self.look_at_clock(now);
-        self.handle(input, out);
-        self.flush(out);
-    }
-
-    /// Handles inputs that arrived together, then emits one write, one request for each peer, one
-    /// advance of the commit index and one acknowledgement for all of them. For embedders that
-    /// batch.
-    pub fn step_all(
-        &mut self,
-        now: LocalTime,
-        inputs: impl IntoIterator<Item = Input>,
-        out: &mut impl Out,
-    ) {
-        self.look_at_clock(now);
-        inputs.into_iter().for_each(|input| self.handle(input, out));
-        self.flush(out);
-    }
-
-    fn look_at_clock(&mut self, now: LocalTime) {
-        if now < self.now {
-            self.start_clock_anew(now);
-        }
-        self.now = now;
-        if self.config.lease_reads {
-            self.woke_at.get_or_insert(now);
-        }
-    }
-
-    fn handle(&mut self, input: Input, out: &mut impl Out) {
-        match input {
-            Input::Timeout(Timer::Election) => self.on_election_timeout(out),
-            Input::Timeout(Timer::Heartbeat) => self.on_heartbeat_timeout(out),
-            Input::Receive(message) => self.receive(message, out),
-            Input::Persisted(write) => self.on_persisted(write, out),
-            Input::Client(request) => self.serve(request, out),
-            Input::Clients(requests) => requests.into_iter().for_each(|it| self.serve(it, out)),
-            Input::Read(id, mode) => self.on_read(id, mode, out),
-            Input::Transfer(target) => self.begin_transfer(target, out),
-            Input::Change(id, change) => self.on_change(id, &change, out),
-            Input::Compact => self.ask_for_snapshot(out),
-            Input::Settings(config) => self.run_with(config, out),
-            Input::SnapshotTaken(index, state) => self.save_snapshot(index, state, out),
-        }
-    }
-
-    /// Checks everything that waits for a condition. It runs after every step, because a list of
-    /// the events that can make a condition true would be incomplete.
-    #[inline]
-    pub(crate) fn look_again(&mut self, out: &mut impl Out) {
-        match &self.role {
-            Role::Follower(follower) if !follower.reads.is_empty() => self.serve_forwarded(out),
-            Role::Leader(leader) => {
-                let reads = !leader.reads.unconfirmed.is_empty();
-                if self.configurations.latest.is_joint() {
-                    self.leave_joint(out);
-                }
-                if reads {
-                    self.confirm_reads(out);
-                }
-                self.leave_too_early(out);
-            }
-            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {}
-        }
-    }
-
-    /// Resets everything measured with a clock that was set back: waits begin anew, and no lease
-    /// holds.
-    fn start_clock_anew(&mut self, now: LocalTime) {
-        self.last_contact = None;
-        self.woke_at = self.woke_at.map(|_| now);
-        match &mut self.role {
-            Role::Leader(leader) => {
-                leader.reads.began.clear();
-                leader.reads.confirmed_at = None;
-                if let Some(catch_up) = &mut leader.catch_up {
-                    catch_up.began = now;
-                }
-            }
-            Role::Follower(follower) => {
-                follower.reads.iter_mut().for_each(|read| read.asked_at = now);
-            }
-            Role::PreCandidate(_) | Role::Candidate(_) => {}
-        }
-    }
-
-    fn receive(&mut self, message: Message, out: &mut impl Out) {
-        let Message { from, to, term, body } = message;
-        if to != self.id || from == self.id {
-            return;
-        }
-        if self.has_lost_its_identity(out) {
-            return;
-        }
-        if self.clings_to_leader(from, term, &body, out) {
-            return;
-        }
-        if self.current_term() < term {
-            out.fired(Fired::NewerTerm { ours: self.current_term(), theirs: term });
-            self.take_over_term(term, out);
-        }
-        match body {
-            Body::RequestVoteRequest { last, .. } => {
-                self.on_request_vote(RequestVote { candidate: from, term, last }, out);
-            }
-            Body::RequestVoteResponse { granted } => self.on_vote(from, term, granted, out),
-            Body::PaxosVoteRequest { commit_index, .. } => {
-                self.on_paxos_vote_request(from, term, commit_index, out);
-            }
-            Body::PaxosVoteResponse { granted, entries } => {
-                self.on_paxos_vote(from, term, granted, &entries, out);
-            }
-            Body::AppendEntriesRequest { previous, entries, leader_commit, round } => {
-                let leader = from;
-                let request =
-                    AppendEntries { leader, term, previous, entries, leader_commit, round };
-                self.on_append_entries(request, out);
-            }
-            Body::AppendEntriesResponse { verdict, round } => {
-                self.on_verdict(from, term, verdict, out);
-                if term == self.current_term() {
-                    self.on_round_answered(from, round, out);
-                }
-            }
-            Body::PreVoteRequest { last } => self.on_pre_vote_request(from, term, last, out),
-            Body::PreVoteResponse { granted } => self.on_pre_vote(from, term, granted, out),
-            Body::TimeoutNow => self.on_timeout_now(from, term, out),
-            Body::ReadIndexRequest { id } => self.on_read_index(from, term, id, out),
-            Body::ReadIndexResponse { id, index } => {
-                self.on_read_index_known(term, id, index, out);
-            }
-            Body::InstallSnapshotRequest { about, offset, data, done } => {
-                let chunk = Chunk { about: *about, offset, data: &data, done };
-                self.on_install_snapshot(from, term, chunk, out);
-            }
-            Body::InstallSnapshotResponse { last, offset } => {
-                self.on_chunk_taken(from, term, last, offset, out);
-            }
-        }
-        self.save_vote(out);
-    }
-
-    /// Uses new settings; the voters stay. A leader that begins to check its quorum has an election
-    /// timeout from now to hear one.
-    fn run_with(&mut self, config: Config, out: &mut impl Out) {
-        let watched = self.config.check_quorum;
-        self.config = Config { voters: self.config.voters, paxos: self.config.paxos, ..config };
-        let Role::Leader(leader) = &mut self.role else { return };
-        if !watched && config.check_quorum {
-            leader.answered = NodeSet::EMPTY;
-            out.effect(Effect::Reset(Timer::Election));
-        } else if watched && !config.check_quorum && leader.transfer.is_none() {
-            out.effect(Effect::Stop(Timer::Election));
-        }
-        // The consequences happen at once: more messages, a commit that is announced.
-        (self.pending.sends, self.pending.counts) = (NodeSet::ALL, true);
-    }
-
-    /// §5.1: takes over a newer term, in which this server has not voted yet.
-    fn take_over_term(&mut self, term: Term, out: &mut impl Out) {
-        self.write_appended(out);
-        self.persistent.current_term = term;
-        self.persistent.voted_for = None;
-        self.durable.vote_due = false;
-        if !matches!(self.role, Role::Follower(_)) {
-            out.fired(Fired::RevertsToFollower { term });
-        }
-        self.become_follower(None, out);
-    }
-
-    /// Becomes a follower of `leader` in the current term. The vote of the term stays: a server
-    /// that forgot it could vote twice.
-    pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
-        if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
-            self.persistent.voted_for = None;
-        }
-        self.abandon_reads(out);
-        let follower = Role::Follower(Follower::of(leader));
-        match core::mem::replace(&mut self.role, follower) {
-            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {}
-            Role::Leader(old) => {
-                out.effect(Effect::Stop(Timer::Heartbeat));
-                out.effect(Effect::Reset(Timer::Election));
-                // A learner that was added for it may stay one.
-                let caught_up = old.catch_up.map(|catch_up| catch_up.request);
-                let waiting = old.waiting.requests().chain(caught_up);
-                waiting.for_each(|id| out.effect(Effect::Reply(id, Answer::Unknown)));
-            }
-        }
     }
 
     pub(crate) fn send(&self, to: NodeId, body: Body, out: &mut impl Out) {

@@ -8,13 +8,13 @@ use crate::types::node_set::NodeSet;
 pub(crate) struct Pending {
     /// Leader: the peers to which entries may be sent, because there are new ones or there is room
     /// for more.
-    pub(crate) sends: NodeSet,
+    pub(crate) send_to: NodeSet,
     /// Leader: the peers that acknowledged entries.
     pub(crate) acknowledged: NodeSet,
     /// True if a leader counted new copies, so that the commit index may advance.
-    pub(crate) counts: bool,
+    pub(crate) check_commit: bool,
     /// True if reads of a leader wait for a round that begins now.
-    pub(crate) round: bool,
+    pub(crate) start_round: bool,
     /// Follower: the index up to which its log agrees with the leader's after a request.
     pub(crate) matched: Option<Index>,
     /// True if a follower's disk completed a write.

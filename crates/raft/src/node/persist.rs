@@ -1,4 +1,6 @@
-//! Writes to disk, and the work that continues once they are completed (thesis §3.8).
+//! Writes to disk, and the work that continues once they complete (thesis §3.8).
+//!
+//! Invariant: a vote, an acknowledgement and a leader's own replica count only once they are on disk.
 
 use crate::io::{Effect, Out};
 use crate::log::Entries;
@@ -17,9 +19,9 @@ impl Node {
 
     /// Requests a write of the term and vote, if they changed since the last request.
     #[inline]
-    pub(crate) fn save_vote(&mut self, out: &mut impl Out) {
+    pub(crate) fn persist_vote(&mut self, out: &mut impl Out) {
         let vote @ Vote { term, voted_for } = self.vote();
-        if self.durable.must_ask_for(vote) {
+        if self.durable.request_vote_write(vote) {
             self.persist(WriteId::Vote { term, voted_for }, Write::Vote { term, voted_for }, out);
         }
     }
@@ -27,17 +29,17 @@ impl Node {
     /// Requests a write of the entries appended since the last request. Entries received in one
     /// term are written as of that term.
     #[inline]
-    pub(crate) fn write_appended(&mut self, out: &mut impl Out) -> Entries {
-        if self.log().last_index() <= self.durable.asked_index() {
+    pub(crate) fn persist_entries(&mut self, out: &mut impl Out) -> Entries {
+        if self.log().last_index() <= self.durable.requested_index() {
             return Entries::None;
         }
-        self.write_run(out)
+        self.persist_batch(out)
     }
 
-    fn write_run(&mut self, out: &mut impl Out) -> Entries {
-        let previous = self.durable.asked_index();
-        let entries = self.durable.next_run(&self.persistent.log);
-        let id = WriteId::Log { term: self.current_term(), index: self.durable.asked_index() };
+    fn persist_batch(&mut self, out: &mut impl Out) -> Entries {
+        let previous = self.durable.requested_index();
+        let entries = self.durable.next_batch(&self.persistent.log);
+        let id = WriteId::Log { term: self.current_term(), index: self.durable.requested_index() };
         let written = entries.clone();
         let write = if self.config.paxos {
             Write::Places { previous, entries: written }
@@ -50,7 +52,7 @@ impl Node {
 
     /// Asks the disk for a write.
     pub(crate) fn persist(&mut self, id: WriteId, write: Write, out: &mut impl Out) {
-        self.durable.asked_for(id);
+        self.durable.record_request(id);
         out.effect(Effect::Persist(id, write));
     }
 
@@ -60,17 +62,17 @@ impl Node {
         self.durable.completed(write, &self.persistent.log);
         match self.role {
             Role::Follower(_) => {
-                self.give_vote(out);
+                self.send_granted_vote(out);
                 self.pending.written = true;
             }
-            Role::PreCandidate(_) => self.give_vote(out),
-            Role::Candidate(_) => self.vote_for_itself(out),
+            Role::PreCandidate(_) => self.send_granted_vote(out),
+            Role::Candidate(_) => self.request_votes(out),
             Role::Leader(_) => {
                 if before < self.durable.last_index() {
                     out.fired(Fired::CountsItself { index: self.durable.last_index() });
-                    self.pending.counts = true;
+                    self.pending.check_commit = true;
                     if !self.config.parallel_disk {
-                        self.pending.sends = NodeSet::ALL;
+                        self.pending.send_to = NodeSet::ALL;
                     }
                 }
             }

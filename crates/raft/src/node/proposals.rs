@@ -1,22 +1,24 @@
-//! The clients of a leader whose entries are not applied yet.
+//! The client requests that wait on a leader until their entries are applied.
+//!
+//! Invariant: they are ordered by index, and `bytes` is the sum of their sizes.
 
 use crate::types::{Index, RequestId};
 use alloc::collections::VecDeque;
 
 /// The waiting clients, ascending by the index of their entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Waiting {
+pub(crate) struct Proposals {
     clients: VecDeque<(Index, RequestId, u64)>,
     /// The size of their entries in bytes.
     bytes: u64,
 }
 
-impl Waiting {
-    /// The number of waiting bytes with one more entry of `more` bytes, if that exceeds `most`. A
+impl Proposals {
+    /// The number of waiting bytes with one more entry of `more` bytes, if that exceeds `limit`. A
     /// single entry is always accepted.
-    pub(crate) fn would_exceed(&self, more: u64, most: u32) -> Option<u64> {
+    pub(crate) fn would_exceed(&self, more: u64, limit: u32) -> Option<u64> {
         let bytes = self.bytes.saturating_add(more);
-        (0 < self.bytes && u64::from(most) < bytes).then_some(bytes)
+        (0 < self.bytes && u64::from(limit) < bytes).then_some(bytes)
     }
 
     /// Adds a client that waits for the entry at `index`, of `bytes` bytes.
@@ -44,12 +46,12 @@ mod tests {
 
     #[test]
     fn as_many_bytes_as_may_wait_do_and_one_more_does_not() {
-        let mut waiting = Waiting::default();
-        assert_eq!(waiting.would_exceed(50, 10), None, "one entry always passes");
-        waiting.push(Index(1), RequestId(1), 6);
-        assert_eq!(waiting.would_exceed(4, 10), None);
-        assert_eq!(waiting.would_exceed(5, 10), Some(11));
-        assert_eq!(waiting.pop_up_to(Index(1)), Some((Index(1), RequestId(1))));
-        assert_eq!(waiting.would_exceed(50, 10), None, "nothing waits any more");
+        let mut proposals = Proposals::default();
+        assert_eq!(proposals.would_exceed(50, 10), None, "one entry always passes");
+        proposals.push(Index(1), RequestId(1), 6);
+        assert_eq!(proposals.would_exceed(4, 10), None);
+        assert_eq!(proposals.would_exceed(5, 10), Some(11));
+        assert_eq!(proposals.pop_up_to(Index(1)), Some((Index(1), RequestId(1))));
+        assert_eq!(proposals.would_exceed(50, 10), None, "nothing waits any more");
     }
 }

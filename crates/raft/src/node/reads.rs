@@ -18,7 +18,7 @@ pub(crate) enum Reader {
 pub(crate) struct Forwarded {
     pub(crate) id: RequestId,
     /// The follower's clock when it asked. Question and answer can be lost.
-    pub(crate) asked_at: LocalTime,
+    pub(crate) requested_at: LocalTime,
     /// The read index, once the leader has answered.
     pub(crate) index: Option<Index>,
 }
@@ -27,16 +27,16 @@ pub(crate) struct Forwarded {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reads {
     /// Reads that wait for a committed entry of the leader's own term.
-    pub(crate) early: Vec<Reader>,
+    pub(crate) deferred: Vec<Reader>,
     /// Reads that wait until a majority answered their round, with their read index.
     pub(crate) unconfirmed: VecDeque<(Round, Index, Reader)>,
     /// The last round that began.
     pub(crate) round: Round,
     /// The start of each unanswered round, on the leader's clock.
-    pub(crate) began: VecDeque<(Round, LocalTime)>,
+    pub(crate) round_starts: VecDeque<(Round, LocalTime)>,
     /// The start of the last round that a majority answered.
     pub(crate) confirmed_at: Option<LocalTime>,
-    /// True if another server was told to start an election. No lease holds from then on in this
+    /// True if TimeoutNow was sent. No lease holds from then on in this
     /// term.
-    pub(crate) told_to_stand: bool,
+    pub(crate) sent_timeout_now: bool,
 }

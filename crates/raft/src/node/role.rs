@@ -1,14 +1,15 @@
-//! The roles of a server (§5.1, Figure 4), each with its own state.
+//! The roles of a server (§5.1, Figure 4).
+//!
+//! Invariant: each role owns its volatile state, so a change of role discards it.
 
 use crate::log::Entry;
-use crate::node::proposals::Waiting;
+use crate::node::progress::Progress;
+use crate::node::proposals::Proposals;
 use crate::node::reads::{Forwarded, Reads};
 use crate::quorum::VoteResult;
 use crate::quorum::configuration::Configuration;
-use crate::storage::Snapshot;
 use crate::types::node_set::NodeSet;
 use crate::types::{Index, LocalTime, LogPosition, NodeId, RequestId, Round};
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// "At any given time each server is in one of three states" (§5.1). Pre-vote adds one between
@@ -28,7 +29,7 @@ pub enum Role {
 /// The state of a follower.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Follower {
-    /// The leader of the current term, once it was heard.
+    /// The leader of the current term, once it has sent a request.
     pub(crate) following: Option<Following>,
     /// Reads for which the leader was asked for a read index.
     pub(crate) reads: Vec<Forwarded>,
@@ -74,11 +75,11 @@ pub(crate) struct Following {
     /// The index up to which the agreement was acknowledged.
     acknowledged: Index,
     /// True if the leader waits for an acknowledgement of entries that are not on disk yet.
-    answer_due: bool,
+    acknowledgement_due: bool,
     /// The last round of heartbeats that was received.
     pub(crate) round: Round,
     /// The incoming snapshot.
-    pub(crate) incoming: Option<Incoming>,
+    pub(crate) incoming: Option<IncomingSnapshot>,
 }
 
 /// An acknowledgement that a follower could send.
@@ -86,9 +87,9 @@ pub(crate) struct Following {
 pub(crate) struct Acknowledgement {
     pub(crate) match_index: Index,
     /// True if it covers everything that agrees with the leader's log.
-    pub(crate) is_whole: bool,
+    pub(crate) is_complete: bool,
     /// True if it covers more than the last acknowledgement.
-    pub(crate) is_more: bool,
+    pub(crate) is_new: bool,
 }
 
 impl Following {
@@ -98,7 +99,7 @@ impl Following {
             leader,
             matched: none,
             acknowledged: none,
-            answer_due: false,
+            acknowledgement_due: false,
             round: Round::NONE,
             incoming: None,
         }
@@ -107,30 +108,30 @@ impl Following {
     /// Notes that the log agrees with the leader's up to `index`, and that an acknowledgement is
     /// due.
     #[inline]
-    pub(crate) fn agrees_up_to(&mut self, index: Index) {
+    pub(crate) fn record_match(&mut self, index: Index) {
         self.matched = self.matched.max(index);
-        self.answer_due = true;
+        self.acknowledgement_due = true;
     }
 
     /// The acknowledgement that is due, up to the index that is `written`.
     #[inline]
-    pub(crate) fn could_acknowledge(&self, written: Index) -> Option<Acknowledgement> {
+    pub(crate) fn due_acknowledgement(&self, written: Index) -> Option<Acknowledgement> {
         let match_index = self.matched.min(written);
-        let (is_whole, is_more) = (match_index == self.matched, self.acknowledged < match_index);
-        self.answer_due.then_some(Acknowledgement { match_index, is_whole, is_more })
+        let (is_complete, is_new) = (match_index == self.matched, self.acknowledged < match_index);
+        self.acknowledgement_due.then_some(Acknowledgement { match_index, is_complete, is_new })
     }
 
     /// Records that this acknowledgement was sent.
     #[inline]
-    pub(crate) fn acknowledges(&mut self, told: Acknowledgement) {
-        self.answer_due = !told.is_whole;
-        self.acknowledged = self.acknowledged.max(told.match_index);
+    pub(crate) fn record_acknowledgement(&mut self, sent: Acknowledgement) {
+        self.acknowledgement_due = !sent.is_complete;
+        self.acknowledged = self.acknowledged.max(sent.match_index);
     }
 }
 
 /// The received part of a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Incoming {
+pub(crate) struct IncomingSnapshot {
     pub(crate) last: LogPosition,
     pub(crate) bytes: Vec<u8>,
 }
@@ -145,17 +146,17 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts a vote of `from`. Returns the number of servers that answered the same.
+    /// Counts a vote of `from`. Returns the number of servers with the same answer.
     pub(crate) fn count(&mut self, from: NodeId, granted: bool) -> u32 {
-        let said = if granted { &mut self.votes } else { &mut self.denied };
-        said.insert(from);
-        said.len() as u32
+        let servers = if granted { &mut self.votes } else { &mut self.denied };
+        servers.insert(from);
+        servers.len() as u32
     }
 
     /// The number of votes that count, if the election is won.
-    pub(crate) fn won(self, deciding: Configuration) -> Option<u32> {
-        let is_won = deciding.vote_result(self.votes, self.denied) == VoteResult::Won;
-        is_won.then(|| self.votes.and(deciding.voters).len() as u32)
+    pub(crate) fn winning_votes(self, quorum: Configuration) -> Option<u32> {
+        let is_won = quorum.vote_result(self.votes, self.denied) == VoteResult::Won;
+        is_won.then(|| self.votes.and(quorum.voters).len() as u32)
     }
 }
 
@@ -171,7 +172,7 @@ pub struct PreCandidate {
 pub struct Candidate {
     /// The votes.
     pub tally: Tally,
-    /// True if a leader told it to start the election (thesis §4.2.3).
+    /// True if the leader sent TimeoutNow (thesis §4.2.3).
     pub(crate) disrupt: bool,
     /// In Paxos, the entry of the latest term that it or its voters have, for each index after its
     /// commit index.
@@ -192,9 +193,9 @@ pub struct Leader {
     /// The servers that answered since the last quorum check.
     pub(crate) answered: NodeSet,
     /// The clients that wait for their entries to be applied.
-    pub(crate) waiting: Waiting,
+    pub(crate) proposals: Proposals,
     /// The index of its first own entry.
-    pub(crate) begins: Index,
+    pub(crate) first_own_index: Index,
 }
 
 /// A leadership transfer (thesis §3.10).
@@ -202,7 +203,7 @@ pub struct Leader {
 pub struct Transfer {
     /// The server that shall lead.
     pub target: NodeId,
-    /// True if the target was told to start an election.
+    /// True if TimeoutNow was sent to the target.
     pub told: bool,
     /// True if an election timeout has begun since the transfer did.
     pub(crate) waited: bool,
@@ -219,117 +220,5 @@ pub(crate) struct CatchUp {
     /// The last index of the leader's log when the round began.
     pub(crate) target: Index,
     /// The leader's clock when the round began.
-    pub(crate) began: LocalTime,
-}
-
-/// A leader's knowledge of one follower.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Progress {
-    /// The follower.
-    pub id: NodeId,
-    /// "Index of the next log entry to send to that server".
-    pub next_index: Index,
-    /// "Index of highest log entry known to be replicated on server".
-    pub match_index: Index,
-    /// The first unacknowledged entry in flight; equal to `next_index` if there is none.
-    pub(crate) in_flight_from: Index,
-    /// True if the logs were found to differ. Until a success shows where they agree, only one
-    /// request is in flight: each of several would be refused, and each refusal would cause as many
-    /// new ones.
-    pub(crate) probing: bool,
-    /// The maximum number of entries in flight to this follower, within the window. It is small
-    /// after a gap, and doubles with every acknowledgement: on a network that reorders messages, a
-    /// full window after each refusal would be refused again.
-    pub(crate) room: u32,
-    /// The commit index that was last sent to it.
-    pub(crate) told_commit: Index,
-    /// The last round of heartbeats that it answered.
-    pub(crate) round: Round,
-    /// The snapshot that is being sent to it.
-    pub(crate) sending: Option<Sending>,
-}
-
-/// An outgoing snapshot. It stays the same if the leader takes a newer one; otherwise a follower
-/// would never complete one if they came faster than they can be sent.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Sending {
-    pub(crate) snapshot: Arc<Snapshot>,
-    /// The number of bytes that are known to have arrived.
-    pub(crate) offset: u64,
-    /// True if the follower may still report fewer bytes, as after a restart. Allowed once for each
-    /// heartbeat, because a delayed answer reports the same.
-    pub(crate) may_turn_back: bool,
-}
-
-impl Progress {
-    /// The snapshot that is being sent to it, if any.
-    #[must_use]
-    pub fn snapshot(&self) -> Option<&Snapshot> {
-        self.sending.as_ref().map(|sending| &*sending.snapshot)
-    }
-
-    /// The progress of a follower of which nothing is known: its log may agree up to the entry
-    /// before `next_index`.
-    pub(crate) const fn new(id: NodeId, next_index: Index) -> Self {
-        let match_index = Index::ZERO;
-        let (in_flight_from, told_commit) = (next_index, Index::ZERO);
-        Self {
-            id,
-            next_index,
-            match_index,
-            in_flight_from,
-            probing: false,
-            room: u32::MAX,
-            told_commit,
-            round: Round::NONE,
-            sending: None,
-        }
-    }
-
-    /// True if a refusal of a request after `previous` is outdated: the logs agree there, or it was
-    /// sent before the last step back. While only one request is in flight, only its own refusal
-    /// counts.
-    pub(crate) fn knows_better(&self, previous: Index) -> bool {
-        let is_of_another = self.probing && previous.next() != self.next_index;
-        previous <= self.match_index || self.next_index <= previous || is_of_another
-    }
-
-    /// Records that the log agrees up to `match_index`. True if anything changed.
-    pub(crate) fn acknowledged(&mut self, match_index: Index, compacted: Index) -> bool {
-        let before = (self.match_index, self.next_index, self.in_flight_from, self.probing);
-        if self.match_index < match_index {
-            self.match_index = match_index;
-            self.room = self.room.saturating_mul(2);
-        }
-        let first_unknown = self.match_index.next();
-        self.probing &= first_unknown < self.next_index;
-        self.next_index = self.next_index.max(first_unknown);
-        self.in_flight_from = self.in_flight_from.max(first_unknown);
-        let is_over = |sending: &mut Sending| {
-            compacted < self.next_index || sending.snapshot.last.index <= self.match_index
-        };
-        let has_snapshot = self.sending.take_if(is_over).is_some();
-        let now = (self.match_index, self.next_index, self.in_flight_from, self.probing);
-        has_snapshot || before != now
-    }
-
-    /// Restarts from `next_index`, because the log differs or has a gap.
-    pub(crate) fn steps_back(&mut self, next_index: Index, batch: u32) {
-        (self.next_index, self.in_flight_from, self.probing) = (next_index, next_index, true);
-        self.room = batch.max(1);
-    }
-
-    /// Records that the follower needs the chunk from `offset` on. True if it must be sent: forward
-    /// always, backward once for each heartbeat.
-    pub(crate) fn wants_chunk(&mut self, last: LogPosition, offset: u64) -> bool {
-        let is_it = |sending: &&mut Sending| sending.snapshot.last == last;
-        let Some(sending) = self.sending.as_mut().filter(is_it) else { return false };
-        let goes_on = sending.offset < offset;
-        let turns_back = offset < sending.offset && sending.may_turn_back;
-        if goes_on || turns_back {
-            sending.may_turn_back &= !turns_back;
-            sending.offset = offset;
-        }
-        goes_on || turns_back
-    }
+    pub(crate) round_start: LocalTime,
 }

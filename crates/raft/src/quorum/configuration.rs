@@ -76,6 +76,11 @@ impl ChangeError {
 }
 
 impl Configuration {
+    /// The size of a majority of `voters`. A joint configuration also needs one of `outgoing`.
+    pub(crate) const fn majority(&self) -> u32 {
+        self.voters.majority() as u32
+    }
+
     /// The configuration with these voters and no other member.
     #[must_use]
     pub const fn of(voters: NodeSet) -> Self {

@@ -1,4 +1,6 @@
-//! Majorities: of one set of voters, and of two sets at once (thesis §4.3).
+//! Majorities of one set of voters, or of two in a joint configuration (thesis §4.3).
+//!
+//! Invariant: any two majorities of a configuration share a voter.
 
 pub(crate) mod configuration;
 
@@ -89,14 +91,14 @@ pub fn committed_index(
         return Index(u64::MAX);
     }
     let of_voters = copies.filter(|(id, _)| voters.contains(*id)).map(|(_, index)| index);
-    held_by(voters.majority(), of_voters)
+    quorum_index(voters.majority(), of_voters)
 }
 
 /// The greatest index that at least `needed` of these copies reach.
-pub(crate) fn held_by(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
-    let is_held = |index| needed <= copies.clone().filter(|copy| index <= *copy).count();
+pub(crate) fn quorum_index(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
+    let has_quorum = |index| needed <= copies.clone().filter(|copy| index <= *copy).count();
     copies.clone().fold(Index::ZERO, |greatest, index| {
-        if greatest < index && is_held(index) { index } else { greatest }
+        if greatest < index && has_quorum(index) { index } else { greatest }
     })
 }
 
@@ -116,8 +118,8 @@ mod tests {
             for (granted, denied, result) in elections {
                 let granted = NodeSet::first(granted);
                 let denied = NodeSet::first(voters).without(NodeSet::first(voters - denied));
-                let told = VoteResult::of(NodeSet::first(voters), granted, denied);
-                assert_eq!(told, result, "{granted} | {denied} of {voters}");
+                let actual = VoteResult::of(NodeSet::first(voters), granted, denied);
+                assert_eq!(actual, result, "{granted} | {denied} of {voters}");
             }
         }
     }

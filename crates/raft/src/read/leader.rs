@@ -1,29 +1,29 @@
-//! Reads without a log entry (thesis §6.4): a leader confirms its leadership or relies on its
-//! lease; a follower asks the leader for a read index.
+//! ReadIndex (thesis §6.4): a leader notes its commit index, and confirms its leadership with a round of heartbeats.
 //!
-//! Invariant: only an answer to a request that was sent after the read began confirms it. Requests
-//! and answers carry the number of the round.
+//! Invariant: only a response to a request that was sent after a read began confirms that read. Requests and
+//! responses therefore carry the number of the round.
 
 use crate::io::message::Body;
 use crate::io::{Answer, Effect, Out, ReadMode};
 use crate::node::Node;
+use crate::node::progress::Progress;
 use crate::node::reads::{Forwarded, Reader, Reads};
-use crate::node::role::{Follower, Leader, Progress, Role};
+use crate::node::role::{Follower, Leader, Role};
 use crate::quorum::VoteResult;
 use crate::rule::{Fired, Rule};
 use crate::types::node_set::NodeSet;
-use crate::types::{Index, LocalSpan, NodeId, RequestId, Round, Term};
+use crate::types::{Index, NodeId, RequestId, Round, Term};
 
 /// The maximum number of waiting reads on one server.
-const MOST_WAITING: u32 = 1_024;
+const MAX_WAITING_READS: u32 = 1_024;
 /// The maximum number of unanswered rounds whose start a leader remembers.
-const MOST_ROUNDS: usize = 64;
+const MAX_ROUNDS: usize = 64;
 
-/// True if as many reads wait as may; this also fires the rule.
+/// True if no more reads may wait; this also fires the rule.
 fn is_full(waiting: usize, out: &mut impl Out) -> bool {
-    let is_full = MOST_WAITING as usize <= waiting;
+    let is_full = MAX_WAITING_READS as usize <= waiting;
     if is_full {
-        out.fired(Fired::TooManyReads { most: MOST_WAITING });
+        out.fired(Fired::TooManyReads { most: MAX_WAITING_READS });
     }
     is_full
 }
@@ -31,14 +31,14 @@ fn is_full(waiting: usize, out: &mut impl Out) -> bool {
 impl Node {
     /// Handles a client's read.
     pub(crate) fn on_read(&mut self, id: RequestId, mode: ReadMode, out: &mut impl Out) {
-        let leader = self.turn_to();
+        let leader = self.leader_hint();
         match &mut self.role {
             Role::Leader(Leader { transfer: None, .. }) => {
                 if mode == ReadMode::Lease && self.has_lease(out) {
                     out.fired(Fired::ServesByLease { index: self.commit_index });
                     self.serve_read(Reader::Client(id), self.commit_index, out);
                 } else {
-                    self.begin_read(Reader::Client(id), out);
+                    self.start_read(Reader::Client(id), out);
                 }
             }
             Role::Follower(Follower { following: Some(_), reads }) if is_full(reads.len(), out) => {
@@ -46,7 +46,7 @@ impl Node {
             }
             Role::Follower(Follower { following: Some(following), reads }) => {
                 let leader = following.leader;
-                reads.push(Forwarded { id, asked_at: self.now, index: None });
+                reads.push(Forwarded { id, requested_at: self.now, index: None });
                 out.fired(Fired::ForwardsRead { leader });
                 self.send(leader, Body::ReadIndexRequest { id }, out);
             }
@@ -58,16 +58,16 @@ impl Node {
     }
 
     /// Handles a follower's request for a read index.
-    pub(crate) fn on_read_index(
+    pub(crate) fn on_read_index_request(
         &mut self,
         from: NodeId,
         term: Term,
         id: RequestId,
         out: &mut impl Out,
     ) {
-        let leads = matches!(self.role, Role::Leader(Leader { transfer: None, .. }));
-        if leads && term == self.current_term() {
-            self.begin_read(Reader::Follower(from, id), out);
+        let is_leader = matches!(self.role, Role::Leader(Leader { transfer: None, .. }));
+        if is_leader && term == self.current_term() {
+            self.start_read(Reader::Follower(from, id), out);
         } else {
             self.send(from, Body::ReadIndexResponse { id, index: None }, out);
         }
@@ -75,18 +75,19 @@ impl Node {
 
     /// "If the leader has not yet marked an entry from its current term committed, it waits until
     /// it has done so" (thesis §6.4): before that it may not know what is committed.
-    fn begin_read(&mut self, reader: Reader, out: &mut impl Out) {
+    fn start_read(&mut self, reader: Reader, out: &mut impl Out) {
         let term = self.current_term();
-        let knows = self.knows_commits() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
+        let knows_commit_index =
+            self.has_committed_in_term() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
         let index = self.commit_index;
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
-        if is_full(reads.early.len() + reads.unconfirmed.len(), out) {
+        if is_full(reads.deferred.len() + reads.unconfirmed.len(), out) {
             match reader {
                 Reader::Client(id) => out.effect(Effect::Reply(id, Answer::Refused)),
-                Reader::Follower(..) => self.refuse_read(reader, out),
+                Reader::Follower(..) => self.reject_read(reader, out),
             }
-        } else if !knows {
-            reads.early.push(reader);
+        } else if !knows_commit_index {
+            reads.deferred.push(reader);
             out.fired(Fired::ReadsAfterOwnCommit { term });
         } else if self.config.disregards(Rule::ConfirmsLeadership, out) {
             self.serve_read(reader, index, out);
@@ -94,19 +95,19 @@ impl Node {
             let round = reads.round.next();
             reads.unconfirmed.push_back((round, index, reader));
             out.fired(Fired::ConfirmsLeadership { round, index });
-            self.pending.round = true;
+            self.pending.start_round = true;
         }
     }
 
     /// Begins a round of heartbeats. Messages from now on are sent after every read that waits for
     /// it.
-    pub(crate) fn begin_round(&mut self) {
+    pub(crate) fn start_round(&mut self) {
         let now = self.now;
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
         reads.round = reads.round.next();
-        reads.began.push_back((reads.round, now));
-        if MOST_ROUNDS < reads.began.len() {
-            reads.began.pop_front();
+        reads.round_starts.push_back((reads.round, now));
+        if MAX_ROUNDS < reads.round_starts.len() {
+            reads.round_starts.pop_front();
         }
     }
 
@@ -119,22 +120,15 @@ impl Node {
         }
     }
 
-    /// Notes the leader's round, which every later answer repeats.
-    pub(crate) fn hear_round(&mut self, round: Round) {
-        if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
-            following.round = following.round.max(round);
-        }
-    }
-
     /// Counts a follower's answer to this round and all earlier ones.
-    pub(crate) fn on_round_answered(&mut self, from: NodeId, round: Round, out: &mut impl Out) {
-        let any = self.takes_any_answer();
+    pub(crate) fn on_round_acknowledged(&mut self, from: NodeId, round: Round, out: &mut impl Out) {
+        let accepts_stale_rounds = self.accepts_stale_rounds();
         let Role::Leader(Leader { reads, peers, .. }) = &mut self.role else { return };
         if reads.round.is_none() {
             return;
         }
         let Some(peer) = peers.iter_mut().find(|peer| peer.id == from) else { return };
-        let counted = if any { reads.round } else { round.min(reads.round) };
+        let counted = if accepts_stale_rounds { reads.round } else { round.min(reads.round) };
         if peer.round < counted {
             peer.round = counted;
             if round < counted {
@@ -149,8 +143,9 @@ impl Node {
     pub(crate) fn confirm_reads(&mut self, out: &mut impl Out) {
         let Some(round) = self.confirmed_round() else { return };
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
-        while let Some((_, at)) = reads.began.front().copied().filter(|(of, _)| *of <= round) {
-            reads.began.pop_front();
+        while let Some((_, at)) = reads.round_starts.front().copied().filter(|(of, _)| *of <= round)
+        {
+            reads.round_starts.pop_front();
             reads.confirmed_at = reads.confirmed_at.max(Some(at));
         }
         while let Role::Leader(Leader { reads, .. }) = &mut self.role
@@ -170,7 +165,7 @@ impl Node {
             others.chain(core::iter::once(self.id)).collect()
         };
         let confirmed = |round: &Round| {
-            self.deciding().vote_result(answered(*round), NodeSet::EMPTY) == VoteResult::Won
+            self.quorum().vote_result(answered(*round), NodeSet::EMPTY) == VoteResult::Won
         };
         let rounds = peers.iter().map(|peer| peer.round).chain(core::iter::once(reads.round));
         rounds.filter(|round| !round.is_none()).filter(confirmed).max()
@@ -189,7 +184,7 @@ impl Node {
         }
     }
 
-    fn refuse_read(&self, reader: Reader, out: &mut impl Out) {
+    fn reject_read(&self, reader: Reader, out: &mut impl Out) {
         match reader {
             Reader::Client(id) => {
                 out.effect(Effect::Reply(id, Answer::NotLeader { leader: None }));
@@ -200,91 +195,29 @@ impl Node {
         }
     }
 
-    /// Handles the read index that the leader returned.
-    pub(crate) fn on_read_index_known(
-        &mut self,
-        term: Term,
-        id: RequestId,
-        index: Option<Index>,
-        out: &mut impl Out,
-    ) {
-        let stale = term < self.current_term();
-        let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
-        // A client may have asked twice by one name: each question has its answer.
-        let waits = |read: &Forwarded| read.id == id && read.index.is_none();
-        let Some(place) = reads.iter().position(waits).filter(|_| !stale) else { return };
-        match (index, reads.get_mut(place)) {
-            (Some(_), Some(read)) => read.index = index,
-            (Some(_) | None, _) => {
-                reads.remove(place);
-                out.effect(Effect::Reply(id, Answer::NotLeader { leader: None }));
-            }
-        }
-    }
-
-    /// Serves the reads whose index is applied. A read without an answer for an election timeout is
-    /// given up, and can be repeated.
-    pub(crate) fn serve_forwarded(&mut self, out: &mut impl Out) {
-        let (applied, now) = (self.last_applied, self.now);
-        let leader = self.leader();
-        let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
-        let timeout = self.config.election_timeout;
-        reads.retain(|read| {
-            let answer = match read.index {
-                Some(index) if index <= applied => {
-                    out.fired(Fired::ServesRead { index });
-                    Answer::Readable { index }
-                }
-                None if !now.is_within(timeout, read.asked_at) => Answer::NotLeader { leader },
-                Some(_) | None => return true,
-            };
-            out.effect(Effect::Reply(read.id, answer));
-            false
-        });
-    }
-
     /// Continues the reads that waited for a committed entry of the leader's own term.
-    pub(crate) fn begin_early_reads(&mut self, out: &mut impl Out) {
+    pub(crate) fn start_deferred_reads(&mut self, out: &mut impl Out) {
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
-        if !reads.early.is_empty() {
-            let early = core::mem::take(&mut reads.early);
-            early.into_iter().for_each(|reader| self.begin_read(reader, out));
+        if !reads.deferred.is_empty() {
+            let deferred = core::mem::take(&mut reads.deferred);
+            deferred.into_iter().for_each(|reader| self.start_read(reader, out));
         }
     }
 
     /// Refuses all waiting reads, because the role ends. A client can repeat them.
-    pub(crate) fn abandon_reads(&mut self, out: &mut impl Out) {
+    pub(crate) fn reject_waiting_reads(&mut self, out: &mut impl Out) {
         match &mut self.role {
             Role::Follower(Follower { reads, .. }) => {
                 for read in core::mem::take(reads) {
-                    self.refuse_read(Reader::Client(read.id), out);
+                    self.reject_read(Reader::Client(read.id), out);
                 }
             }
             Role::Leader(Leader { reads, .. }) => {
-                let Reads { early, unconfirmed, .. } = core::mem::take(reads);
+                let Reads { deferred, unconfirmed, .. } = core::mem::take(reads);
                 let unconfirmed = unconfirmed.into_iter().map(|(_, _, reader)| reader);
-                early.into_iter().chain(unconfirmed).for_each(|to| self.refuse_read(to, out));
+                deferred.into_iter().chain(unconfirmed).for_each(|to| self.reject_read(to, out));
             }
             Role::PreCandidate(_) | Role::Candidate(_) => {}
         }
-    }
-
-    /// True if no other server can lead yet. "The lease lasts from the start of the round until an
-    /// election timeout later, divided by the bound on clock drift" (thesis §6.4.1): until then no
-    /// server that answered grants a vote. Requires leader stickiness.
-    fn has_lease(&self, out: &mut impl Out) -> bool {
-        let Role::Leader(Leader { reads, .. }) = &self.role else { return false };
-        let Some(began) = reads.confirmed_at.filter(|_| self.config.stickiness) else {
-            return false;
-        };
-        let LocalSpan(timeout) = self.config.election_timeout;
-        let drift = u64::from(self.config.clock_drift_ppm);
-        let safe = timeout.saturating_mul(1_000_000) / (1_000_000 + drift);
-        let within = |span| self.now.is_within(LocalSpan(span), began);
-        // Each is asked only where it decides, so that no rule is said to be off for nothing.
-        self.knows_commits()
-            && (within(safe)
-                || within(timeout) && self.config.disregards(Rule::LeaseAllowsForDrift, out))
-            && (!reads.told_to_stand || self.config.disregards(Rule::LeaseEndsWithTransfer, out))
     }
 }

@@ -1,38 +1,78 @@
-//! Commitment: when a leader advances its commit index (§5.3, §5.4.2), and how entries are applied.
+//! Commitment (§5.3, §5.4.2): a leader advances `commitIndex`, and every server applies committed entries.
+//!
+//! Invariant: a leader commits by counting replicas only an entry of its own term, and counts only replicas on disk.
 
 use crate::io::{Answer, Effect, Out};
 use crate::node::Node;
 use crate::node::role::{Leader, Role};
-use crate::rule::{Fired, Rule};
-use crate::types::Index;
+use crate::rule::{Fired, Rule, RuleSet};
+use crate::types::node_set::NodeSet;
+use crate::types::{Index, NodeId};
 
 impl Node {
-    /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
-    /// log[N].term == currentTerm: set commitIndex = N" (Figure 2).
-    pub(crate) fn advance_commit(&mut self, out: &mut impl Out) {
+    /// Applies the leaders' last rule in Figure 2: "If there exists an N such that …"
+    pub(crate) fn advance_commit_index(&mut self, out: &mut impl Out) {
         if self.log().last_index() <= self.commit_index {
             return;
         }
-        let Some((index, copies)) = self.on_a_majority() else { return };
+
+        // "… N > commitIndex, a majority of matchIndex[i] ≥ N, …"
+        let Some(index) = self.majority_match_index(self.config.off) else { return };
         if index <= self.commit_index {
             return;
         }
+
+        // "… and log[N].term == currentTerm: …" A smaller N cannot help, because terms only grow along a log.
         let (theirs, ours) = (self.log().term_at(index).unwrap_or_default(), self.current_term());
         if theirs != ours && !self.config.disregards(Rule::OldTermNotCounted, out) {
-            out.fired(Fired::OldTermNotCounted { index, theirs, ours });
-            return;
+            return out.fired(Fired::OldTermNotCounted { index, theirs, ours });
         }
-        let needed = self.deciding().voters.majority() as u32;
-        if self.deciding().is_joint() {
-            self.deciding().tell_sums(Rule::Commits, self.holding(index), copies, out);
-        }
-        out.fired(Fired::Commits { index, copies, needed });
-        self.tell_early_commit(index, out);
+
+        // "… set commitIndex = N."
+        self.report_commit(index, out);
         self.commit_index = index;
     }
 
-    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state
-    /// machine" (Figure 2); a leader then "responds after entry applied to state machine".
+    /// The highest index that a majority has on disk, if the rules in `off` are disabled. None unless this server
+    /// is the leader.
+    #[inline]
+    pub(crate) fn majority_match_index(&self, off: RuleSet) -> Option<Index> {
+        let Role::Leader(leader) = &self.role else { return None };
+        let (quorum, matches) = (self.quorum_with_disabled(off), self.match_indexes(leader, off));
+        let index = if off.is_empty() {
+            quorum.committed_index(matches)
+        } else {
+            self.committed_index_with_disabled(quorum, matches, off)?
+        };
+        Some(index.min(self.log().last_index()))
+    }
+
+    /// The `matchIndex` of each follower, and the leader's own.
+    #[inline]
+    fn match_indexes<'a>(
+        &self,
+        leader: &'a Leader,
+        off: RuleSet,
+    ) -> impl Iterator<Item = (NodeId, Index)> + Clone + use<'a> {
+        let followers = leader.peers.iter().map(|peer| (peer.id, peer.match_index));
+        followers.chain(core::iter::once((self.id, self.own_match_index(off))))
+    }
+
+    /// Fires the rule of a commit, with the number of replicas.
+    fn report_commit(&self, index: Index, out: &mut impl Out) {
+        let Role::Leader(leader) = &self.role else { return };
+        let (quorum, matches) = (self.quorum(), self.match_indexes(leader, self.config.off));
+        let replicas: NodeSet =
+            matches.filter(|(_, matched)| index <= *matched).map(|(id, _)| id).collect();
+        let copies = replicas.and(quorum.voters).len() as u32;
+        if quorum.is_joint() {
+            quorum.report_sums(Rule::Commits, replicas, copies, out);
+        }
+        out.fired(Fired::Commits { index, copies, needed: quorum.majority() });
+        self.report_early_commit(index, out);
+    }
+
+    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
     #[inline]
     pub(crate) fn apply_committed(&mut self, out: &mut impl Out) {
         if self.last_applied < self.commit_index {
@@ -48,23 +88,15 @@ impl Node {
         out.fired(Fired::Applies { first, last });
         self.last_applied = last;
         out.effect(Effect::Apply { first, last });
-        if let Role::Leader(Leader { waiting, .. }) = &mut self.role {
-            while let Some((index, request)) = waiting.pop_up_to(last) {
+        // A leader "responds after entry applied to state machine".
+        if let Role::Leader(Leader { proposals, .. }) = &mut self.role {
+            while let Some((index, request)) = proposals.pop_up_to(last) {
                 out.effect(Effect::Reply(request, Answer::Applied { index }));
             }
         }
-        self.begin_early_reads(out);
-        self.after_commit(out);
-        if self.configurations.has_older() {
-            // A snapshot that was asked for says who the members were as of its last entry.
-            let newest = self.snapshot().map_or(Index::ZERO, |snapshot| snapshot.last.index);
-            let awaited = newest < self.snapshot_asked;
-            let needed = if awaited { self.snapshot_asked } else { self.commit_index };
-            self.configurations.forget_before(needed.min(self.commit_index));
-        }
-        let every = u64::from(self.config.snapshot_every);
-        if 0 < every && every <= self.last_applied.0.saturating_sub(self.snapshot_asked.0) {
-            self.ask_for_snapshot(out);
-        }
+        self.start_deferred_reads(out);
+        self.on_configuration_committed(out);
+        self.forget_old_configurations();
+        self.request_snapshot_if_due(out);
     }
 }

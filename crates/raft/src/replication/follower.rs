@@ -1,87 +1,77 @@
-//! A follower's handling of AppendEntries (Figure 2).
+//! The receiver of AppendEntries (Figure 2).
+//!
+//! Invariant: a follower acknowledges only entries that match the leader's log and are on its disk.
 
 use crate::io::message::{AppendEntries, Body, Conflict, Verdict};
 use crate::io::{Effect, Out, Timer};
 use crate::log::{Entries, Entry};
 use crate::node::Node;
 use crate::node::pending::Pending;
-use crate::node::role::{Acknowledgement, Role};
+use crate::node::role::{Acknowledgement, Follower, Role};
 use crate::rule::{Fired, Rule};
 use crate::types::{Index, LogPosition, NodeId, Term};
 
 impl Node {
-    /// Handles an AppendEntries request.
+    /// Handles AppendEntries. A higher term has already been adopted, in `Node::receive`.
     pub(crate) fn on_append_entries(&mut self, request: AppendEntries, out: &mut impl Out) {
         let AppendEntries { leader, term, previous, entries, leader_commit, round } = request;
+
+        // 1. "Reply false if term < currentTerm" (§5.1).
         if term < self.current_term() {
             out.fired(Fired::StaleRequest { ours: self.current_term(), theirs: term });
-            let verdict = self.refusal(previous);
-            self.answer(leader, verdict, out);
+            return self.reject_entries(leader, previous, out);
+        }
+        if !self.recognize_leader(leader, out) {
             return;
         }
-        if !self.follow(leader, out) {
-            return;
-        }
-        self.hear_round(round);
-        // The term goes to the disk before entries of that term do.
-        self.save_vote(out);
-        out.effect(Effect::Reset(Timer::Election));
-        let ours = self.log().term_at(previous.index);
-        if ours != Some(previous.term) && !self.is_compacted(previous, out) {
-            let last_index = self.log().last_index();
-            out.fired(Fired::RefusesEntries { previous, ours, last_index });
-            let verdict = self.refusal(previous);
-            self.answer(leader, verdict, out);
-            return;
-        }
-        let Some(last_new) = self.take_in(previous.index, entries, out) else { return };
-        self.learn_commit(leader_commit, last_new, out);
-        let last_index = self.log().last_index();
-        let overstates = last_new < last_index && self.config.disregards(Rule::Acknowledges, out);
-        let agreed = if overstates { last_index } else { last_new };
-        let Role::Follower(follower) = &mut self.role else { return };
-        let Some(following) = &mut follower.following else { return };
-        following.agrees_up_to(agreed);
-        self.pending.matched = Some(last_new);
-    }
+        self.record_round(round);
 
-    /// Sends the acknowledgement once the entries are on disk (thesis §3.8). While more are being
-    /// written, each completed write is acknowledged.
-    ///
-    /// A disk that is busy keeps the answer, but not the sign of life: where a leader counts who
-    /// hears it, for a read (thesis §6.4) or to go on leading (§6.2), it is told at once how much is
-    /// on the disk; nothing before the term is (§3.8).
-    #[inline]
-    pub(crate) fn acknowledge(&mut self, pending: Pending, out: &mut impl Out) {
-        let (term, durable) = (self.current_term(), self.term_is_durable());
-        let counted = self.config.check_quorum || !self.round().is_none();
-        let written = self.acknowledgeable();
-        let Role::Follower(follower) = &mut self.role else { return };
-        let Some(following) = &mut follower.following else { return };
-        let Some(told) = following.could_acknowledge(written) else { return };
-        let Acknowledgement { match_index, is_whole, is_more } = told;
-        let is_worth_it = is_whole || pending.written && is_more;
-        if !durable || !is_worth_it {
-            let Some(index) = pending.matched else { return };
-            out.fired(Fired::WaitsForDisk { term, index });
-            if !durable || !counted {
+        // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3).
+        let ours = self.log().term_at(previous.index);
+        if ours != Some(previous.term) && !self.matches_compacted(previous, out) {
+            out.fired(Fired::RefusesEntries {
+                previous,
+                ours,
+                last_index: self.log().last_index(),
+            });
+            return self.reject_entries(leader, previous, out);
+        }
+
+        let last_new = Index(previous.index.0.saturating_add(entries.len() as u64));
+        if self.config.paxos {
+            self.overwrite_entries(previous.index, entries, out);
+        } else if let Some(first) = self.first_missing_entry(previous.index, &entries) {
+            // 3. "If an existing entry conflicts with a new one (same index but different terms), delete the
+            //    existing entry and all that follow it" (§5.3).
+            if !self.resolve_conflict(first, out) {
                 return;
             }
+            // 4. "Append any new entries not already in the log".
+            let present = (first.index.0 - previous.index.next().0) as usize;
+            out.fired(Fired::AppendsEntries { first: first.index, last: last_new });
+            self.append_as_follower(first.index, entries.without_first(present), out);
+        } else if !entries.is_empty() {
+            out.fired(Fired::HasEntries { last: last_new });
         }
-        following.acknowledges(told);
-        let leader = following.leader;
-        out.fired(Fired::Acknowledges { leader, match_index });
-        self.tell_early_acknowledgement(match_index, out);
-        self.answer(leader, Verdict::Success { match_index }, out);
+
+        // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
+        let index = leader_commit.min(self.commit_limit(last_new, leader_commit, out));
+        if self.commit_index < index {
+            self.commit_index = index;
+            out.fired(Fired::LearnsCommit { index });
+        }
+
+        // `send_acknowledgement` replies once the entries are on disk.
+        let match_index = self.claimed_match_index(last_new, out);
+        if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
+            following.record_match(match_index);
+            self.pending.matched = Some(last_new);
+        }
     }
 
-    fn answer(&self, leader: NodeId, verdict: Verdict, out: &mut impl Out) {
-        let body = Body::AppendEntriesResponse { verdict, round: self.round() };
-        self.send(leader, body, out);
-    }
-
-    /// Recognizes `leader` (§5.2). False if this server leads itself: a term has one leader.
-    pub(crate) fn follow(&mut self, leader: NodeId, out: &mut impl Out) -> bool {
+    /// Follows the sender of a request in the current term, and resets the election timer (§5.2). False if this
+    /// server is itself the leader of that term, which only a disabled rule or a damaged disk can cause.
+    pub(crate) fn recognize_leader(&mut self, leader: NodeId, out: &mut impl Out) -> bool {
         let term = self.current_term();
         match &mut self.role {
             Role::Leader(_) => return false,
@@ -96,62 +86,39 @@ impl Node {
             }
         }
         self.last_contact = Some((leader, self.now));
+        // The term is written before any entry of that term.
+        self.persist_vote(out);
+        out.effect(Effect::Reset(Timer::Election));
         true
     }
 
-    /// §5.3: "The follower can include the term of the conflicting entry and the first index it
-    /// stores for that term."
-    fn refusal(&self, previous: LogPosition) -> Verdict {
-        let log = self.log();
-        let conflict = match log.term_at(previous.index) {
-            Some(term) if Index::ZERO < previous.index => {
-                Conflict { term: Some(term), first: log.first_of_term_at(previous.index) }
-            }
-            Some(_) | None => Conflict { term: None, first: log.last_index().next() },
-        };
-        Verdict::Refused { previous: previous.index, conflict }
-    }
-
-    /// Figure 2, AppendEntries, steps 3 and 4. Returns the index of the last new entry. None if
-    /// committed entries would have to be deleted; such a request gets no answer.
-    fn take_in(&mut self, previous: Index, entries: Entries, out: &mut impl Out) -> Option<Index> {
-        let last = Index(previous.0.saturating_add(entries.len() as u64));
-        if self.config.paxos {
-            self.take_into_places(previous, entries, out);
-            return Some(last);
-        }
+    /// The position of the first of these entries that the log lacks, or has with another term.
+    fn first_missing_entry(&self, previous: Index, entries: &Entries) -> Option<LogPosition> {
         let compacted = self.log().compacted().index;
-        let cuts = self.cuts_what_it_has();
-        let differs = |(index, entry): &(Index, &Entry)| {
-            compacted < *index && (cuts || self.log().term_at(*index) != Some(entry.term))
+        let truncates_all = self.truncates_matching_entries();
+        let is_missing = |(index, entry): &(Index, &Entry)| {
+            compacted < *index && (truncates_all || self.log().term_at(*index) != Some(entry.term))
         };
-        let Some((first, entry)) = entries.after(previous).find(differs) else {
-            if !entries.is_empty() {
-                out.fired(Fired::HasEntries { last });
-            }
-            return Some(last);
-        };
-        if let Some(ours) = self.log().term_at(first) {
-            let theirs = entry.term;
-            if ours == theirs {
-                out.fired(Fired::Disregards { rule: Rule::HasEntries });
-            } else if first <= self.commit_index {
-                out.fired(Fired::ConflictsWithCommitted { index: first, ours, theirs });
-                return None;
-            }
-            self.delete_conflict(first, ours, theirs, out);
-        }
-        let had = first.0 - previous.next().0;
-        let missing = entries.without_first(had as usize);
-        out.fired(Fired::AppendsEntries { first, last });
-        for (index, entry) in missing.after(first.previous()) {
-            self.adopt(index, entry, out);
-            self.persistent.log.append(entry.clone());
-        }
-        self.durable.appended(missing);
-        Some(last)
+        let (index, entry) = entries.after(previous).find(is_missing)?;
+        Some(LogPosition { index, term: entry.term })
     }
 
+    /// Truncates the log if it has an entry at the index of a new one. False if that entry is committed, which
+    /// means that safety was violated earlier; the request then gets no response.
+    fn resolve_conflict(&mut self, new: LogPosition, out: &mut impl Out) -> bool {
+        let LogPosition { index, term: theirs } = new;
+        let Some(ours) = self.log().term_at(index) else { return true };
+        if ours == theirs {
+            out.fired(Fired::Disregards { rule: Rule::HasEntries });
+        } else if index <= self.commit_index {
+            out.fired(Fired::ConflictsWithCommitted { index, ours, theirs });
+            return false;
+        }
+        self.delete_conflict(index, ours, theirs, out);
+        true
+    }
+
+    /// Deletes the entry at `index` and all that follow it, with any configuration among them.
     pub(crate) fn delete_conflict(
         &mut self,
         index: Index,
@@ -162,18 +129,69 @@ impl Node {
         let last_index = self.log().last_index();
         out.fired(Fired::DeletesConflict { index, ours, theirs, last_index });
         self.persistent.log.delete_from(index);
-        self.durable.cut(index.previous(), self.current_term());
-        self.roll_back(index, out);
+        self.durable.truncate(index.previous(), self.current_term());
+        self.roll_back_configuration(index, out);
     }
 
-    fn learn_commit(&mut self, leader_commit: Index, last_new: Index, out: &mut impl Out) {
-        // Entries after the last new one may be from another leader, and not the committed ones.
-        let unchecked = last_new < leader_commit && self.config.disregards(Rule::LearnsCommit, out);
-        let known = if unchecked { self.log().last_index() } else { last_new };
-        let index = leader_commit.min(known);
-        if self.commit_index < index {
-            self.commit_index = index;
-            out.fired(Fired::LearnsCommit { index });
+    /// Appends entries from `first` on. They are written at the end of the step.
+    fn append_as_follower(&mut self, first: Index, entries: Entries, out: &mut impl Out) {
+        for (index, entry) in entries.after(first.previous()) {
+            self.adopt_configuration(index, entry, out);
+            self.persistent.log.append(entry.clone());
         }
+        self.durable.appended(entries);
+    }
+
+    /// Replies false, with a hint for fast backtracking: "The follower can include the term of the conflicting
+    /// entry and the first index it stores for that term" (§5.3).
+    fn reject_entries(&self, leader: NodeId, previous: LogPosition, out: &mut impl Out) {
+        let log = self.log();
+        let conflict = match log.term_at(previous.index) {
+            Some(term) if Index::ZERO < previous.index => {
+                Conflict { term: Some(term), first: log.first_of_term_at(previous.index) }
+            }
+            Some(_) | None => Conflict { term: None, first: log.last_index().next() },
+        };
+        self.send_append_response(
+            leader,
+            Verdict::Refused { previous: previous.index, conflict },
+            out,
+        );
+    }
+
+    /// Replies true once the matching entries are on disk (thesis §3.8). During a series of writes, each completed
+    /// write is acknowledged.
+    ///
+    /// A slow disk must not make the follower look dead. So if the leader counts responses, for a read (thesis §6.4)
+    /// or for check-quorum (thesis §6.2), the follower replies at once with the index that is on disk. It sends
+    /// nothing before the term is on disk.
+    #[inline]
+    pub(crate) fn send_acknowledgement(&mut self, pending: Pending, out: &mut impl Out) {
+        let (term, is_term_durable) = (self.current_term(), self.term_is_durable());
+        let leader_counts_responses = self.config.check_quorum || !self.round().is_none();
+        let written = self.acknowledgeable_index();
+        let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role else {
+            return;
+        };
+        let Some(due) = following.due_acknowledgement(written) else { return };
+        let Acknowledgement { match_index, is_complete, is_new } = due;
+        let is_ready = is_term_durable && (is_complete || pending.written && is_new);
+        if !is_ready {
+            // Only a request in this step asks for an early reply.
+            let Some(index) = pending.matched else { return };
+            out.fired(Fired::WaitsForDisk { term, index });
+            if !(is_term_durable && leader_counts_responses) {
+                return;
+            }
+        }
+        following.record_acknowledgement(due);
+        let leader = following.leader;
+        out.fired(Fired::Acknowledges { leader, match_index });
+        self.report_early_acknowledgement(match_index, out);
+        self.send_append_response(leader, Verdict::Success { match_index }, out);
+    }
+
+    fn send_append_response(&self, leader: NodeId, verdict: Verdict, out: &mut impl Out) {
+        self.send(leader, Body::AppendEntriesResponse { verdict, round: self.round() }, out);
     }
 }

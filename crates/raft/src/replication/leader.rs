@@ -1,51 +1,56 @@
-//! Log replication (§5.3).
+//! The leader's side of replication (Figure 2, "Rules for Servers: Leaders"): commands, heartbeats and responses.
+//!
+//! Invariant (Leader Append-Only): a leader never overwrites or deletes entries in its log.
 
 use crate::io::message::{Conflict, Verdict};
 use crate::io::{Answer, Effect, Out, Request, Timer};
 use crate::log::{Entries, Entry, Payload};
 use crate::node::Node;
 use crate::node::pending::Pending;
-use crate::node::role::{Leader, Progress, Role};
-use crate::replication::sender::Desk;
+use crate::node::progress::Progress;
+use crate::node::role::{Leader, Role};
+use crate::replication::sender::Sender;
 use crate::rule::{Fired, Rule};
 use crate::types::node_set::NodeSet;
 use crate::types::{Index, NodeId, Term};
 
 impl Node {
-    /// Handles a client's command. Only a leader accepts it (§8).
-    pub(crate) fn serve(&mut self, request: Request, out: &mut impl Out) {
+    /// "If command received from client: append entry to local log". Other servers, and a leader during a
+    /// transfer, redirect the client (§8).
+    pub(crate) fn propose(&mut self, request: Request, out: &mut impl Out) {
         let index = self.log().last_index().next();
-        let (term, leader) = (self.current_term(), self.turn_to());
-        let Role::Leader(Leader { waiting, transfer: None, .. }) = &mut self.role else {
+        let (term, leader) = (self.current_term(), self.leader_hint());
+        let Role::Leader(Leader { proposals, transfer: None, .. }) = &mut self.role else {
             out.fired(Fired::RefusesClient { leader });
             out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
             return;
         };
         let entry = Entry { term, payload: Payload::Command(request.command) };
-        let most = self.config.uncommitted_bytes;
-        if let Some(bytes) = waiting.would_exceed(entry.bytes(), most) {
-            out.fired(Fired::TooMuchUncommitted { bytes, most });
+        let limit = self.config.uncommitted_bytes;
+        if let Some(bytes) = proposals.would_exceed(entry.bytes(), limit) {
+            out.fired(Fired::TooMuchUncommitted { bytes, most: limit });
             out.effect(Effect::Reply(request.id, Answer::Refused));
             return;
         }
-        waiting.push(index, request.id, entry.bytes());
+        proposals.push(index, request.id, entry.bytes());
         out.fired(Fired::AppendsCommand { index, term });
-        self.lead_with(entry, out);
+        self.append_as_leader(entry, out);
     }
 
+    /// Appends the entry with which a new leader commits the entries of earlier terms (§8).
     pub(crate) fn append_noop(&mut self, out: &mut impl Out) {
         let index = self.log().last_index().next();
         let term = self.current_term();
         out.fired(Fired::AppendsNoop { index, term });
-        self.lead_with(Entry { term, payload: Payload::Noop }, out);
+        self.append_as_leader(Entry { term, payload: Payload::Noop }, out);
     }
 
     /// Appends an entry of the leader. It is written and sent at the end of the step, at the same
     /// time (thesis §10.2.1: "the leader can write to its disk in parallel").
-    pub(crate) fn lead_with(&mut self, entry: Entry, out: &mut impl Out) {
-        self.adopt(self.log().last_index().next(), &entry, out);
+    pub(crate) fn append_as_leader(&mut self, entry: Entry, out: &mut impl Out) {
+        self.adopt_configuration(self.log().last_index().next(), &entry, out);
         self.persistent.log.append(entry);
-        self.pending.sends = NodeSet::ALL;
+        self.pending.send_to = NodeSet::ALL;
     }
 
     /// "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries)" (§5.2).
@@ -53,140 +58,151 @@ impl Node {
         if matches!(self.role, Role::Leader(_)) {
             out.fired(Fired::SendsHeartbeat { term: self.current_term() });
             out.effect(Effect::Reset(Timer::Heartbeat));
-            self.check_catch_up(out);
+            self.check_catch_up_timeout(out);
             if self.config.lease_reads {
-                self.begin_round();
+                self.start_round();
             }
-            let Some((desk, leader)) = self.leading() else { return };
-            leader.peers.iter_mut().for_each(|peer| desk.send_heartbeat(peer, out));
+            self.broadcast_heartbeat(out);
         }
     }
 
-    /// Handles the answer to an AppendEntries request.
-    pub(crate) fn on_verdict(
+    /// Sends a heartbeat to every follower.
+    pub(crate) fn broadcast_heartbeat(&mut self, out: &mut impl Out) {
+        let Some((sender, leader)) = self.split_leader() else { return };
+        leader.peers.iter_mut().for_each(|peer| sender.send_heartbeat(peer, out));
+    }
+
+    /// Handles a follower's response to AppendEntries.
+    pub(crate) fn on_append_entries_response(
         &mut self,
         from: NodeId,
         term: Term,
         verdict: Verdict,
         out: &mut impl Out,
     ) {
-        let repairs = self.repairs_losses;
-        let Some((desk, peer)) = self.answered_by(from, term) else {
+        let repairs_losses = self.repairs_losses;
+        let Some((sender, peer)) = self.record_response(from, term) else {
             out.fired(Fired::StaleResponse { from, theirs: term });
             return;
         };
         match verdict {
+            // "If successful: update nextIndex and matchIndex for follower".
             Verdict::Success { match_index } => {
                 // A follower can only match what this leader has.
-                let match_index = match_index.min(desk.log.last_index());
-                let grows = peer.match_index < match_index;
-                if grows {
+                let match_index = match_index.min(sender.log.last_index());
+                let has_advanced = peer.match_index < match_index;
+                if has_advanced {
                     out.fired(Fired::CountsAcknowledgement { from, match_index });
                 }
-                let news = peer.acknowledged(match_index, desk.log.compacted().index);
-                self.pending.counts |= grows && self.commit_index < match_index;
+                let has_changed = peer.record_match(match_index, sender.log.compacted().index);
+                self.pending.check_commit |= has_advanced && self.commit_index < match_index;
                 self.pending.acknowledged.insert(from);
-                if news {
-                    self.pending.sends.insert(from);
+                if has_changed {
+                    self.pending.send_to.insert(from);
                 }
             }
-            Verdict::Refused { previous, conflict } if repairs && previous == peer.match_index => {
-                // A smaller matchIndex is always safe: it only delays commits.
+            Verdict::Refused { previous, conflict }
+                if repairs_losses && previous == peer.match_index =>
+            {
+                // The follower lost entries that it had acknowledged. A lower matchIndex only delays commits.
                 peer.match_index = Index::ZERO;
-                self.on_refusal(from, previous, conflict, out);
+                self.retry_after_rejection(from, previous, conflict, out);
             }
-            Verdict::Refused { previous, .. } if peer.knows_better(previous) => {
+            Verdict::Refused { previous, .. } if peer.is_stale_rejection(previous) => {
                 out.fired(Fired::StaleResponse { from, theirs: term });
             }
             Verdict::Refused { previous, conflict } => {
-                self.on_refusal(from, previous, conflict, out);
+                self.retry_after_rejection(from, previous, conflict, out);
             }
         }
     }
 
-    /// The progress of a peer that answered in the current term, which is marked as heard; with the
-    /// part of the leader from which messages are sent.
+    /// Marks a follower as active for check-quorum, and returns its progress. None if the response is stale: its
+    /// term is older, this server is not the leader, or the sender is not a member.
     #[inline]
-    pub(crate) fn answered_by(
+    pub(crate) fn record_response(
         &mut self,
         from: NodeId,
         term: Term,
-    ) -> Option<(Desk<'_>, &mut Progress)> {
+    ) -> Option<(Sender<'_>, &mut Progress)> {
         if term < self.current_term() {
             return None;
         }
-        let (desk, leader) = self.leading()?;
+        let (sender, leader) = self.split_leader()?;
         leader.answered.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;
-        Some((desk, peer))
+        Some((sender, peer))
     }
 
-    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry"
-    /// (Figure 2).
-    fn on_refusal(
+    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry".
+    fn retry_after_rejection(
         &mut self,
         follower: NodeId,
         previous: Index,
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        let stays = self.config.disregards(Rule::StepsBack, out);
-        let next_index = if stays { previous.next() } else { self.step_back(previous, conflict) };
-        let Some((desk, leader)) = self.leading() else { return };
+        let backtracks = !self.config.disregards(Rule::StepsBack, out);
+        let earlier = self.backtrack_index(previous, conflict);
+        let Some((sender, leader)) = self.split_leader() else { return };
         let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
-        let next_index = if stays { next_index } else { next_index.max(peer.match_index.next()) };
-        peer.steps_back(next_index, desk.config.batch);
+        let next_index =
+            if backtracks { earlier.max(peer.match_index.next()) } else { previous.next() };
+        peer.become_probe(next_index, sender.config.batch);
         out.fired(Fired::StepsBack { follower, next_index });
-        desk.probe(peer, out);
-        if desk.config.disregards(Rule::RefusalMatchesNothing, out) {
-            let claimed = conflict.first.previous().min(desk.log.last_index());
+        sender.send_probe(peer, out);
+        // The bug that this rule prevents: the follower's hint is taken for an acknowledgement.
+        if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
+            let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
-            self.pending.counts = true;
+            self.pending.check_commit = true;
         }
     }
 
-    /// Sends pending messages to the peers. `new` holds the entries appended in this step, after
-    /// the given index.
+    /// Does a leader's work at the end of a step. `new` holds the entries appended in this step, and the index
+    /// before them.
     #[inline]
-    pub(crate) fn serve_peers(
+    pub(crate) fn flush_leader(
         &mut self,
         pending: Pending,
         new: (Index, &Entries),
         out: &mut impl Out,
     ) {
-        // The usual answer to a heartbeat says nothing new.
-        if pending.counts || pending.round || !pending.sends.is_empty() {
-            self.send_what_is_due(pending, new, out);
+        // Most responses to a heartbeat leave nothing to do.
+        if pending.check_commit || pending.start_round || !pending.send_to.is_empty() {
+            self.broadcast(pending, new, out);
         }
         if !pending.acknowledged.is_empty() {
-            self.look_at_catch_up(pending.acknowledged, out);
+            self.advance_catch_up(pending.acknowledged, out);
         }
-        if !pending.sends.is_empty() {
-            self.hand_over(out);
+        if !pending.send_to.is_empty() {
+            self.send_timeout_now(out);
         }
     }
 
-    fn send_what_is_due(&mut self, pending: Pending, new: (Index, &Entries), out: &mut impl Out) {
-        if pending.counts {
-            self.advance_commit(out);
+    /// Advances the commit index, and sends each follower the entries, round and commit index that it lacks.
+    fn broadcast(&mut self, pending: Pending, new: (Index, &Entries), out: &mut impl Out) {
+        if pending.check_commit {
+            self.advance_commit_index(out);
         }
-        if pending.round {
-            self.begin_round();
+        if pending.start_round {
+            self.start_round();
         }
-        let Some((desk, leader)) = self.leading() else { return };
+        let Some((sender, leader)) = self.split_leader() else { return };
         for peer in &mut leader.peers {
-            if pending.sends.contains(peer.id) {
-                desk.send_entries(peer, new, out);
+            if pending.send_to.contains(peer.id) {
+                sender.send_entries(peer, new, out);
             }
-            if pending.round {
-                desk.send_round(peer, out);
+            if pending.start_round {
+                sender.send_empty_append(peer, out);
             }
-            desk.tell_commit(peer, out);
+            sender.send_commit_index(peer, out);
         }
     }
 
-    /// The next index to probe for agreement, always before the refused one.
-    fn step_back(&self, previous: Index, conflict: Conflict) -> Index {
+    /// The `nextIndex` after a rejection at `previous`: one entry earlier, or with fast backtracking before the
+    /// whole conflicting term.
+    fn backtrack_index(&self, previous: Index, conflict: Conflict) -> Index {
         if !self.config.fast_backtracking {
             return previous;
         }

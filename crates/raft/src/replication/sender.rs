@@ -1,19 +1,23 @@
-//! Messages from a leader to its peers (§5.3; thesis §10.2.2).
+//! A leader's requests: entries in batches and pipelined (thesis §10.2.2), heartbeats and snapshot chunks.
+//!
+//! Invariant: at most `window` entries are in flight to a follower, and only one request while it is probed.
 
 use crate::config::Config;
 use crate::io::message::{Body, Message, SnapshotInfo};
 use crate::io::{Effect, Out};
 use crate::log::{Entries, Log};
 use crate::node::Node;
-use crate::node::role::{Leader, Progress, Role, Sending};
+use crate::node::progress::{OutgoingSnapshot, Progress};
+use crate::node::role::{Leader, Role};
 use crate::rule::{Fired, Rule};
 use crate::storage::durable::Durable;
 use crate::storage::{Persistent, Snapshot};
 use crate::types::{Index, NodeId, Round, Term};
 use alloc::sync::Arc;
 
-/// The part of a leader from which messages are sent, borrowed apart from its peers' progress.
-pub(crate) struct Desk<'a> {
+/// The state that a leader reads to build requests. It is borrowed separately, so that the followers' [`Progress`]
+/// can change meanwhile.
+pub(crate) struct Sender<'a> {
     id: NodeId,
     term: Term,
     pub(crate) config: &'a Config,
@@ -21,18 +25,18 @@ pub(crate) struct Desk<'a> {
     snapshot: Option<&'a Arc<Snapshot>>,
     commit_index: Index,
     durable: &'a Durable,
-    /// The round of its requests.
+    /// The round of heartbeats for reads (thesis §6.4).
     round: Round,
 }
 
 impl Node {
-    /// The sending part of this leader, and its role's state. None if this server does not lead.
+    /// Borrows a [`Sender`] and the leader's state at once. None unless this server is the leader.
     #[inline]
-    pub(crate) const fn leading(&mut self) -> Option<(Desk<'_>, &mut Leader)> {
+    pub(crate) const fn split_leader(&mut self) -> Option<(Sender<'_>, &mut Leader)> {
         let Self { id, config, persistent, durable, commit_index, role, .. } = self;
         let Role::Leader(leader) = role else { return None };
         let Persistent { current_term, log, snapshot, .. } = persistent;
-        let desk = Desk {
+        let sender = Sender {
             id: *id,
             term: *current_term,
             config,
@@ -42,11 +46,11 @@ impl Node {
             durable,
             round: leader.reads.round,
         };
-        Some((desk, leader))
+        Some((sender, leader))
     }
 }
 
-impl Desk<'_> {
+impl Sender<'_> {
     /// Sends the entries that `peer` lacks, within the window. `next_index` runs ahead of the
     /// acknowledgements (thesis §10.2.2); a rejection moves it back. `new` holds the entries
     /// appended in this step, after the given index: most peers lack exactly those.
@@ -57,7 +61,7 @@ impl Desk<'_> {
         out: &mut impl Out,
     ) {
         if peer.next_index <= self.log.compacted().index {
-            if peer.sending.is_none() {
+            if peer.outgoing.is_none() {
                 self.send_snapshot(peer, out);
             }
             return;
@@ -66,7 +70,7 @@ impl Desk<'_> {
         while !peer.probing && peer.next_index <= self.log.last_index() {
             let in_flight = peer.next_index.0.saturating_sub(peer.in_flight_from.0);
             let room = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
-            let room = room.min(self.ready_from(peer.next_index));
+            let room = room.min(self.sendable_from(peer.next_index));
             let bytes = u64::from(self.config.batch_bytes);
             let is_new = peer.next_index.previous() == new.0 && new.1.len() as u64 <= room;
             let entries = if is_new && (new.1.len() == 1 || new.1.bytes() <= bytes) {
@@ -83,55 +87,56 @@ impl Desk<'_> {
         }
     }
 
-    /// Sends one request at the place where the logs may agree. If it is lost, the answer to a
-    /// heartbeat replaces its answer.
-    pub(crate) fn probe(&self, peer: &mut Progress, out: &mut impl Out) {
+    /// Sends one request at `nextIndex`, to find where the logs match. If it is lost, the next heartbeat probes
+    /// the same index.
+    pub(crate) fn send_probe(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index {
             self.send_snapshot(peer, out);
             return;
         }
-        let most = u64::from(self.config.batch.min(self.config.window));
-        let most = most.min(self.ready_from(peer.next_index)) as usize;
+        let max_entries = u64::from(self.config.batch.min(self.config.window));
+        let max_entries = max_entries.min(self.sendable_from(peer.next_index)) as usize;
         let bytes = u64::from(self.config.batch_bytes);
-        self.send_append(peer, self.log.run_from(peer.next_index, most, bytes), out);
+        self.send_append(peer, self.log.run_from(peer.next_index, max_entries, bytes), out);
     }
 
-    /// The number of entries from `index` on that may be sent.
+    /// The maximum number of entries from `index` on that may be sent: without `parallel_disk`, only durable ones.
     #[inline]
-    const fn ready_from(&self, index: Index) -> u64 {
+    const fn sendable_from(&self, index: Index) -> u64 {
         let last = if self.config.parallel_disk { Index::MAX } else { self.durable.last_index() };
         last.next().0.saturating_sub(index.0)
     }
 
+    /// Sends a heartbeat. A follower that needs compacted entries gets the current snapshot chunk instead.
     pub(crate) fn send_heartbeat(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index
             && !self.config.disregards(Rule::SnapshotWhenBehind, out)
         {
-            // The chunk is sent again, in case it was lost; it is heard from the leader as well.
-            if let Some(sending) = &mut peer.sending {
-                sending.may_turn_back = true;
+            // The chunk may have been lost, and it resets the follower's election timer too.
+            if let Some(outgoing) = &mut peer.outgoing {
+                outgoing.may_rewind = true;
             }
             self.send_snapshot(peer, out);
-            // The message carries no round.
+            // A chunk carries no round, so reads also need an AppendEntries.
             if self.round.is_none() {
                 return;
             }
         }
-        self.send_round(peer, out);
+        self.send_empty_append(peer, out);
     }
 
     /// Sends an AppendEntries without entries. If the entry before `next_index` is compacted, it
     /// follows the start of the log, where all logs agree.
     #[inline]
-    pub(crate) fn send_round(&self, peer: &mut Progress, out: &mut impl Out) {
+    pub(crate) fn send_empty_append(&self, peer: &mut Progress, out: &mut impl Out) {
         self.send_append(peer, Entries::None, out);
     }
 
-    /// With `eager_commit`, tells a follower about the commit of entries that it has.
+    /// With `eager_commit`, sends a heartbeat to a follower that has newly committed entries.
     #[inline]
-    pub(crate) fn tell_commit(&self, peer: &mut Progress, out: &mut impl Out) {
-        let news = || peer.told_commit < peer.match_index.min(self.commit_index);
-        if self.config.eager_commit && news() {
+    pub(crate) fn send_commit_index(&self, peer: &mut Progress, out: &mut impl Out) {
+        let is_outdated = || peer.sent_commit < peer.match_index.min(self.commit_index);
+        if self.config.eager_commit && is_outdated() {
             self.send_heartbeat(peer, out);
         }
     }
@@ -139,10 +144,11 @@ impl Desk<'_> {
     /// Sends the next chunk of the snapshot to `peer`, or repeats one.
     pub(crate) fn send_snapshot(&self, peer: &mut Progress, out: &mut impl Out) {
         let Some(newest) = self.snapshot else { return };
-        let begins = || Sending { snapshot: Arc::clone(newest), offset: 0, may_turn_back: false };
-        let sending = peer.sending.get_or_insert_with(begins);
-        let Snapshot { last, configuration, configured_at, state } = &*sending.snapshot;
-        let offset = sending.offset.min(state.len() as u64);
+        let start =
+            || OutgoingSnapshot { snapshot: Arc::clone(newest), offset: 0, may_rewind: false };
+        let outgoing = peer.outgoing.get_or_insert_with(start);
+        let Snapshot { last, configuration, configured_at, state } = &*outgoing.snapshot;
+        let offset = outgoing.offset.min(state.len() as u64);
         let rest = state.get(offset as usize..).unwrap_or(&[]);
         let count = (self.config.snapshot_chunk.max(1) as usize).min(rest.len());
         let (data, done) = (rest.get(..count).unwrap_or(rest).into(), count == rest.len());
@@ -155,7 +161,7 @@ impl Desk<'_> {
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
         let previous = self.log.position(peer.next_index.previous()).unwrap_or_default();
         let (leader_commit, round) = (self.commit_index, self.round);
-        peer.told_commit = leader_commit;
+        peer.sent_commit = leader_commit;
         let body = Body::AppendEntriesRequest { previous, entries, leader_commit, round };
         self.send(peer.id, body, out);
     }

@@ -1,4 +1,6 @@
-//! The rules: one statement of the paper or the thesis each. A step reports which of them fired.
+//! The rules, each one statement of the paper or the thesis. A step reports those that fired.
+//!
+//! Invariant: a rule's number and id never change, because digests and links contain them.
 
 /// Defines each rule once: its operands, its section and its sentence.
 macro_rules! rules {

@@ -2,8 +2,8 @@
 
 use super::operand::{Example, Operand};
 use super::property::Guarantee;
-use crate::io::hash::Words;
 use crate::quorum::configuration::ChangeError;
+use crate::types::hash::Words;
 use crate::types::{Index, LogPosition, NodeId, Round, Term};
 
 /// An upper bound for the numbers of rules, which is the size of a set of rules.

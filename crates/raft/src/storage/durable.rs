@@ -1,4 +1,6 @@
-//! The state of the disk as a server knows it (thesis §3.8): requested writes and completed ones.
+//! A server's record of its requested and completed writes (thesis §3.8).
+//!
+//! Invariant: the disk holds the log up to `last_index` exactly as it is in memory.
 
 use crate::log::{Entries, Log};
 use crate::storage::{Persistent, WriteId};
@@ -17,23 +19,23 @@ pub(crate) struct Vote {
 pub(crate) struct Durable {
     vote: Vote,
     /// The vote that was last requested to be written.
-    asked_vote: Vote,
-    /// True if that vote was granted to another server, which is told once it is on disk.
+    requested_vote: Vote,
+    /// True if that vote was granted to another server, and the response waits for the disk.
     pub(crate) vote_due: bool,
     /// In Paxos, the index after which the candidate that gets it needs this server's entries.
     pub(crate) vote_after: Index,
     /// The requested writes that are not completed, in order; with the index up to which the log is
     /// still as they have it.
-    asked: VecDeque<(WriteId, Index)>,
+    requested: VecDeque<(WriteId, Index)>,
     /// The index up to which the disk holds the log as it is in memory.
     last_index: Index,
     /// The index up to which the log was requested to be written.
-    asked_index: Index,
+    requested_index: Index,
     /// The entries appended last. They are written as they are if they are all that is unwritten.
     unwritten: Entries,
     /// The term in which the log was last truncated. Writes requested in earlier terms no longer
     /// describe the log, even if a later write restores the same entry.
-    cut_in: Term,
+    truncated_in: Term,
     /// True if a vote replaces any other of its term, and not only one for a lower server number.
     pub(crate) tracks_every_vote: bool,
 }
@@ -44,14 +46,14 @@ impl Durable {
         let last_index = disk.log.last_index();
         Self {
             vote,
-            asked_vote: vote,
+            requested_vote: vote,
             vote_due: false,
             vote_after: Index::ZERO,
-            asked: VecDeque::new(),
+            requested: VecDeque::new(),
             last_index,
-            asked_index: last_index,
+            requested_index: last_index,
             unwritten: Entries::None,
-            cut_in: Term(0),
+            truncated_in: Term(0),
             tracks_every_vote: false,
         }
     }
@@ -70,13 +72,13 @@ impl Durable {
 
     /// Records that `vote` is requested to be written. True if it was not requested before.
     #[inline]
-    pub(crate) fn must_ask_for(&mut self, vote: Vote) -> bool {
-        core::mem::replace(&mut self.asked_vote, vote) != vote
+    pub(crate) fn request_vote_write(&mut self, vote: Vote) -> bool {
+        core::mem::replace(&mut self.requested_vote, vote) != vote
     }
 
     /// Records a requested write.
-    pub(crate) fn asked_for(&mut self, write: WriteId) {
-        self.asked.push_back((write, Index::MAX));
+    pub(crate) fn record_request(&mut self, write: WriteId) {
+        self.requested.push_back((write, Index::MAX));
     }
 
     /// The index up to which the log is on disk.
@@ -87,8 +89,8 @@ impl Durable {
 
     /// The index up to which the log was requested to be written.
     #[inline]
-    pub(crate) const fn asked_index(&self) -> Index {
-        self.asked_index
+    pub(crate) const fn requested_index(&self) -> Index {
+        self.requested_index
     }
 
     /// Remembers the entries that were appended last.
@@ -97,54 +99,56 @@ impl Durable {
     }
 
     /// The entries of `log` that were not requested to be written, which are now.
-    pub(crate) fn next_run(&mut self, log: &Log) -> Entries {
-        let (previous, last) = (self.asked_index, log.last_index());
+    pub(crate) fn next_batch(&mut self, log: &Log) -> Entries {
+        let (previous, last) = (self.requested_index, log.last_index());
         let count = last.0.saturating_sub(previous.0) as usize;
-        let run = core::mem::take(&mut self.unwritten);
-        self.asked_index = last;
-        if run.len() == count { run } else { log.entries_from(previous.next(), count) }
+        let batch = core::mem::take(&mut self.unwritten);
+        self.requested_index = last;
+        if batch.len() == count { batch } else { log.entries_from(previous.next(), count) }
     }
 
     /// Records that the log was truncated after `last`, in `term`.
-    pub(crate) fn cut(&mut self, last: Index, term: Term) {
+    pub(crate) fn truncate(&mut self, last: Index, term: Term) {
         self.last_index = self.last_index.min(last);
-        self.asked_index = self.asked_index.min(last);
+        self.requested_index = self.requested_index.min(last);
         self.unwritten = Entries::None;
-        self.cut_in = term;
+        self.truncated_in = term;
     }
 
-    /// Forgets the term of the last cut, which only matters for writes that are still in progress.
-    pub(crate) fn forget_cut(&mut self) {
-        if self.asked.is_empty() {
-            self.cut_in = Term(0);
+    /// Forgets the term of the last truncation, which only matters for writes that are still in progress.
+    pub(crate) fn forget_truncation(&mut self) {
+        if self.requested.is_empty() {
+            self.truncated_in = Term(0);
         }
     }
 
-    /// Records that the entries after `last` were replaced in their places. Requested writes speak of
-    /// the log up to there.
+    /// Records that the entries after `last` were replaced in their places. Requested writes now
+    /// count only up to there.
     pub(crate) fn replaced_after(&mut self, last: Index) {
         self.last_index = last.min(self.last_index);
-        self.asked_index = last.min(self.asked_index);
+        self.requested_index = last.min(self.requested_index);
         self.unwritten = Entries::None;
-        for (_, holds) in &mut self.asked {
-            *holds = (*holds).min(last);
+        for (_, valid_up_to) in &mut self.requested {
+            *valid_up_to = (*valid_up_to).min(last);
         }
     }
 
     /// Records a write after which the disk holds all of `log`.
-    pub(crate) fn asked_for_all(&mut self, log: &Log) {
-        self.asked_index = log.last_index();
+    pub(crate) fn record_full_request(&mut self, log: &Log) {
+        self.requested_index = log.last_index();
     }
 
     /// Records that the disk completed `write`, and with it all earlier ones. A write that is not
     /// expected completes only itself.
     pub(crate) fn completed(&mut self, write: WriteId, log: &Log) {
-        if let Some((_, holds)) = self.asked.pop_front_if(|(asked, _)| *asked == write) {
-            return self.complete(write, holds, log);
+        if let Some((_, valid_up_to)) =
+            self.requested.pop_front_if(|(requested, _)| *requested == write)
+        {
+            return self.complete(write, valid_up_to, log);
         }
-        let is_expected = self.asked.iter().any(|(asked, _)| *asked == write);
-        while is_expected && let Some((earlier, holds)) = self.asked.pop_front() {
-            self.complete(earlier, holds, log);
+        let is_expected = self.requested.iter().any(|(requested, _)| *requested == write);
+        while is_expected && let Some((earlier, valid_up_to)) = self.requested.pop_front() {
+            self.complete(earlier, valid_up_to, log);
             if earlier == write {
                 return;
             }
@@ -152,20 +156,21 @@ impl Durable {
         self.complete(write, Index::MAX, log);
     }
 
-    fn complete(&mut self, write: WriteId, holds: Index, log: &Log) {
+    fn complete(&mut self, write: WriteId, valid_up_to: Index, log: &Log) {
         match write {
             WriteId::Vote { term, voted_for } => {
                 let vote = Vote { term, voted_for };
-                if self.tracks_every_vote && (self.vote.term..=self.asked_vote.term).contains(&term)
+                if self.tracks_every_vote
+                    && (self.vote.term..=self.requested_vote.term).contains(&term)
                 {
                     self.vote = vote;
-                } else if vote <= self.asked_vote {
+                } else if vote <= self.requested_vote {
                     self.vote = self.vote.max(vote);
                 }
             }
-            WriteId::Log { term, .. } if term < self.cut_in => {}
+            WriteId::Log { term, .. } if term < self.truncated_in => {}
             WriteId::Log { index, .. } => {
-                self.last_index = self.last_index.max(index.min(holds).min(log.last_index()));
+                self.last_index = self.last_index.max(index.min(valid_up_to).min(log.last_index()));
             }
             WriteId::Snapshot { last } => {
                 self.last_index = self.last_index.max(last.index.min(log.compacted().index));

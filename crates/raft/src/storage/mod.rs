@@ -1,4 +1,6 @@
-//! State on disk (thesis §3.8).
+//! The state on stable storage, and the writes that change it (thesis §3.8).
+//!
+//! Invariant: writes become durable in the order in which they were requested.
 
 pub(crate) mod durable;
 

@@ -1,5 +1,6 @@
 //! The paper's quantities, each with a type of its own.
 
+pub(crate) mod hash;
 pub(crate) mod node_set;
 
 use alloc::sync::Arc;

@@ -1,4 +1,4 @@
-//! A set of servers in one word.
+//! A set of servers, as a bit mask.
 
 use crate::types::NodeId;
 use core::fmt;

@@ -22,8 +22,8 @@ const FAULTS: [Fault; 10] = [
     Fault {
         what: "counts votes of an earlier term",
         file: "election/candidate.rs",
-        right: "term < ours || !is_voter",
-        wrong: "!is_voter",
+        right: "self.current_term() <= term",
+        wrong: "true",
     },
     Fault {
         what: "does not vote for itself on its disk",
@@ -58,8 +58,8 @@ const FAULTS: [Fault; 10] = [
     Fault {
         what: "commits what half of the servers have",
         file: "quorum/mod.rs",
-        right: "held_by(voters.majority(), of_voters)",
-        wrong: "held_by(voters.len().div_ceil(2), of_voters)",
+        right: "quorum_index(voters.majority(), of_voters)",
+        wrong: "quorum_index(voters.len().div_ceil(2), of_voters)",
     },
     Fault {
         what: "ignores a snapshot if its log is as long",
@@ -75,7 +75,7 @@ const FAULTS: [Fault; 10] = [
     },
     Fault {
         what: "counts a copy one entry too long",
-        file: "node/disabled_rules.rs",
+        file: "replication/commit.rs",
         right: "(peer.id, peer.match_index)",
         wrong: "(peer.id, peer.match_index.next())",
     },
@@ -104,7 +104,7 @@ const OF_PAXOS: [Fault; 4] = [
     Fault {
         what: "reads before all that it took over is committed",
         file: "election/paxos.rs",
-        right: "leader.begins <= self.commit_index",
+        right: "leader.first_own_index <= self.commit_index",
         wrong: "true",
     },
 ];

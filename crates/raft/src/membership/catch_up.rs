@@ -1,0 +1,115 @@
+//! Catching up a new server as a learner before it becomes a voter (thesis §4.2.1).
+//!
+//! Invariant: at most one server catches up at a time, and its request is always answered.
+
+use crate::io::{Answer, Effect, Out};
+use crate::node::Node;
+use crate::node::progress::Progress;
+use crate::node::role::{CatchUp, Leader, Role};
+use crate::quorum::configuration::{Change, MemberChange};
+use crate::rule::Fired;
+use crate::types::node_set::NodeSet;
+use crate::types::{NodeId, RequestId};
+use alloc::vec;
+
+impl Node {
+    /// The new voter of `change` that must catch up first (thesis §4.2.1).
+    pub(super) fn needs_catch_up(&self, change: &Change) -> Option<NodeId> {
+        let Change::Simple(changes) = change else { return None };
+        let [MemberChange::Voter(server)] = changes.as_slice() else { return None };
+        let new = !self.configurations.latest.is_voter(*server);
+        (new && 0 < self.config.catch_up_rounds).then_some(*server)
+    }
+
+    pub(super) fn start_catch_up(
+        &mut self,
+        server: NodeId,
+        request: RequestId,
+        out: &mut impl Out,
+    ) {
+        let is_busy = matches!(self.role, Role::Leader(Leader { catch_up: Some(_), .. }));
+        let is_learner = self.configurations.latest.learners.contains(server);
+        let change = Change::Simple(vec![MemberChange::Learner(server)]);
+        let learner = match self.validate_change(&change, out) {
+            Ok(_) if is_busy => Err(Fired::OneChangeAtATime { index: self.configurations.index }),
+            other => other,
+        };
+        match learner {
+            Err(reason) => {
+                out.fired(reason);
+                out.effect(Effect::Reply(request, Answer::Refused));
+                return;
+            }
+            Ok(_) if is_learner => {}
+            Ok(configuration) => self.append_configuration(configuration, None, out),
+        }
+        let (target, round_start, rounds) = (self.log().last_index(), self.now, 0);
+        out.fired(Fired::BeginsCatchUp { server, target });
+        if let Role::Leader(leader) = &mut self.role {
+            leader.catch_up = Some(CatchUp { server, request, rounds, target, round_start });
+        }
+    }
+
+    /// Ends a round of catching up if the new server has acknowledged it. "The replication of
+    /// entries to the new server is split into rounds. Each round replicates all the log entries
+    /// present in the leader's log at the start of the round" (thesis §4.2.1).
+    pub(crate) fn advance_catch_up(&mut self, acknowledged: NodeSet, out: &mut impl Out) {
+        let Role::Leader(Leader { catch_up: Some(catch_up), transfer: None, peers, .. }) =
+            &self.role
+        else {
+            return;
+        };
+        let CatchUp { server, request, rounds, target, round_start } = *catch_up;
+        let has_caught_up = |peer: &Progress| peer.id == server && target <= peer.match_index;
+        if !acknowledged.contains(server) || !peers.iter().any(has_caught_up) {
+            return;
+        }
+        let rounds = rounds + 1;
+        out.fired(Fired::EndsCatchUpRound { server, round: rounds });
+        let in_time = self.now.is_within(self.config.election_timeout, round_start);
+        let change = Change::Simple(vec![MemberChange::Voter(server)]);
+        match in_time.then(|| self.validate_change(&change, out)) {
+            Some(Ok(configuration)) => {
+                self.set_catch_up(None);
+                self.append_configuration(configuration, Some(request), out);
+                return;
+            }
+            // The server is fast enough, but the change was not allowed in any round.
+            Some(Err(reason)) if self.config.catch_up_rounds <= rounds => {
+                out.fired(reason);
+                self.fail_catch_up(server, request, out);
+                return;
+            }
+            None if self.config.catch_up_rounds <= rounds => {
+                self.fail_catch_up(server, request, out);
+                return;
+            }
+            Some(Err(_)) | None => {}
+        }
+        let (target, round_start) = (self.log().last_index(), self.now);
+        self.set_catch_up(Some(CatchUp { server, request, rounds, target, round_start }));
+    }
+
+    /// "The leader should also abort the change if the new server is unavailable" (thesis §4.2.1).
+    pub(crate) fn check_catch_up_timeout(&mut self, out: &mut impl Out) {
+        let Role::Leader(Leader { catch_up: Some(catch_up), .. }) = &self.role else { return };
+        let CatchUp { server, request, round_start, .. } = *catch_up;
+        let rounds = u64::from(self.config.catch_up_rounds);
+        let elapsed = self.now.0.saturating_sub(round_start.0);
+        if self.config.election_timeout.0.saturating_mul(rounds) < elapsed {
+            self.fail_catch_up(server, request, out);
+        }
+    }
+
+    fn fail_catch_up(&mut self, server: NodeId, request: RequestId, out: &mut impl Out) {
+        self.set_catch_up(None);
+        out.fired(Fired::FailsToCatchUp { server });
+        out.effect(Effect::Reply(request, Answer::Refused));
+    }
+
+    fn set_catch_up(&mut self, catch_up: Option<CatchUp>) {
+        if let Role::Leader(leader) = &mut self.role {
+            leader.catch_up = catch_up;
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! One step of a server: it dispatches the inputs, applies the rule of terms (§5.1), and then emits one write, one
+//! request per follower and one acknowledgement for all of them (thesis §10.2).
+//!
+//! Invariant: between steps no work is pending.
+
+use crate::config::Config;
+use crate::io::message::{AppendEntries, Body, Chunk, Message, RequestVote};
+use crate::io::{Answer, Effect, Input, Out, Timer};
+use crate::node::Node;
+use crate::node::role::{Follower, Role};
+use crate::rule::{Fired, Rule};
+use crate::types::node_set::NodeSet;
+use crate::types::{LocalTime, NodeId, Term};
+
+impl Node {
+    /// Handles `input`, and passes the effects and the fired rules to `out`.
+    ///
+    /// `now` is what this server's own clock shows; only the mechanisms from the thesis use it.
+    pub fn step(&mut self, now: LocalTime, input: Input, out: &mut impl Out) {
+        self.set_clock(now);
+        self.handle(input, out);
+        self.flush(out);
+    }
+
+    /// Handles inputs that arrived together, then emits one write, one request for each peer, one
+    /// advance of the commit index and one acknowledgement for all of them. For embedders that
+    /// batch.
+    pub fn step_all(
+        &mut self,
+        now: LocalTime,
+        inputs: impl IntoIterator<Item = Input>,
+        out: &mut impl Out,
+    ) {
+        self.set_clock(now);
+        inputs.into_iter().for_each(|input| self.handle(input, out));
+        self.flush(out);
+    }
+
+    fn set_clock(&mut self, now: LocalTime) {
+        if now < self.now {
+            self.on_clock_set_back(now);
+        }
+        self.now = now;
+        if self.config.lease_reads {
+            self.started_at.get_or_insert(now);
+        }
+    }
+
+    fn handle(&mut self, input: Input, out: &mut impl Out) {
+        match input {
+            Input::Timeout(Timer::Election) => self.on_election_timeout(out),
+            Input::Timeout(Timer::Heartbeat) => self.on_heartbeat_timeout(out),
+            Input::Receive(message) => self.receive(message, out),
+            Input::Persisted(write) => self.on_persisted(write, out),
+            Input::Client(request) => self.propose(request, out),
+            Input::Clients(requests) => requests.into_iter().for_each(|it| self.propose(it, out)),
+            Input::Read(id, mode) => self.on_read(id, mode, out),
+            Input::Transfer(target) => self.start_transfer(target, out),
+            Input::Change(id, change) => self.on_change(id, &change, out),
+            Input::Compact => self.request_snapshot(out),
+            Input::Settings(config) => self.set_config(config, out),
+            Input::SnapshotTaken(index, state) => self.save_snapshot(index, state, out),
+        }
+    }
+
+    fn receive(&mut self, message: Message, out: &mut impl Out) {
+        let Message { from, to, term, body } = message;
+        if to != self.id || from == self.id {
+            return;
+        }
+        if self.has_replaced_disk(out) {
+            return;
+        }
+        if self.denies_disruptive_vote(from, term, &body, out) {
+            return;
+        }
+        // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower".
+        if self.current_term() < term {
+            out.fired(Fired::NewerTerm { ours: self.current_term(), theirs: term });
+            self.adopt_term(term, out);
+        }
+        match body {
+            Body::RequestVoteRequest { last, .. } => {
+                self.on_request_vote(RequestVote { candidate: from, term, last }, out);
+            }
+            Body::RequestVoteResponse { granted } => {
+                self.on_request_vote_response(from, term, granted, out)
+            }
+            Body::PaxosVoteRequest { commit_index, .. } => {
+                self.on_paxos_vote_request(from, term, commit_index, out);
+            }
+            Body::PaxosVoteResponse { granted, entries } => {
+                self.on_paxos_vote_response(from, term, granted, &entries, out);
+            }
+            Body::AppendEntriesRequest { previous, entries, leader_commit, round } => {
+                let leader = from;
+                let request =
+                    AppendEntries { leader, term, previous, entries, leader_commit, round };
+                self.on_append_entries(request, out);
+            }
+            Body::AppendEntriesResponse { verdict, round } => {
+                self.on_append_entries_response(from, term, verdict, out);
+                if term == self.current_term() {
+                    self.on_round_acknowledged(from, round, out);
+                }
+            }
+            Body::PreVoteRequest { last } => self.on_pre_vote_request(from, term, last, out),
+            Body::PreVoteResponse { granted } => {
+                self.on_pre_vote_response(from, term, granted, out)
+            }
+            Body::TimeoutNow => self.on_timeout_now(from, term, out),
+            Body::ReadIndexRequest { id } => self.on_read_index_request(from, term, id, out),
+            Body::ReadIndexResponse { id, index } => {
+                self.on_read_index_response(term, id, index, out);
+            }
+            Body::InstallSnapshotRequest { about, offset, data, done } => {
+                let chunk = Chunk { about: *about, offset, data: &data, done };
+                self.on_install_snapshot(from, term, chunk, out);
+            }
+            Body::InstallSnapshotResponse { last, offset } => {
+                self.on_install_snapshot_response(from, term, last, offset, out);
+            }
+        }
+        // A new term is written even if the handler wrote no vote.
+        self.persist_vote(out);
+    }
+
+    /// Adopts a higher term (§5.1), in which this server has not voted yet.
+    fn adopt_term(&mut self, term: Term, out: &mut impl Out) {
+        self.persist_entries(out);
+        self.persistent.current_term = term;
+        self.persistent.voted_for = None;
+        self.durable.vote_due = false;
+        if !matches!(self.role, Role::Follower(_)) {
+            out.fired(Fired::RevertsToFollower { term });
+        }
+        self.become_follower(None, out);
+    }
+
+    /// Becomes a follower of `leader` in the current term. The vote of the term stays: a server
+    /// that forgot it could vote twice.
+    pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
+        if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
+            self.persistent.voted_for = None;
+        }
+        self.reject_waiting_reads(out);
+        let follower = Role::Follower(Follower::of(leader));
+        match core::mem::replace(&mut self.role, follower) {
+            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {}
+            Role::Leader(old) => {
+                out.effect(Effect::Stop(Timer::Heartbeat));
+                out.effect(Effect::Reset(Timer::Election));
+                // A server that was catching up may remain a learner.
+                let caught_up = old.catch_up.map(|catch_up| catch_up.request);
+                let waiting = old.proposals.requests().chain(caught_up);
+                waiting.for_each(|id| out.effect(Effect::Reply(id, Answer::Unknown)));
+            }
+        }
+    }
+
+    /// Emits pending writes, messages and commits; repeats, because a commit may append another
+    /// entry.
+    #[inline]
+    pub(crate) fn flush(&mut self, out: &mut impl Out) {
+        loop {
+            let first = self.durable.requested_index();
+            let new = self.persist_entries(out);
+            let pending = core::mem::take(&mut self.pending);
+            match self.role {
+                Role::Follower(_) => self.send_acknowledgement(pending, out),
+                Role::PreCandidate(_) | Role::Candidate(_) => {}
+                Role::Leader(_) => self.flush_leader(pending, (first, &new), out),
+            }
+            self.apply_committed(out);
+            self.check_waiting_work(out);
+            if self.pending.send_to.is_empty() && !self.pending.start_round {
+                return;
+            }
+        }
+    }
+
+    /// Checks everything that waits for a condition. It runs after every step, because a list of
+    /// the events that can make a condition true would be incomplete.
+    #[inline]
+    pub(crate) fn check_waiting_work(&mut self, out: &mut impl Out) {
+        match &self.role {
+            Role::Follower(follower) if !follower.reads.is_empty() => {
+                self.serve_forwarded_reads(out)
+            }
+            Role::Leader(leader) => {
+                let reads = !leader.reads.unconfirmed.is_empty();
+                if self.configurations.latest.is_joint() {
+                    self.leave_joint(out);
+                }
+                if reads {
+                    self.confirm_reads(out);
+                }
+                self.step_down_if_removed_early(out);
+            }
+            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {}
+        }
+    }
+
+    /// Resets everything measured with a clock that was set back: waits restart, and no lease
+    /// holds.
+    fn on_clock_set_back(&mut self, now: LocalTime) {
+        self.last_contact = None;
+        self.started_at = self.started_at.map(|_| now);
+        match &mut self.role {
+            Role::Leader(leader) => {
+                leader.reads.round_starts.clear();
+                leader.reads.confirmed_at = None;
+                if let Some(catch_up) = &mut leader.catch_up {
+                    catch_up.round_start = now;
+                }
+            }
+            Role::Follower(follower) => {
+                follower.reads.iter_mut().for_each(|read| read.requested_at = now);
+            }
+            Role::PreCandidate(_) | Role::Candidate(_) => {}
+        }
+    }
+
+    /// Uses new settings; the voters stay. A leader that begins to check its quorum has an election
+    /// timeout from now to reach it.
+    fn set_config(&mut self, config: Config, out: &mut impl Out) {
+        let was_checking = self.config.check_quorum;
+        self.config = Config { voters: self.config.voters, paxos: self.config.paxos, ..config };
+        let Role::Leader(leader) = &mut self.role else { return };
+        if !was_checking && config.check_quorum {
+            leader.answered = NodeSet::EMPTY;
+            out.effect(Effect::Reset(Timer::Election));
+        } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
+            out.effect(Effect::Stop(Timer::Election));
+        }
+        // The new settings may allow more messages or a commit at once.
+        (self.pending.send_to, self.pending.check_commit) = (NodeSet::ALL, true);
+    }
+}

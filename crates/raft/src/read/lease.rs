@@ -1,0 +1,30 @@
+//! Lease reads (thesis §6.4.1): a leader serves reads without a round of heartbeats while its lease is valid.
+//!
+//! Invariant: the lease ends before any server that confirmed it can vote, if clock drift stays within its bound.
+
+use crate::io::Out;
+use crate::node::Node;
+use crate::node::role::{Leader, Role};
+use crate::rule::Rule;
+use crate::types::LocalSpan;
+
+impl Node {
+    /// True if no other server can lead yet. "The lease lasts from the start of the round until an
+    /// election timeout later, divided by the bound on clock drift" (thesis §6.4.1): until then no
+    /// server that answered grants a vote. Requires leader stickiness.
+    pub(super) fn has_lease(&self, out: &mut impl Out) -> bool {
+        let Role::Leader(Leader { reads, .. }) = &self.role else { return false };
+        let Some(round_start) = reads.confirmed_at.filter(|_| self.config.stickiness) else {
+            return false;
+        };
+        let LocalSpan(timeout) = self.config.election_timeout;
+        let drift = u64::from(self.config.clock_drift_ppm);
+        let safe = timeout.saturating_mul(1_000_000) / (1_000_000 + drift);
+        let within = |span| self.now.is_within(LocalSpan(span), round_start);
+        // `disregards` reports its rule, so it is called only where the rule decides.
+        self.has_committed_in_term()
+            && (within(safe)
+                || within(timeout) && self.config.disregards(Rule::LeaseAllowsForDrift, out))
+            && (!reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out))
+    }
+}
