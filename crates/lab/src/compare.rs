@@ -68,7 +68,7 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
 fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
     let changed = change.amounts(settings);
     let ignored: Vec<_> =
-        changed.iter().filter(|it| view::foreign::is_ours(it.0)).map(|it| it.0.name).collect();
+        changed.iter().filter(|it| view::user_code::is_ours(it.0)).map(|it| it.0.name).collect();
     let remark = format!("a user server ignores {}", ignored.join(", "));
     match ignored.len() {
         0 => {}

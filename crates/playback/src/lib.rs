@@ -24,10 +24,10 @@ pub use state::lesson::{Answered, Lesson, Passage};
 pub use state::log::{OpenLog, record_of};
 pub use state::pair::Pair;
 pub use state::undo::Deeds;
-pub use update::acting::Done;
-pub use update::going::Destination;
+pub use update::actions::Done;
 pub use update::lesson::Next;
-pub use update::opening::{GREETING_SEED, Opened, Opening};
+pub use update::open::{GREETING_SEED, Opened, Opening};
+pub use update::seek::Destination;
 pub use update::visit::Visit;
 
 // The name in earlier releases.

@@ -1,10 +1,10 @@
 //! The run, with all that belongs to it.
 
 use crate::state::explanation::Explanation;
-use crate::state::heading::Heading;
 use crate::state::lesson::Lesson;
 use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
+use crate::state::seek_target::Heading;
 use crate::state::undo::Deeds;
 use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};

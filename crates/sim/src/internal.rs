@@ -25,7 +25,7 @@ use crate::play::world::World;
 use crate::program::{Fault, Note};
 use crate::records::history::History;
 use crate::records::mark::Marker;
-use crate::server::standing::RoleChange;
+use crate::server::role_kind::RoleChange;
 use crate::server::state::Server;
 use crate::settings::setting::Amount;
 use crate::time::Time;

@@ -33,15 +33,18 @@ pub use host::{events, queries};
 pub mod visit {
     pub use playback::Visit;
 }
-pub use state::{choice, console, embed, foreign, intent, learned, msg, store};
+pub use state::{choice, console, embed, intent, learned, msg, store, user_code};
 pub use text::decimal::decimal;
 pub use tools::find::{finder, found};
-pub use tools::share::film;
+pub use tools::share::animation;
 /// Languages, and helpers for their texts.
 pub mod words {
     pub use crate::compat::Sheets;
     pub use crate::text::words::{Language, of_codes, parts, refusal};
 }
+
+// The names in earlier releases.
+pub use {animation as film, user_code as foreign};
 
 /// The names of earlier versions.
 #[doc(hidden)]
@@ -58,7 +61,7 @@ pub mod internal {
     pub use crate::page::Page;
     pub use crate::route::{Location, Route};
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
-    pub use crate::stage::telling::captioned;
+    pub use crate::stage::narration::captioned;
     pub use crate::state::embed::autoplays;
     pub use crate::state::store::Effect;
     pub use crate::text::file_name;

@@ -1,7 +1,7 @@
 //! The screen that an address asks for.
 
 use crate::state::embed::Embed;
-use crate::{start, state::foreign};
+use crate::{start, state::user_code};
 
 /// A screen of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl Route {
         let is_start = name == start::ADDRESS || start::question(name).is_some();
         if is_alone && (is_start || name.is_empty() && !has_run) {
             Self::Front
-        } else if fragment.strip_prefix(foreign::ADDRESS).is_some_and(ends_word) {
+        } else if fragment.strip_prefix(user_code::ADDRESS).is_some_and(ends_word) {
             Self::Exercise
         } else {
             Self::Lab

@@ -61,7 +61,7 @@ impl Exercise {
     /// The fragment of its address.
     #[must_use]
     pub fn address(&self) -> String {
-        format!("{}/{}", view::foreign::ADDRESS, self.name)
+        format!("{}/{}", view::user_code::ADDRESS, self.name)
     }
 
     pub(crate) fn next(&self) -> Option<&'static Self> {

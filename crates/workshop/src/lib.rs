@@ -15,15 +15,15 @@ mod editor;
 mod exercise;
 mod job;
 mod proof;
-mod reel;
+mod replay;
 mod report;
 mod sentence;
 mod share;
-mod sheet;
 mod state;
 mod texts;
 mod trial;
 mod update;
+mod view_model;
 
 pub use compat::text;
 pub use dots::Dots;
@@ -31,8 +31,8 @@ pub use editor::{CellView, Line, Mark, Tone};
 pub use exercise::{EXERCISES, Exercise};
 pub use job::{Job, News, Work};
 pub use proof::Proof;
-pub use sheet::{Choice, Sheet};
 pub use state::{Kept, Msg, Request, Workshop};
+pub use view_model::{Choice, Sheet};
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]

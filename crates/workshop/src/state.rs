@@ -4,12 +4,12 @@ use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::exercise::{Exercise, Step};
 use crate::job::{Job, News};
-use crate::reel::Reel;
+use crate::replay::Reel;
 use crate::report::{Outcome, Report};
 use crate::share::changes;
 use playback::Playback;
 use scenario::link::{LinkError, ShareLink};
-use view::foreign::Foreign;
+use view::user_code::Foreign;
 
 /// An open exercise.
 #[derive(Debug)]

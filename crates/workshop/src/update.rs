@@ -5,7 +5,7 @@ use crate::dots::Dots;
 use crate::editing::archive;
 use crate::exercise::{EXERCISES, Exercise};
 use crate::job::{Job, News, Work};
-use crate::reel::Reel;
+use crate::replay::Reel;
 use crate::report::{Outcome, Report};
 use crate::share::{LONGEST_CODE, changed};
 use crate::state::{Help, Hunt, Kept, Msg, Notice, Phase, Request, Workshop};

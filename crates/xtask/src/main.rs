@@ -3,9 +3,8 @@
 //! Invariant: what is there is used as it is; only what is missing is fetched, and that is said.
 //! Invariant: no tool is written into the repository; tools live in a cache folder of the user.
 
-mod again;
-mod circles;
 mod command;
+mod cycles;
 mod first;
 mod languages;
 mod loader;
@@ -16,13 +15,14 @@ mod offline;
 mod package;
 mod page;
 mod project;
+mod report;
+mod reproducible;
 mod run;
 mod screenshots;
 mod serve;
 mod setup;
 mod split;
 mod styles;
-mod tell;
 mod test;
 mod tree;
 mod words;
@@ -40,14 +40,14 @@ fn main() -> ExitCode {
     let command = match Command::parse(std::env::args().skip(1)) {
         Ok(command) => command,
         Err(why) => {
-            tell::failure(&why);
+            report::failure(&why);
             return ExitCode::from(2);
         }
     };
     match obey(command) {
         Ok(code) => code,
         Err(why) => {
-            tell::failure(&why);
+            report::failure(&why);
             ExitCode::FAILURE
         }
     }
@@ -74,7 +74,7 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Install => package::install()?,
         Command::Sites => test::sites()?,
         Command::Screenshots => screenshots::write()?,
-        Command::Circles => circles::check()?,
+        Command::Circles => cycles::check()?,
         Command::Words => words::check()?,
         Command::Serve { port } => serve::serve(port)?,
         Command::Test { steps, is_strict } => return Ok(test::test(&steps, is_strict)),

@@ -2,7 +2,7 @@
 
 use crate::page::{self, Size};
 use crate::run::{self, cargo};
-use crate::{Outcome, project, setup, tell};
+use crate::{Outcome, project, report, setup};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -61,17 +61,17 @@ impl Part {
 pub(crate) fn measure(parts: &[Part]) -> Outcome {
     let mut failures = Vec::new();
     if parts.iter().any(|part| matches!(part, Part::Sizes | Part::Page | Part::Embeds)) {
-        tell::heading("build");
+        report::heading("build");
         page::build(Size::Smallest)?;
     }
     for part in parts {
-        tell::heading(&format!("{}: {}", part.name(), part.about()));
+        report::heading(&format!("{}: {}", part.name(), part.about()));
         let start = Instant::now();
         if let Err(why) = part.run() {
-            tell::failure(&why);
+            report::failure(&why);
             failures.push(part.name());
         }
-        tell::note(&format!("took {}", tell::duration(start.elapsed())));
+        report::note(&format!("took {}", report::duration(start.elapsed())));
     }
     if failures.is_empty() { Ok(()) } else { Err(format!("not measured: {}", failures.join(", "))) }
 }
@@ -134,7 +134,7 @@ fn name_of_source(file: &Path) -> Option<&OsStr> {
 
 fn peers() -> Outcome {
     if !project::has_peers() {
-        tell::note("crates/peers is not there yet");
+        report::note("crates/peers is not there yet");
         return Ok(());
     }
     run::succeed(&mut cargo(&["bench", "--package", "peers"]))

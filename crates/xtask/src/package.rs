@@ -2,7 +2,7 @@
 //! of `raft-lab`.
 
 use crate::page::{self, Size};
-use crate::{Outcome, notices, project, run, setup, tell};
+use crate::{Outcome, notices, project, report, run, setup};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,7 +45,7 @@ pub(crate) fn install() -> Outcome {
     let page = root.join(LAB_PAGE);
     empty(&page)?;
     copy(&project::dist(), &page)?;
-    tell::note(&format!("installed raft-lab and its page in {}", root.display()));
+    report::note(&format!("installed raft-lab and its page in {}", root.display()));
     Ok(())
 }
 

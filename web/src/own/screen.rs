@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, say};
 use view::choice::Theme;
-use view::foreign::Foreign;
+use view::user_code::Foreign;
 use view::words::Language;
 use workshop::{Msg, Request, Sheet, Workshop};
 use yew::prelude::*;

@@ -130,7 +130,7 @@ fn menu(props: &Props) -> Html {
     let tools = if is_log {
         &[]
     } else if props.annex.is_foreign {
-        view::foreign::TOOLS
+        view::user_code::TOOLS
     } else {
         Tool::ALL
     };

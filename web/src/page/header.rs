@@ -47,7 +47,7 @@ impl Drawing for Header {
             back_to_code,
             dispatch,
         } = self;
-        let offered = if *is_foreign { view::foreign::TOOLS } else { Tool::ALL };
+        let offered = if *is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let send = |msg: Msg| on_click(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));

@@ -145,7 +145,7 @@ impl App {
         let drawer = Part::of(frame, |frame| &frame.drawer);
         let is_readonly = frame.embed.as_ref().is_some_and(|embed| embed.is_readonly);
         let (annex, report) = (Rc::clone(&self.page.annex), self.page.log.clone());
-        let offered = if annex.is_foreign { view::foreign::TOOLS } else { Tool::ALL };
+        let offered = if annex.is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let offered = if frame.embed.is_some() { &[] } else { offered };
         let has_old_draft = self.page.has_old_draft;
         drawn(

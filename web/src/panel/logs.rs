@@ -114,7 +114,7 @@ impl Drawing for Logs {
                 if let Some(says) = exception {
                     <div class="lamps" role="alert"><button class="lamp is-broken" onclick={back_to_code.clone()}>{ "✗ " }{ says }</button></div>
                 } else {
-                    { super::lamps::lamps(lamps, *is_log, *language, dispatch) }
+                    { super::badges::lamps(lamps, *is_log, *language, dispatch) }
                 }
             </section>
         }

@@ -2,6 +2,7 @@
 //!
 //! Invariant: a panel knows neither another one nor the page around it.
 
+mod badges;
 pub(crate) mod broken;
 pub(crate) mod button;
 pub(crate) mod client;
@@ -9,7 +10,6 @@ pub(crate) mod cluster;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
 pub(crate) mod handle;
-mod lamps;
 pub(crate) mod lesson;
 pub(crate) mod logs;
 pub(crate) mod menu;

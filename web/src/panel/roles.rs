@@ -1,6 +1,6 @@
 //! The role diagram (Figure 4), live.
 
-mod stand;
+mod role_box;
 
 use super::drawing::Drawing;
 use super::part::Part;
@@ -43,7 +43,7 @@ impl Drawing for Roles {
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
             let has_left = stand.standing == Standing::Learner && self.has_left;
             let id = if has_left { "no-member" } else { stand.standing.id() };
-            stand::stand(*stand, language.part("standing", id, 0), &on_it)
+            role_box::stand(*stand, language.part("standing", id, 0), &on_it)
         });
         let edges = diagram.edges.iter().filter_map(|line| {
             let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;

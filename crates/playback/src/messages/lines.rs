@@ -1,9 +1,9 @@
 //! The lines that show how a property broke, and the line that is shown, in words.
 
-use super::broken::{BrokenView, Concern, LineView, StepKind, StepView};
 use super::file::is_usual;
 use super::quote::{name, place, sentence};
 use super::verdict::violation;
+use super::violation::{BrokenView, Concern, LineView, StepKind, StepView};
 use crate::clock;
 use crate::state::log::OpenLog;
 use raft::NodeId;

@@ -1,7 +1,6 @@
 //! Sentences and short names for a run or a log.
 
-mod account;
-mod broken;
+mod causal_chain;
 pub mod command;
 pub(crate) mod diagnosis;
 pub mod entry;
@@ -11,9 +10,10 @@ pub(crate) mod quote;
 pub(crate) mod search;
 pub(crate) mod table;
 pub(crate) mod verdict;
+mod violation;
 
 pub use crate::remark::refusal;
-pub use account::{concern, index};
-pub use broken::{BrokenView, Concern, LineView, StepKind, StepView};
+pub use causal_chain::{concern, index};
 pub use file::{LeftOutView, LogFile, broken_pattern, count_broken, is_usual};
 pub use lines::{account as explained, says};
+pub use violation::{BrokenView, Concern, LineView, StepKind, StepView};

@@ -2,9 +2,9 @@
 
 pub(crate) mod explanation;
 pub(crate) mod files;
-pub(crate) mod heading;
 pub(crate) mod lesson;
 pub(crate) mod log;
 pub(crate) mod pair;
 pub(crate) mod reading;
+pub(crate) mod seek_target;
 pub(crate) mod undo;

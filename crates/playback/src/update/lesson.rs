@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use crate::remark::Remark;
 use crate::state::lesson::{Answered, Lesson, Passage};
-use crate::update::opening::Opening;
+use crate::update::open::Opening;
 use scenario::{Choice, Goal, Language, Moment, Question, Scenario, progress};
 use sim::{Act, MarkKind, Time};
 

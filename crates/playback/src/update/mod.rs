@@ -1,13 +1,13 @@
 //! The ways in which a playback changes, one file for each subject.
 
-pub(crate) mod acting;
+pub(crate) mod actions;
 mod explanation;
-pub(crate) mod going;
 pub(crate) mod lesson;
 mod log;
 mod manual;
 mod notes;
-pub(crate) mod opening;
+pub(crate) mod open;
 mod own;
 mod pair;
+pub(crate) mod seek;
 pub(crate) mod visit;

@@ -13,9 +13,9 @@ mod link;
 mod manual;
 mod member;
 mod message;
+mod random_faults;
 mod server;
 pub(crate) mod setting;
-mod trouble;
 mod verb;
 
 pub use caller::CallerAct;
@@ -25,10 +25,10 @@ pub use disk::DiskAct;
 pub use link::LinkAct;
 pub use member::MemberAct;
 pub use message::MessageAct;
+pub use random_faults::TroubleAct;
+pub(crate) use random_faults::happen;
 pub use server::ServerAct;
 pub use setting::SettingAct;
-pub use trouble::TroubleAct;
-pub(crate) use trouble::happen;
 pub use verb::{Kind, Leaves, Several, Usual, Value, Verb, Which};
 
 use crate::client::request::ClientId;

@@ -4,7 +4,7 @@
 use crate::check::properties::Property;
 use crate::server::clock::Clock;
 use crate::server::disk::DiskState;
-use crate::server::standing::Standing;
+use crate::server::role_kind::Standing;
 use crate::server::state::{Server, Status};
 use crate::settings::values::Settings;
 use crate::time::{Span, Time};

@@ -2,7 +2,7 @@
 //! every action, at a cost that depends on the changes alone.
 
 use crate::check::once::Once;
-use crate::server::standing::Standing;
+use crate::server::role_kind::Standing;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;

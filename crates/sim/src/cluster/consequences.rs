@@ -6,7 +6,7 @@ use crate::machine::watch::Told;
 use crate::network::flight::Flight;
 use crate::network::message::MessageId;
 use crate::program::{Deviation, Fault};
-use crate::server::standing::RoleChange;
+use crate::server::role_kind::RoleChange;
 use crate::time::Time;
 use alloc::vec::Vec;
 use raft::{Fired, Index, Message, NodeId, RequestId, Rule, RuleSet, Sums};

@@ -3,7 +3,7 @@
 use crate::client::request::{Life, Outcome, Wish};
 use crate::play::branch::Branch;
 use crate::play::world::World;
-use crate::server::standing::Standing;
+use crate::server::role_kind::Standing;
 use crate::time::{Span, Time};
 
 /// The counts at a moment, from which later ones are measured.

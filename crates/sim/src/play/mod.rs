@@ -2,12 +2,12 @@
 //!
 //! [`World::step`](world::World::step) performs one action and returns its record.
 
-pub(crate) mod beside;
 pub(crate) mod branch;
 pub(crate) mod cause;
+pub(crate) mod comparison;
 pub(crate) mod cost;
+pub(crate) mod divergence;
 pub(crate) mod figures;
-pub(crate) mod parting;
 pub(crate) mod role;
 pub(crate) mod run;
 pub(crate) mod timeline;

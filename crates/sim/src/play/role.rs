@@ -7,7 +7,7 @@ use crate::act::{Act, Several, Value};
 use crate::client::request::Target;
 use crate::network::message::MessageId;
 use crate::play::world::World;
-use crate::server::standing::Standing;
+use crate::server::role_kind::Standing;
 use crate::settings::link::Ways;
 use crate::settings::setting::Setting;
 use alloc::vec::Vec;

@@ -9,7 +9,7 @@ use crate::network::flight::Flight;
 use crate::network::message::{Fate, InFlight};
 use crate::records::mark::{Mark, MarkKind, Marker, is_routine};
 use crate::records::record::Record;
-use crate::server::standing::{Edge, RoleChange, Standing};
+use crate::server::role_kind::{Edge, RoleChange, Standing};
 use crate::time::{Span, Time};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;

@@ -6,7 +6,7 @@ use crate::program::Memory;
 use crate::server::cached::Remembered;
 use crate::server::clock::Clock;
 use crate::server::disk::Disk;
-use crate::server::standing::Standing;
+use crate::server::role_kind::Standing;
 use crate::server::tally::Tally;
 use crate::time::Time;
 use alloc::vec::Vec;

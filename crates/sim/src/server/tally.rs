@@ -1,7 +1,7 @@
 //! Counters of a server. The world counts, so a crash loses nothing.
 
 use crate::network::flight::MessageKind;
-use crate::server::standing::Edge;
+use crate::server::role_kind::Edge;
 use crate::sorted::Sorted;
 use crate::time::{Span, Time};
 use alloc::collections::VecDeque;

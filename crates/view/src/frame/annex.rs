@@ -1,8 +1,8 @@
 //! The supported values of the page beside [`Frame`](super::Frame). `Page` holds both.
 
 use crate::state::choice::Opening;
-use crate::state::foreign::exercise_after;
 use crate::state::store::Store;
+use crate::state::user_code::exercise_after;
 use playback::messages::count_broken;
 use playback::{Lesson, OpenLog};
 use scenario::{Language, Word, say};

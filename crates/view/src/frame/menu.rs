@@ -3,10 +3,10 @@
 
 use super::clock::clock;
 use crate::state::choice::Composed;
-use crate::state::foreign::lacks;
 use crate::state::msg::{Ask, Msg};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
+use crate::state::user_code::lacks;
 use crate::text::fields::message_field_list;
 use raft::{Index, NodeId, Role, Term, Timer};
 use scenario::{say, say_amount};

@@ -2,6 +2,7 @@
 //! nothing else; [`Motion`] is the part that moves between two records.
 
 mod annex;
+mod badges;
 mod branches;
 mod client;
 pub(crate) mod clock;
@@ -13,7 +14,6 @@ mod embed;
 mod header;
 mod inspector;
 pub mod keys;
-mod lamps;
 mod lesson;
 pub(crate) mod logs;
 pub(crate) mod manual_keys;
@@ -43,6 +43,7 @@ pub use crate::tools::share::view::{FilmView, PageFile};
 pub use crate::tools::status::metrics::{Layer, MetricsView, Plot, Series};
 pub use crate::tools::status::view::StatusView;
 pub use annex::{Annex, ClusterRow};
+pub use badges::{Lamp, Lamps};
 pub use branches::BranchView;
 pub use client::{Client, RequestState, RequestView};
 pub use cluster::{Cluster, Joint, ServerView};
@@ -52,7 +53,6 @@ pub use drawer::{Content, DrawerView};
 pub use embed::EmbedView;
 pub use header::Header;
 pub use inspector::{Doing, Inspector, PeerView};
-pub use lamps::{Lamp, Lamps};
 pub use lesson::LessonView;
 pub use logs::{Cell, LogRow, Logs, Volatile};
 pub use marks::{LinkView, Mark};

@@ -2,8 +2,8 @@
 //!
 //! [`Msg`] changes the [`Start`], and a [`View`] says what there is to show.
 
-mod doors;
 mod live;
+mod questions;
 mod view;
 
 pub use crate::stage::{Button, Kind, Place};
@@ -11,9 +11,9 @@ pub use view::{Door, View};
 
 use crate::state::choice::Theme;
 use crate::text::words::Language;
-use doors::{DOORS, Played};
 use live::Live;
 use playback::{Playback, Visit};
+use questions::{DOORS, Played};
 use raft::NodeId;
 use sim::{Act, ClientAct, Command, Cue, Script, Target, Time};
 

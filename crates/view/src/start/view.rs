@@ -1,7 +1,7 @@
 //! The contents of the first screen, as plain values.
 
-use super::doors::{CUT, DOORS, LESSONS, Passage};
 use super::live::{Deed, Live};
+use super::questions::{CUT, DOORS, LESSONS, Passage};
 use super::{Open, Room, Start};
 use crate::stage::{Button, Kind, Place, Scene, Stage};
 use crate::state::choice::Theme;
@@ -102,7 +102,7 @@ impl View {
         let is_of_cut = door.is_some_and(|open| open.number == 1 && !open.is_over);
         let place = if is_of_cut { Place::Cut(CUT) } else { place };
         let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
-        let address = is_broken.then(|| format!("#{}", crate::state::foreign::ADDRESS));
+        let address = is_broken.then(|| format!("#{}", crate::state::user_code::ADDRESS));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
         Self {
             language,

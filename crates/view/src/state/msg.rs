@@ -5,7 +5,7 @@ use crate::state::choice::{
 };
 use crate::text::words::Language;
 use crate::tools::find::finder::{News, Quest};
-use crate::tools::share::film::Film;
+use crate::tools::share::animation::Film;
 use playback::Visit;
 use raft::{Index, NodeId, RequestId, Rule};
 use scenario::{Change, Profile};

@@ -6,7 +6,7 @@
 mod sources;
 
 use crate::page::{Builder, Size};
-use crate::{Outcome, project, tell};
+use crate::{Outcome, project, report};
 use sources::Sources;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -16,28 +16,28 @@ const LOOK_EVERY: Duration = Duration::from_millis(500);
 
 /// Builds and serves the page until the program is ended.
 pub(crate) fn serve(wanted: u16) -> Outcome {
-    tell::heading("build");
+    report::heading("build");
     let builder = Builder::new(Size::Any)?;
     let mut sources = Sources::look();
     builder.build()?;
     let (listener, port) = static_host::listen(wanted)?;
-    tell::heading("serve");
+    report::heading("serve");
     if port != wanted {
-        tell::note(&format!("port {wanted} is taken, so the next free one is used"));
+        report::note(&format!("port {wanted} is taken, so the next free one is used"));
     }
     println!("\n   http://127.0.0.1:{port}/\n");
-    tell::note("the page is built again when a source changes; Ctrl-C ends this");
+    report::note("the page is built again when a source changes; Ctrl-C ends this");
     thread::spawn(move || static_host::serve(&listener, &project::dist()));
     loop {
         thread::sleep(LOOK_EVERY);
         let now = Sources::look();
         let Some(changed) = now.first_change_since(&sources) else { continue };
-        tell::heading(&format!("{} changed", changed.display()));
+        report::heading(&format!("{} changed", changed.display()));
         sources = now;
         let start = Instant::now();
         match builder.build() {
-            Ok(()) => tell::note(&format!("built in {}", tell::duration(start.elapsed()))),
-            Err(why) => tell::note(&format!("{why}; the page from before is still served")),
+            Ok(()) => report::note(&format!("built in {}", report::duration(start.elapsed()))),
+            Err(why) => report::note(&format!("{why}; the page from before is still served")),
         }
     }
 }

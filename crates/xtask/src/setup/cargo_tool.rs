@@ -1,7 +1,7 @@
 //! Tools written in Rust: prebuilt if possible, otherwise built from source.
 
 use super::{cache, may_fetch, path, rust};
-use crate::{Outcome, project, run, tell};
+use crate::{Outcome, project, report, run};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -117,13 +117,13 @@ impl CargoTool {
         let install = |part: &Path| {
             may_fetch(says, "looking for a prebuilt one")?;
             if let Err(why) = self.download(part, says) {
-                tell::note(&format!("no prebuilt {says} ({why})"));
+                report::note(&format!("no prebuilt {says} ({why})"));
                 let conda = self.conda.map(|package| self.install_by_conda(package, part, says));
                 if let Some(Err(why)) = &conda {
-                    tell::note(&format!("none from conda-forge either ({why})"));
+                    report::note(&format!("none from conda-forge either ({why})"));
                 }
                 if conda.is_none_or(|outcome| outcome.is_err()) {
-                    tell::note("building it from source, which takes some minutes");
+                    report::note("building it from source, which takes some minutes");
                     self.build(part)?;
                 }
             }

@@ -1,7 +1,7 @@
 //! The browser in which the page is tested, and a font for its Korean text.
 
 use super::{apt, may_fetch, node, path};
-use crate::{Outcome, project, run, tell};
+use crate::{Outcome, project, report, run};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -53,7 +53,7 @@ pub(crate) fn headless() -> Outcome<PathBuf> {
         && (on_this_system().is_none() || is_known())
         && let Err(why) = apt::install("Chromium without a window", &[package, KOREAN_FONT])
     {
-        tell::note(&why);
+        report::note(&why);
     }
     let Some(found) = on_path(&WITHOUT_WINDOW) else { return chromium() };
     korean_font();
@@ -79,7 +79,7 @@ fn korean_font() {
     if fonts.is_ok_and(|fonts| fonts.trim().is_empty())
         && let Err(why) = apt::install("a Korean font", &[KOREAN_FONT])
     {
-        tell::note(&why);
+        report::note(&why);
     }
 }
 

@@ -29,12 +29,12 @@ pub(crate) use sites::site_tools;
 pub(crate) use tables::tables;
 pub(crate) use wasm_opt::wasm_opt;
 
-use crate::{Outcome, project, tell};
+use crate::{Outcome, project, report};
 use std::path::Path;
 
 /// Sets up everything.
 pub(crate) fn everything() -> Outcome {
-    tell::heading("setup");
+    report::heading("setup");
     for_tests().and(for_release())
 }
 
@@ -83,8 +83,8 @@ pub(crate) fn for_release() -> Outcome {
 /// True if a tool is there. Where, or why not, is printed.
 fn had(what: &str, outcome: Outcome<String>) -> bool {
     match &outcome {
-        Ok(place) => tell::note(&format!("{what:<13} {place}")),
-        Err(why) => tell::note(&format!("{what:<13} is not there: {why}")),
+        Ok(place) => report::note(&format!("{what:<13} {place}")),
+        Err(why) => report::note(&format!("{what:<13} is not there: {why}")),
     }
     outcome.is_ok()
 }
@@ -94,7 +94,7 @@ fn may_fetch(what: &str, how: &str) -> Outcome {
     if project::offline() {
         return Err(format!("{what} is missing and RAFT_PLAYGROUND_OFFLINE is set ({how})"));
     }
-    tell::missing(what, how);
+    report::missing(what, how);
     Ok(())
 }
 

@@ -2,7 +2,7 @@
 
 use super::verdict::Verdict;
 use crate::run::cargo;
-use crate::{Outcome, project, run, setup, tell};
+use crate::{Outcome, project, report, run, setup};
 
 pub(super) fn format() -> Outcome {
     setup::components()?;
@@ -74,7 +74,7 @@ pub(super) fn no_std() -> Outcome {
             run::succeed(build.args(["--features", "serde"]))
         }
         Err(why) => {
-            tell::note(&why);
+            report::note(&why);
             Ok(())
         }
     }

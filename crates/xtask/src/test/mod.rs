@@ -15,8 +15,8 @@ pub(crate) use browser::sites;
 pub(crate) use count::Counts;
 pub(crate) use step::Step;
 
-use crate::again::Again;
-use crate::{Outcome, tell};
+use crate::reproducible::Again;
+use crate::{Outcome, report};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use verdict::Verdict;
@@ -34,7 +34,7 @@ pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
     let mut reports: Vec<Report> = Vec::new();
     let mut again = None;
     for &step in steps {
-        tell::heading(&format!("{}: {}", step.name(), step.about()));
+        report::heading(&format!("{}: {}", step.name(), step.about()));
         let failed = |needed| reports.iter().any(|r| r.step == needed && r.result.is_err());
         let start = Instant::now();
         if step == Step::Page && steps.contains(&Step::Again) {
@@ -53,9 +53,9 @@ pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
         });
         let report = Report { step, result, counts, took: start.elapsed() };
         match &report.result {
-            Err(why) => tell::failure(why),
+            Err(why) => report::failure(why),
             Ok(_) => {
-                tell::note(&format!("{} in {}", report.verdict(), tell::duration(report.took)))
+                report::note(&format!("{} in {}", report.verdict(), report::duration(report.took)))
             }
         }
         reports.push(report);
@@ -84,15 +84,15 @@ impl Report {
 
 /// The table of the steps.
 fn summary(reports: &[Report]) {
-    tell::heading("summary");
+    report::heading("summary");
     for report in reports {
-        let (name, took) = (report.step.name(), tell::duration(report.took));
-        tell::note(&format!("{name:<9} {took:>12}  {}", report.verdict()));
+        let (name, took) = (report.step.name(), report::duration(report.took));
+        report::note(&format!("{name:<9} {took:>12}  {}", report.verdict()));
         report
             .counts
             .missing
             .iter()
-            .for_each(|why| tell::note(&format!("{:<23} skipped: {why}", "")));
+            .for_each(|why| report::note(&format!("{:<23} skipped: {why}", "")));
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::Counts;
 use crate::tree::Tree;
-use crate::{Outcome, project, run, tell};
+use crate::{Outcome, project, report, run};
 use std::path::Path;
 
 /// An edit of the algorithm.
@@ -146,13 +146,13 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
             Err(_) => counts.passed += 1,
             Ok(()) => {
                 counts.failed += 1;
-                tell::failure(&format!("not found: a server {}", fault.what));
+                report::failure(&format!("not found: a server {}", fault.what));
             }
         }
     }
     let all = format!("{} of {} faults were found", counts.passed, all().count());
     if counts.failed == 0 {
-        tell::note(&all)
+        report::note(&all)
     } else {
         return Err(all);
     }

@@ -2,9 +2,9 @@
 
 use super::verdict::Verdict;
 use super::{Counts, browser, build, native, planted, released};
-use crate::again::Again;
 use crate::page::{self, Size};
-use crate::{Outcome, circles, package, setup, words};
+use crate::reproducible::Again;
+use crate::{Outcome, cycles, package, setup, words};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
@@ -150,7 +150,7 @@ impl Step {
         match self {
             Step::Setup => setup::for_tests(),
             Step::Format => build::format(),
-            Step::Circles => circles::check(),
+            Step::Circles => cycles::check(),
             Step::Words => words::check(),
             Step::Native => native::native(counts),
             Step::Lint => build::lint(),

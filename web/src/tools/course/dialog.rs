@@ -69,7 +69,7 @@ fn chapter(
                     <span class="number">{ sign }</span><span>{ &row.title }</span>
                     if 0 < row.minutes { <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small> }
                 </button>
-                if let Some(address) = view::foreign::exercise_after(name) {
+                if let Some(address) = view::user_code::exercise_after(name) {
                     <a class="write-it" href={address} title={say!(language, "own-write")} aria-label={format!("{}: {}", say!(language, "own-write"), row.title)} />
                 }
             </li>

@@ -1,7 +1,7 @@
 //! The settings tool, generated from the rows of settings.
 
-use crate::state::foreign::is_ours;
 use crate::state::store::Store;
+use crate::state::user_code::is_ours;
 use crate::tools::compare::view::{ChoosingView, other_value};
 use scenario::{Change, Profile, say, say_amount};
 use sim::{Amount, Bounds, Mutability, Section, Setting, Settings, Span};

@@ -1,6 +1,6 @@
 //! The Share dialog.
 
-pub mod film;
+pub mod animation;
 pub(crate) mod state;
 pub(crate) mod view;
 
@@ -10,7 +10,7 @@ use crate::state::choice::{Opening, Shared};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::{Request, Store};
-use film::Film;
+use animation::Film;
 
 #[derive(Debug)]
 pub(super) struct Share;

@@ -1,6 +1,6 @@
 //! The choices in the Share dialog.
 
-use super::film::Film;
+use super::animation::Film;
 use crate::state::choice::Shared;
 
 #[derive(Clone, Debug, Default)]

@@ -1,6 +1,6 @@
 //! The contents of the Share dialog.
 
-use super::film::Film;
+use super::animation::Film;
 use crate::state::choice::Shared;
 use crate::state::store::Store;
 use crate::text::file_name;

@@ -1,9 +1,9 @@
 //! The laboratory with somebody's own code.
 
 use crate::state::choice::Theme;
-use crate::state::foreign::{Foreign, lacks};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
+use crate::state::user_code::{Foreign, lacks};
 use crate::text::words::Language;
 use crate::tools::handler::Toolbox;
 use playback::Playback;

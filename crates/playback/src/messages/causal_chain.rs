@@ -1,6 +1,6 @@
 //! The explanation of the property that broke at the moment that is shown.
 
-use super::broken::{BrokenView, Concern, StepKind, StepView};
+use super::violation::{BrokenView, Concern, StepKind, StepView};
 use super::{entry, lines, table};
 use crate::clock;
 use crate::playback::Playback;

@@ -3,7 +3,7 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::heading::Heading;
+use crate::state::seek_target::Heading;
 use scenario::limits::MOST_RECORDS;
 use scenario::link::{Replay, ShareLink};
 use sim::{Edge, MarkKind, Span, Time};

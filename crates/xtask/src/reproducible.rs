@@ -3,7 +3,7 @@
 //! What a reader gets is what the sources say, whoever built it, and wherever.
 
 use crate::tree::Tree;
-use crate::{Outcome, project, run, tell};
+use crate::{Outcome, project, report, run};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Child;
@@ -46,7 +46,7 @@ impl Drop for Again {
     /// Nothing goes on after the tests have ended.
     fn drop(&mut self) {
         if matches!(self.build.try_wait(), Ok(None)) {
-            tell::note("waiting for the second build");
+            report::note("waiting for the second build");
             // A build that cannot be waited for has ended.
             let _ = self.build.wait();
         }
@@ -72,7 +72,7 @@ fn compare(copy: &Path) -> Outcome {
             return Err(format!("two builds made different bytes of {name}"));
         }
     }
-    tell::note(&format!("two builds in two folders made the same {} files", names.len()));
+    report::note(&format!("two builds in two folders made the same {} files", names.len()));
     Ok(())
 }
 
