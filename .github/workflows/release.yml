@@ -19,10 +19,7 @@ jobs:
           # The compatibility check needs the previous release.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 24
-      - run: cargo install --locked cargo-deny --version 0.22.3 && cargo fetch
+      - uses: ./.github/actions/tools
       - run: .ci/run --strict
       - uses: actions/upload-artifact@v4
         with:

@@ -11,13 +11,13 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
+    # The container of the release, so that the test of the required glibc can run.
+    container: rust:1-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           # The compatibility check needs the previous release.
           fetch-depth: 0
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 24
-      - run: cargo install --locked cargo-deny --version 0.22.3 && cargo fetch
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/tools
       - run: .ci/run --strict

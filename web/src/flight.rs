@@ -16,7 +16,7 @@ pub(crate) fn take_off() {
     if ports::prefers_stillness() {
         return;
     }
-    let flyers: Vec<HtmlElement> = (0..Plan::MOST_COLUMNS).map_while(flyer).collect();
+    let flyers: Vec<HtmlElement> = (0..Plan::MAX_COLUMNS).map_while(flyer).collect();
     // The ring has its size one frame after it was drawn.
     next_frame(move || next_frame(move || land(flyers)));
 }

@@ -6,11 +6,11 @@
 use crate::panel::term_class;
 use raft::Index;
 use scenario::{key, say};
-use sim::{MessageKind, Standing};
+use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
 use view::internal::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
 use view::shapes::{CROWN, shape_id};
-use view::stage::{Actor, Flight, Kind, Lane, Members, Place, Press, Ring, Saved, Scene, Stage};
+use view::stage::{Actor, Flight, Kind, Lane, Members, Place, Press, Ring, EntryView, Scene, Stage};
 use yew::prelude::*;
 
 /// The elements of a scene, by their place in the document.
@@ -28,7 +28,7 @@ struct Layers {
 }
 
 /// The picture with its one button.
-pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
+pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
     let (stage, mut all) = (&view.stage, Layers::default());
     let (mut is_crowned, mut has_fallen) = (false, false);
     for mark in marks(view) {
@@ -52,8 +52,8 @@ pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
             Mark::PlannedCut(cut) => all
                 .cuts
                 .push(html! { <span class={classes!("front-border", "is-planned", at(cut))} /> }),
-            Mark::Indexes(rows) => all.indexes = indexes(&rows, tell),
-            Mark::Server(actor, parts) => all.servers.push(column(view, actor, parts, tell)),
+            Mark::Indexes(rows) => all.indexes = indexes(&rows, notify),
+            Mark::Server(actor, parts) => all.servers.push(column(view, actor, parts, notify)),
             Mark::Throne(text, is_hint) => all.throne = throne(view, text, is_hint),
             Mark::Members(list) => all.members.push(members(list)),
         }
@@ -69,9 +69,9 @@ pub(crate) fn scene(view: &Scene, tell: &Callback<Press>) -> Html {
                 <svg class="front-flights" aria-hidden="true">{ for all.flights }</svg>
                 <>{ for all.cuts }</>
                 { all.indexes }
-                { act(view, tell) }
+                { act(view, notify) }
                 <>{ for all.servers }</>
-                if view.can_cut { { for (1..stage.servers.len()).map(|place| between(view, place, tell)) } }
+                if view.can_cut { { for (1..stage.servers.len()).map(|place| between(view, place, notify)) } }
                 { all.throne }
             </div>
             if !all.members.is_empty() { <div class="front-members">{ for all.members }</div> }
@@ -90,10 +90,10 @@ fn lane(view: &Scene, lane: Option<Lane>, [name, does]: [String; 2]) -> Html {
 }
 
 /// The indexes beside the logs. As answers they are for pointers: the same buttons stand in the text.
-fn indexes(rows: &[(Index, Option<usize>)], tell: &Callback<Press>) -> Html {
+fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<Press>) -> Html {
     let row = |&(index, answer): &(Index, Option<usize>)| match answer {
         Some(place) => {
-            html! { <li class="is-asked" onclick={tell.reform(move |_: MouseEvent| Press::Answer(place))}>{ index.0.to_string() }</li> }
+            html! { <li class="is-asked" onclick={notify.reform(move |_: MouseEvent| Press::Answer(place))}>{ index.0.to_string() }</li> }
         }
         None => html! { <li>{ index.0.to_string() }</li> },
     };
@@ -147,7 +147,7 @@ fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
 }
 
 /// A server, and its log below.
-fn column(view: &Scene, actor: &Actor, parts: Vec<ServerMark<'_>>, tell: &Callback<Press>) -> Html {
+fn column(view: &Scene, actor: &Actor, parts: Vec<ServerMark<'_>>, notify: &Callback<Press>) -> Html {
     let id = actor.id;
     let [mut face, mut labels, mut rows]: [Vec<Html>; 3] = Default::default();
     let (mut role, mut ring, mut timer) = ("", None, Html::default());
@@ -188,7 +188,7 @@ fn column(view: &Scene, actor: &Actor, parts: Vec<ServerMark<'_>>, tell: &Callba
             }
         }
     }
-    let press = tell.reform(move |_: MouseEvent| Press::Server(id));
+    let press = notify.reform(move |_: MouseEvent| Press::Server(id));
     let is_from_throne = |it: &Flight| it.id.from == id && it.ends[0].1 <= Lane::Leader.height();
     let has_left = actor.lane != Lane::Leader && view.stage.flights.iter().any(is_from_throne);
     html! {
@@ -204,29 +204,29 @@ fn column(view: &Scene, actor: &Actor, parts: Vec<ServerMark<'_>>, tell: &Callba
     }
 }
 
-const fn role_class(standing: Standing) -> &'static str {
+const fn role_class(standing: RoleKind) -> &'static str {
     match standing {
-        Standing::Leader => "is-leader",
-        Standing::Candidate => "is-candidate",
-        Standing::PreCandidate => "is-candidate is-early",
-        Standing::Follower | Standing::Learner => "is-follower",
-        Standing::Down => "is-down",
+        RoleKind::Leader => "is-leader",
+        RoleKind::Candidate => "is-candidate",
+        RoleKind::PreCandidate => "is-candidate is-early",
+        RoleKind::Follower | RoleKind::Learner => "is-follower",
+        RoleKind::Down => "is-down",
     }
 }
 
 /// The body of a server, inside its timer.
-fn body(standing: Standing, timer: Html) -> Html {
-    let is_round = standing != Standing::Learner;
+fn body(standing: RoleKind, timer: Html) -> Html {
+    let is_round = standing != RoleKind::Learner;
     html! {
         <>
-            if standing != Standing::Down && is_round { <circle class="front-track" r="47" /> }
+            if standing != RoleKind::Down && is_round { <circle class="front-track" r="47" /> }
             { timer }
             if is_round { <circle class="front-body" r="42" /> } else { <rect class="front-body" x="-38" y="-38" width="76" height="76" rx="12" /> }
         </>
     }
 }
 
-fn entry(view: &Scene, it: &Saved, details: Vec<EntryMark>) -> Html {
+fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     let (mut class, mut term) = (classes!(term_class(it.term)), None);
     for detail in details {
         match detail {
@@ -287,8 +287,8 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
 }
 
 /// The place between two servers, where the network can be cut.
-fn between(view: &Scene, place: usize, tell: &Callback<Press>) -> Html {
-    let press = tell.reform(move |_: MouseEvent| Press::Between(place));
+fn between(view: &Scene, place: usize, notify: &Callback<Press>) -> Html {
+    let press = notify.reform(move |_: MouseEvent| Press::Between(place));
     let label = view.language.say(if view.stage.cuts.is_empty() {
         key!("scene.cut-here")
     } else {
@@ -300,8 +300,8 @@ fn between(view: &Scene, place: usize, tell: &Callback<Press>) -> Html {
 }
 
 /// The one button. It stays where it is while there is nothing to do, so that the focus does, too.
-fn act(view: &Scene, tell: &Callback<Press>) -> Html {
-    let press = tell.reform(|_: MouseEvent| Press::Button);
+fn act(view: &Scene, notify: &Callback<Press>) -> Html {
+    let press = notify.reform(|_: MouseEvent| Press::Button);
     let (look, place, text) = match &view.button {
         None => ("is-away", "at-throne".to_owned(), String::new()),
         Some(button) => {

@@ -5,7 +5,7 @@ use crate::liveness::{Liveness, LivenessWatch};
 use crate::table::witness::is_disk_blocked;
 use raft::RuleSet;
 use sim::{
-    Act, Amount, Cue, LinkAct, Property, Run, Script, Server, SettingAct, Settings, Span, Standing,
+    Act, Amount, TimedAction, LinkAct, Property, Run, Script, Server, SettingAct, Settings, Span, RoleKind,
     Time, Violation, World,
 };
 
@@ -55,11 +55,11 @@ impl Failure {
 }
 
 /// The most records of one run. A run with more is given up.
-pub const MOST_RECORDS: u64 = 20_000;
+pub const MAX_RECORDS: u64 = 20_000;
 
 /// As many more may follow where something must happen in time: without `steps-back` a leader sends the
 /// same entries again at once, for ever.
-pub(crate) const MOST_WAITING: u64 = 100_000;
+pub(crate) const MAX_WAITING: u64 = 100_000;
 
 /// Runs with other seeds in which the same acts must be harmless while all rules are on.
 const SEEDS: u64 = 20;
@@ -88,7 +88,7 @@ impl Played {
         self.worlds += 1;
         let is_it = |broken: &&Violation| property.is_none_or(|it| it == broken.property);
         let waits = property.is_some_and(Property::is_of_time);
-        for _ in 0..self.most + if waits { MOST_WAITING } else { 0 } {
+        for _ in 0..self.most + if waits { MAX_WAITING } else { 0 } {
             let record = run.step(script, end)?;
             self.records += 1;
             if let Some(broken) = record.followed.violations.iter().find(is_it) {
@@ -116,7 +116,7 @@ impl Played {
     /// The failure to agree, at the time at which all servers must.
     fn gets_stuck(&mut self, script: &Script) -> Option<(Failure, Time)> {
         let (mut run, end, mut records) = (Run::new(script), quiet_end(script), 0);
-        while records < self.most + MOST_WAITING && run.step(script, end).is_some() {
+        while records < self.most + MAX_WAITING && run.step(script, end).is_some() {
             records += 1;
         }
         (self.worlds, self.records) = (self.worlds + 1, self.records + records);
@@ -127,7 +127,7 @@ impl Played {
     fn stops_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
         let (mut run, mut watch, mut liveness) = (Run::new(script), None, None);
         (self.worlds, self.records) = (self.worlds + 1, self.records + 1);
-        for _ in 0..self.most + MOST_WAITING {
+        for _ in 0..self.most + MAX_WAITING {
             if liveness.is_none() && run.acts_done() == script.acts.len() {
                 let world = run.world();
                 liveness =
@@ -165,7 +165,7 @@ impl Played {
     /// True if the rules that are off are the reason, and not luck: with all rules on it does not
     /// fail under other seeds either. A cluster without a leader has many reasons, so there the two
     /// are compared. The failure of a user server counts even if it needs this very seed.
-    pub(crate) fn is_no_luck(&mut self, found: &Found) -> bool {
+    pub(crate) fn is_attributable(&mut self, found: &Found) -> bool {
         if keeps_all_rules(&found.script) || found.script.settings.own.is_some() {
             return true;
         }
@@ -196,12 +196,12 @@ pub fn is_limit(fault: &sim::Fault) -> bool {
 
 /// The end of a run that shows a stall. The check itself plays on for much longer.
 pub(crate) fn stall_shown_at(script: &Script) -> Time {
-    script.acts.last().map_or(Time::ZERO, |cue| cue.at) + Span::ms(600)
+    script.acts.last().map_or(Time::ZERO, |timed| timed.at) + Span::ms(600)
 }
 
 /// The time at which all servers must agree.
 pub(crate) fn quiet_end(script: &Script) -> Time {
-    let last = script.acts.last().map_or(Time::ms(300), |cue| cue.at.max(Time::ms(300)));
+    let last = script.acts.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
     last + Span(TIMEOUTS * script.settings.election_timeout.most.0)
 }
 
@@ -209,7 +209,7 @@ pub(crate) fn quiet_end(script: &Script) -> Time {
 /// clock is fast, may disturb the others for ever (thesis §4.2.3). Where a rule is off, that is judged
 /// by comparison.
 pub(crate) fn must_agree(script: &Script) -> bool {
-    let disturbs = |cue: &Cue| matches!(cue.act, Act::Member(_) | Act::Clock(_));
+    let disturbs = |timed: &TimedAction| matches!(timed.act, Act::Member(_) | Act::Clock(_));
     let is_promised = !keeps_all_rules(script) || !script.acts.iter().any(disturbs);
     script.settings.is_timely() && is_promised
 }
@@ -219,7 +219,7 @@ pub(crate) fn must_agree(script: &Script) -> bool {
 pub(crate) fn is_stuck(world: &World) -> bool {
     let is_whole = world.allows(&LinkAct::Heal().into()).is_err();
     let is_held =
-        |it: &Server| it.standing() == Standing::Down || it.is_frozen() || is_disk_blocked(it);
+        |it: &Server| it.standing() == RoleKind::Down || it.is_frozen() || is_disk_blocked(it);
     let is_left_alone = !world.settings().manual && world.trouble().0.is_none();
     if !is_whole
         || !is_left_alone
@@ -252,12 +252,12 @@ fn with_rules(script: &Script) -> Script {
     let mut script = script.clone();
     script.settings.own = None;
     script.settings.raft.off = RuleSet::NONE;
-    script.acts.retain(|cue| switched(&cue.act).is_none());
+    script.acts.retain(|timed| switched(&timed.act).is_none());
     script
 }
 
 fn keeps_all_rules(script: &Script) -> bool {
-    let mut switched = script.acts.iter().filter_map(|cue| switched(&cue.act));
+    let mut switched = script.acts.iter().filter_map(|timed| switched(&timed.act));
     let is_ours = script.settings.own.is_none();
     is_ours && script.settings.raft.off.is_empty() && switched.all(RuleSet::is_empty)
 }

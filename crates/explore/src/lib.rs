@@ -27,7 +27,7 @@ pub mod history {
 }
 
 pub use faults::{Fault, Mix, Share};
-pub use judge::{Failure, Found, MOST_RECORDS, Wanted, never_agrees};
+pub use judge::{Failure, Found, MAX_RECORDS, Wanted, never_agrees};
 pub use random::coverage::Reached;
 pub use random::search::{Phase, Progress, Search};
 pub use shrink::effect::{Effect, effects};

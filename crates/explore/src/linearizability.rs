@@ -7,7 +7,7 @@
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{Command, Keys, Life, Outcome, ReadBy, RequestLife, Response, Sorted, Time, Wish, World};
+use sim::{Command, Keys, RequestStatus, Outcome, ReadBy, RequestLife, Response, Sorted, Time, ClientOperation, World};
 
 /// An operation on one key, as its client saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -224,8 +224,8 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
 /// The operations of each key.
 fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
     let mut keys: Sorted<String, Vec<Operation>> = Sorted::new();
-    for life in world.ended_from(0).chain(world.pending()) {
-        if let Some((key, operation)) = operation(world, life)? {
+    for status in world.ended_from(0).chain(world.pending()) {
+        if let Some((key, operation)) = operation(world, status)? {
             keys.entry(key, Vec::new).push(operation);
         }
     }
@@ -238,10 +238,10 @@ struct SeveralKeys;
 /// The request as an operation on its key; none if it has no effect and promises nothing.
 fn operation(
     world: &World,
-    life: &RequestLife,
+    status: &RequestLife,
 ) -> Result<Option<(String, Operation)>, SeveralKeys> {
-    let (key, effect) = match &life.wish {
-        Wish::Command(command) => match command {
+    let (key, effect) = match &status.wish {
+        ClientOperation::Command(command) => match command {
             Command::Put { key, value } => (key, Effect::Put(value.clone())),
             Command::Append { key, value } => (key, Effect::Append(value.clone())),
             Command::CompareAndSet { key, expected, value } => {
@@ -252,16 +252,16 @@ fn operation(
             Command::Push { .. } | Command::Query { .. } => return Ok(None),
         },
         // A read of a server's own state promises nothing.
-        Wish::Read(_, ReadBy::Local) => return Ok(None),
-        Wish::Read(key, ReadBy::ReadIndex | ReadBy::Lease) => (key, Effect::Read),
-        Wish::Watch(_) | Wish::Session | Wish::Change(_) => return Ok(None),
+        ClientOperation::Read(_, ReadBy::Local) => return Ok(None),
+        ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease) => (key, Effect::Read),
+        ClientOperation::Watch(_) | ClientOperation::Session | ClientOperation::Change(_) => return Ok(None),
     };
     if matches!(Keys::of(key), Keys::Beginning(_)) {
         return Err(SeveralKeys);
     }
-    let (asked, ended) = life.records;
-    let (end, response, place) = match &life.life {
-        Life::Settled { outcome, .. } => match outcome {
+    let (asked, ended) = status.records;
+    let (end, response, place) = match &status.life {
+        RequestStatus::Settled { outcome, .. } => match outcome {
             Outcome::Acknowledged { index, response } => {
                 (Some(Time(ended)), Some(response), 2 * index.0)
             }
@@ -271,7 +271,7 @@ fn operation(
             Outcome::Failed { .. } | Outcome::Refused => return Ok(None),
             Outcome::Unknown | Outcome::Closed(_) => (None, None, 0),
         },
-        Life::Pending | Life::Watching(_) => (None, None, 0),
+        RequestStatus::Pending | RequestStatus::Watching(_) => (None, None, 0),
     };
     if effect == Effect::Read && end.is_none() {
         return Ok(None);
@@ -287,9 +287,9 @@ fn operation(
     };
     let place = match end {
         Some(_) => Some(place),
-        None => world.committed(life).map(|index| 2 * index.0),
+        None => world.committed(status).map(|index| 2 * index.0),
     };
-    let request = life.again.filter(|_| life.serial.is_some()).unwrap_or(life.id).0;
+    let request = status.again.filter(|_| status.serial.is_some()).unwrap_or(status.id).0;
     let operation = Operation { request, begin: Time(asked), end, effect, answer, place };
     Ok(Some((key.clone(), operation)))
 }

@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::{Act, DiskAct, LinkAct, Outcome, Script, Server, ServerAct, Span, Standing, Time, World};
+use sim::{Act, DiskAct, LinkAct, Outcome, Script, Server, ServerAct, Span, RoleKind, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
 const TIMEOUTS: u64 = 60;
@@ -16,9 +16,9 @@ const HEARTBEATS_PER_ENTRY: u64 = 4;
 /// The same bound in records per server, for a leader that retries without waiting for a heartbeat.
 const RECORDS: u64 = 2_000;
 /// The number of records after which the check gives up.
-const MOST_RECORDS: u64 = 40_000;
+const MAX_RECORDS: u64 = 40_000;
 /// The largest cluster in which split votes are rare enough to rule out bad luck.
-const MOST_SERVERS: u8 = 9;
+const MAX_SERVERS: u8 = 9;
 
 /// The way in which a cluster makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,7 +83,7 @@ impl LivenessWatch {
         if disks.any(|(disk, first)| disk.is_syncing() && disk.syncs() == *first) {
             self.calm_from = self.calm_from.map(|from| from.max(now));
         }
-        let is_in_budget = record - self.first_record < MOST_RECORDS;
+        let is_in_budget = record - self.first_record < MAX_RECORDS;
         let Some(calm_from) = self.calm_from.filter(|_| is_in_budget) else {
             return Some(Liveness::Unknown);
         };
@@ -123,7 +123,7 @@ impl LivenessWatch {
 }
 
 fn running(world: &World) -> impl Iterator<Item = &Server> {
-    world.servers().iter().filter(|it| it.standing() != Standing::Down)
+    world.servers().iter().filter(|it| it.standing() != RoleKind::Down)
 }
 
 /// The leader, unless a running server is in a newer term.
@@ -157,7 +157,7 @@ fn is_calm(script: &Script, world: &World) -> bool {
         && world.allows(&LinkAct::Heal().into()).is_err()
         && world.all().majority() <= running(world).count()
         && running(world).all(sim::internal::is_healthy)
-        && !script.acts.iter().any(|cue| is_lasting(&cue.act))
+        && !script.acts.iter().any(|timed| is_lasting(&timed.act))
 }
 
 /// The time by which the messages and timers that began under earlier conditions are over.
@@ -180,6 +180,6 @@ pub(crate) fn round_trip(world: &World) -> Span {
 /// True if election timeouts are spread widely enough that a long series of split votes is no accident.
 fn elects_reliably(world: &World) -> bool {
     let range = world.settings().election_timeout;
-    world.settings().servers <= MOST_SERVERS
+    world.settings().servers <= MAX_SERVERS
         && 3 * round_trip(world).0 < range.most.0 - range.least.0
 }

@@ -2,7 +2,7 @@
 
 use explore::history::{Answer, Effect, Operation, Verdict, contradiction, judge, judge_all};
 use raft::{NodeId, NodeSet, Rule, RuleSet};
-use sim::{Act, ClientAct, Cue, Life, LinkAct, ReadBy, Run, Script, Settings, Target, Time};
+use sim::{Act, ClientAct, TimedAction, RequestStatus, LinkAct, ReadBy, Run, Script, Settings, Target, Time};
 
 const STEPS: usize = 100_000;
 
@@ -125,7 +125,7 @@ fn reader_at(off: RuleSet, (read, after): (Time, u32)) -> Run {
         (800, ClientAct::Put(key(), "2".to_owned(), Target::Leader).into()),
         (900, ClientAct::Read(key(), ReadBy::ReadIndex, Target::Server(id(5))).into()),
     ];
-    let cue = |(ms, act): (u64, Act)| Cue { at: Time::ms(ms), after: 0, act };
+    let cue = |(ms, act): (u64, Act)| TimedAction { at: Time::ms(ms), after: 0, act };
     let mut acts = acts.map(cue);
     (acts[3].at, acts[3].after) = (read, after);
     let script = Script { seed: 4, settings, acts: acts.into() };
@@ -141,7 +141,7 @@ fn a_read_sees_what_was_answered_in_the_microsecond_in_which_it_is_asked() {
     let off = RuleSet::NONE.with(rule.expect("a rule"));
     let run = stale_reader(off);
     let written = run.world().ended_from(0).find(|life| life.id.0 == 2).expect("it is answered");
-    let Life::Settled { at, .. } = written.life else { panic!("it is answered") };
+    let RequestStatus::Settled { at, .. } = written.life else { panic!("it is answered") };
     let before = reader_at(off, (at, 0));
     assert_eq!(judge_all(before.world(), STEPS), Verdict::Linearizable);
     let after = reader_at(off, (at, 1));

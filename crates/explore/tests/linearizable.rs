@@ -6,8 +6,8 @@ use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    Act, CallerAct, ClientAct, ClientId, Cue, LinkAct, ReadBy, Run, Script, ServerAct, Span,
-    Target, Time, Ways,
+    Act, CallerAct, ClientAct, ClientId, TimedAction, LinkAct, ReadBy, Run, Script, ServerAct, Span,
+    Target, Time, LinkSelector,
 };
 use std::cell::Cell;
 
@@ -41,7 +41,7 @@ fn action() -> impl Strategy<Value = Act> {
         2 => (1..10_u64).prop_map(|id| CallerAct::Retry(RequestId(id), Target::Leader).into()),
         1 => server().prop_map(|id| ServerAct::Crash(id).into()),
         2 => server().prop_map(|id| ServerAct::Restart(id).into()),
-        1 => server().prop_map(|id| LinkAct::Cut(Ways::around(id)).into()),
+        1 => server().prop_map(|id| LinkAct::Cut(LinkSelector::around(id)).into()),
         2 => Just(LinkAct::Heal().into()),
     ]
 }
@@ -60,7 +60,7 @@ fn every_history_of_a_correct_cluster_is_linearizable() {
         let mut at = Time::ms(300);
         for (gap, act) in actions {
             at = at + Span::ms(gap);
-            script.acts.push(Cue { at, after: 0, act });
+            script.acts.push(TimedAction { at, after: 0, act });
         }
         let mut run = Run::new(&script);
         while run.step(&script, at + Span::ms(500)).is_some() {}

@@ -2,7 +2,7 @@
 
 use explore::{Fault, Found, Mix, Search, Share, Wanted};
 use raft::{Rule, RuleSet};
-use sim::{Act, ClientAct, Cue, Run, Script, Settings, Span, Standing, Target, Time};
+use sim::{Act, ClientAct, TimedAction, Run, Script, Settings, Span, RoleKind, Target, Time};
 
 fn without(id: &str) -> Wanted {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == id).expect("a rule");
@@ -88,7 +88,7 @@ fn without_the_found_fault_the_servers_of_a_cluster_that_hangs_agree() {
         let (members, commit) =
             (leader.node().configuration().0.members(), leader.node().commit_index());
         for server in run.world().servers() {
-            assert_ne!(server.standing(), Standing::Down, "{id}: {:?}", script.acts);
+            assert_ne!(server.standing(), RoleKind::Down, "{id}: {:?}", script.acts);
             let is_member = members.contains(server.node().id());
             assert!(
                 !is_member || server.node().commit_index() == commit,
@@ -152,8 +152,8 @@ fn every_rule_decides_in_some_cluster_of_a_search() {
 #[test]
 fn a_search_goes_on_from_a_moment_of_a_run() {
     let write = ClientAct::Put("x".into(), "1".into(), Target::Leader);
-    let before = Cue { at: Time::ms(300), after: 0, act: write.clone().into() };
-    let later = Cue { at: Time::ms(900), after: 0, act: write.into() };
+    let before = TimedAction { at: Time::ms(300), after: 0, act: write.clone().into() };
+    let later = TimedAction { at: Time::ms(900), after: 0, act: write.into() };
     let script = Script { seed: 5, acts: vec![before.clone(), later], ..Script::default() };
     let (wanted, at) = (without("up-to-date-log"), Time::ms(500));
     let mut search = Search::after(wanted, script.clone(), at, 7).expect("nothing broke");

@@ -6,7 +6,7 @@ use crate::{Outcome, own, say};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, why_not, written};
 use serde_json::{Value, json};
 use sim::{
-    Baseline, BranchId, Cue, Difference, Figures, LeftOut, Parting, Settings, Span, Timeline,
+    Baseline, BranchId, TimedAction, Difference, Figures, LeftOut, DivergenceSearch, Settings, Span, Timeline,
 };
 use std::process::ExitCode;
 
@@ -18,7 +18,7 @@ struct Pair {
     first: Option<Difference>,
     runs: [Ended; 2],
     /// The actions whose request number stands for different requests in the two runs.
-    renumbered: Vec<Cue>,
+    renumbered: Vec<TimedAction>,
     /// True if the servers run a user's code, whose decisions are not recorded.
     is_user_server: bool,
 }
@@ -35,8 +35,8 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     let scenario = source.scenario()?;
     let given = asked.with.as_deref().map(|with| {
         let change = Change::read(with).map_err(|error| {
-            let told = error.to_string();
-            format!("--with: {}", told.strip_prefix("line 1, ").unwrap_or(&told))
+            let text = error.to_string();
+            format!("--with: {}", text.strip_prefix("line 1, ").unwrap_or(&text))
         })?;
         if asked.from.is_some() && !change.is_live() {
             return Err(format!("--from: {change} needs a new run; omit --from"));
@@ -89,7 +89,7 @@ fn report(asked: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outc
     let text =
         if asked.json { pair.json(asked.language.of)? } else { pair.text(asked.language.of) };
     say(&text)?;
-    for Cue { at, act, .. } in &pair.renumbered {
+    for TimedAction { at, act, .. } in &pair.renumbered {
         let warning =
             scenario::say!(asked.language.of, "compare-renumbered", act = written(act), clock = at);
         note!("warning: {warning}");
@@ -159,8 +159,8 @@ impl Pair {
         let (other, _) = timeline.beside()?;
         let branches: [BranchId; 2] = [timeline.current(), other];
         let settings = timeline.branch().script().settings;
-        let mut parting = Parting::new(timeline, branches)?;
-        parting.go_on(timeline, timeline.now(), usize::MAX);
+        let mut divergence = DivergenceSearch::new(timeline, branches)?;
+        divergence.go_on(timeline, timeline.now(), usize::MAX);
         let mut outcome = || {
             let (branch, world) = (timeline.branch(), timeline.world());
             let outcome = Ended {
@@ -177,7 +177,7 @@ impl Pair {
         Some(Self {
             change,
             names,
-            first: parting.found().cloned(),
+            first: divergence.found().cloned(),
             runs,
             renumbered,
             is_user_server: settings.own.is_some(),

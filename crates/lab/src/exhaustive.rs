@@ -32,7 +32,7 @@ pub(crate) struct Summary {
 
 /// Searches until the answer is final, the time is up or the user interrupts. Returns the time taken.
 pub(crate) fn advance(search: &mut Exhaustive, seconds: u64) -> Outcome<Duration> {
-    interrupt::hear()?;
+    interrupt::install()?;
     let (begin, length) = (Instant::now(), Duration::from_secs(seconds));
     while !search.advance(SLICE).is_final() && begin.elapsed() < length && !interrupt::is_asked() {}
     Ok(begin.elapsed())

@@ -78,7 +78,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
     if asked.all_rules {
         return all_rules(&campaign);
     }
-    interrupt::hear()?;
+    interrupt::install()?;
     search(asked, campaign, server.as_ref())
 }
 
@@ -86,7 +86,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
 fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
     let (begin, code) = (Instant::now(), server.map_or("", |it| &it.code));
     let mut shortest = None;
-    let mut tell = |finding: Finding| {
+    let mut notify = |finding: Finding| {
         let finding = shortest.insert(finding);
         if asked.json {
             return say(&report::line(finding, begin.elapsed(), code));
@@ -98,13 +98,13 @@ fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) ->
     let result = match server.filter(|_| is_open).map(Finding::prepared).transpose()?.flatten() {
         Some(finding) => {
             let shortest = Some(finding.found.clone());
-            tell(finding)?;
+            notify(finding)?;
             campaign::Result { shortest, took: begin.elapsed(), ..Default::default() }
         }
         None => {
             campaign.length = campaign.length.saturating_sub(begin.elapsed());
             let result = campaign
-                .run(|found| tell(Finding::of(found.clone(), server, campaign.wanted.property)?))?;
+                .run(|found| notify(Finding::of(found.clone(), server, campaign.wanted.property)?))?;
             campaign::Result { took: begin.elapsed(), ..result }
         }
     };

@@ -42,7 +42,7 @@ pub(crate) fn format(asked: &Fmt) -> Outcome<ExitCode> {
 }
 
 fn tidied(source: &Source) -> Outcome<String> {
-    let wrong = |said: String| format!("{}: {said}", source.name);
+    let wrong = |sentence: String| format!("{}: {sentence}", source.name);
     let text = scenario::decode(&source.bytes)
         .map_err(|error| wrong(error.say_in_full(Language::ENGLISH)))?;
     scenario::tidy(&text).map_err(|mistakes| {

@@ -85,9 +85,9 @@ impl Source {
                 self.name
             );
         }
-        let said = error.say_all(Language::ENGLISH);
+        let lines = error.say_all(Language::ENGLISH);
         let place = if is_word { String::new() } else { format!("{}: ", self.name) };
-        said.iter().map(|said| format!("{place}{said}")).collect::<Vec<_>>().join("\n")
+        lines.iter().map(|text| format!("{place}{text}")).collect::<Vec<_>>().join("\n")
     }
 }
 
@@ -109,17 +109,17 @@ pub(crate) fn played(run: Run) -> Outcome<Playback> {
 
 /// The `.raft` files below a folder, sorted by their paths.
 fn scenarios_in(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    let told = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
     let mut entries = Vec::new();
-    for entry in fs::read_dir(folder).map_err(told)? {
-        entries.push(entry.map_err(told)?);
+    for entry in fs::read_dir(folder).map_err(describe_error)? {
+        entries.push(entry.map_err(describe_error)?);
     }
     entries.sort_by_key(std::fs::DirEntry::path);
     let mut found = Vec::new();
     for entry in entries {
         let place = entry.path();
         // A link to a folder may lead in a circle.
-        if entry.file_type().map_err(told)?.is_dir() {
+        if entry.file_type().map_err(describe_error)?.is_dir() {
             found.extend(scenarios_in(&place)?);
         } else if place.extension().is_some_and(|it| it.eq_ignore_ascii_case("raft")) {
             found.push(place);

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 static IS_ASKED: AtomicBool = AtomicBool::new(false);
 
 /// Takes interrupts from now on. The second one ends the program at once.
-pub(crate) fn hear() -> Outcome {
+pub(crate) fn install() -> Outcome {
     let asked = || {
         if IS_ASKED.swap(true, Ordering::Relaxed) {
             std::process::exit(130);

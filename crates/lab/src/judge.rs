@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::own::{self, Server};
 use ::own::internal::{Outcome as Judged, unsupported};
 use explore::internal::is_limit;
-use scenario::limits::MOST_RECORDS;
+use scenario::limits::MAX_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
 use sim::Property;
 use std::time::Duration;
@@ -35,11 +35,11 @@ impl Failed {
         Self::no_verdict("only the features of Figure 2", &why)
     }
 
-    fn stopped(fault: &sim::Fault, told: String) -> Self {
+    fn stopped(fault: &sim::Fault, text: String) -> Self {
         if is_limit(fault) {
-            return Self::no_verdict("a run within the limits of time, memory and stack", &told);
+            return Self::no_verdict("a run within the limits of time, memory and stack", &text);
         }
-        Self::new(None, "no exception", told)
+        Self::new(None, "no exception", text)
     }
 
     pub(crate) fn told(&self) -> String {
@@ -50,8 +50,8 @@ impl Failed {
 
 /// The acts that did nothing, a line each: they are no failure, but nobody writes them on purpose.
 fn idle(scenario: &Scenario, language: Language) -> Vec<String> {
-    let told = |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
-    scenario::idle(scenario, language).into_iter().map(told).collect()
+    let describe = |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
+    scenario::idle(scenario, language).into_iter().map(describe).collect()
 }
 
 /// The result of one scenario.
@@ -114,7 +114,7 @@ pub(crate) fn examine(
     if server.is_some() && !scenario.script.settings.start.is_empty() {
         return Err(format!("{}: {}", source.name, scenario::say!(language, "table-needs-core")));
     }
-    let judged = server.as_ref().map(|it| it.judge(&scenario.script, scenario.end, MOST_RECORDS));
+    let judged = server.as_ref().map(|it| it.judge(&scenario.script, scenario.end, MAX_RECORDS));
     let judgement = judged.transpose()?;
     // A run ends with its first exception: each further server might run into the time limit too.
     let stop = judgement.as_ref().filter(|it| matches!(it.outcome, Judged::Stopped { .. }));

@@ -42,9 +42,9 @@ fn lines(failures: &[Failed]) -> String {
 }
 
 /// A failure inside its test case, with the first line as its message.
-fn element(kind: &str, told: &str) -> String {
-    let message = escaped(told.lines().next().unwrap_or_default());
-    format!("<{kind} message=\"{message}\">{}</{kind}>", escaped(told))
+fn element(kind: &str, text: &str) -> String {
+    let message = escaped(text.lines().next().unwrap_or_default());
+    format!("<{kind} message=\"{message}\">{}</{kind}>", escaped(text))
 }
 
 /// Text for XML, without the characters that XML cannot hold.

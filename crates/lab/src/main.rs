@@ -49,7 +49,7 @@ const FAILED: u8 = 1;
 const UNREADABLE: u8 = 2;
 
 fn main() -> ExitCode {
-    match obey(Arguments::parse().command) {
+    match run_command(Arguments::parse().command) {
         Ok(code) => code,
         Err(why) => {
             note!("{why}");
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn obey(command: Command) -> Outcome<ExitCode> {
+fn run_command(command: Command) -> Outcome<ExitCode> {
     match command {
         Command::Run(asked) => run::run(&asked),
         Command::Trace(asked) => trace::trace(&asked),

@@ -119,7 +119,7 @@ pub(crate) const fn stall(stall: Stall) -> &'static str {
 pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> String {
     let found = suspect.difference;
     let explained = found.fired.map(|fired| scenario::explain(&fired, language));
-    let says = explained.map_or(format!("Raft's rule: {}", found.rule.sentence()), |it| {
+    let text = explained.map_or(format!("Raft's rule: {}", found.rule.sentence()), |it| {
         format!("Raft's decision: {} -> {}", it.reason, it.consequence)
     });
     let what = match found.part {
@@ -166,5 +166,5 @@ pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> 
     };
     let (time, server, handler) = (suspect.time, found.server, found.handler);
     let (rule, section) = (found.rule.id(), found.rule.section());
-    format!("{time}  {server}, line {line}, {handler}: {what}. {says} (`{rule}`, {section})")
+    format!("{time}  {server}, line {line}, {handler}: {what}. {text} (`{rule}`, {section})")
 }

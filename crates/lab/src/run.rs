@@ -7,7 +7,7 @@ use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
 use report::{ClusterState, ServerState};
 use scenario::{Language, described};
-use sim::{Life, Outcome as Ended, RequestLife, Response, World};
+use sim::{RequestStatus, Outcome as Ended, RequestLife, Response, World};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::process::ExitCode;
@@ -78,19 +78,19 @@ fn clients(world: &World) -> String {
         Verdict::Impossible(request) => {
             let answer = format!("history is not linearizable: see the reply to request {request}");
             let all = || world.ended_from(0).chain(world.pending());
-            let of = |number: u64| all().find(|life| life.id.0 == number);
+            let of = |number: u64| all().find(|status| status.id.0 == number);
             let together = history::contradiction(world, STEPS).into_iter().filter_map(of);
-            together.fold(answer, |text, life| text + "\n" + &asked(life))
+            together.fold(answer, |text, status| text + "\n" + &asked(status))
         }
         Verdict::Undecided => "history was not checked: the search limit was reached".to_owned(),
     }
 }
 
 /// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
-fn asked(life: &RequestLife) -> String {
-    let (asks, begin) = (described::asks(&life.wish), life.asked_at);
-    let Life::Settled { at, outcome } = &life.life else {
-        return format!("{:<14} request {}  {asks}  from {begin}", "", life.id.0);
+fn asked(status: &RequestLife) -> String {
+    let (asks, begin) = (described::asks(&status.wish), status.asked_at);
+    let RequestStatus::Settled { at, outcome } = &status.life else {
+        return format!("{:<14} request {}  {asks}  from {begin}", "", status.id.0);
     };
     let answer = if let Ended::Acknowledged { response, .. } | Ended::Read { response, .. } =
         outcome
@@ -100,14 +100,14 @@ fn asked(life: &RequestLife) -> String {
     } else {
         String::new()
     };
-    format!("{:<14} request {}  {asks}  {begin} to {at}{answer}", "", life.id.0)
+    format!("{:<14} request {}  {asks}  {begin} to {at}{answer}", "", status.id.0)
 }
 
 /// The number of requests with each outcome: `3 acknowledged, 1 unknown`.
 fn requests(world: &World) -> String {
     let ended = world.ended_from(0).filter_map(|request| match &request.life {
-        Life::Settled { outcome, .. } => Some(described::ended(outcome)),
-        Life::Pending | Life::Watching(_) => None,
+        RequestStatus::Settled { outcome, .. } => Some(described::ended(outcome)),
+        RequestStatus::Pending | RequestStatus::Watching(_) => None,
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     ended

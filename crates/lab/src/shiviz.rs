@@ -31,12 +31,12 @@ pub(crate) fn log(scenario: &Scenario) -> String {
         for flight in &record.followed.sent {
             sent.insert(flight.id, clock.clone());
         }
-        let said = scenario::headline(record, Language::ENGLISH);
+        let sentence = scenario::headline(record, Language::ENGLISH);
         let clock: Vec<String> =
             clock.iter().map(|(server, count)| format!("\"{server}\": {count}")).collect();
         // Writing into a String cannot fail.
         let _ =
-            writeln!(text, "{}ms {said}\n{server} {{{}}}", record.time.0 / 1_000, clock.join(", "));
+            writeln!(text, "{}ms {sentence}\n{server} {{{}}}", record.time.0 / 1_000, clock.join(", "));
     }
     text
 }

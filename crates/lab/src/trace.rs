@@ -86,10 +86,10 @@ fn json(scenario: &Scenario, asked: &Trace) -> Outcome {
             console: printed.iter().map(|it| &*it.value).collect(),
             exception: world.record().followed.fault.as_ref().map(|it| it.says.as_str()),
         })?)?;
-        if scenario::limits::MOST_RECORDS <= run.world().record().number {
+        if scenario::limits::MAX_RECORDS <= run.world().record().number {
             return Err(format!(
                 "the run has more than {} records",
-                scenario::limits::MOST_RECORDS
+                scenario::limits::MAX_RECORDS
             ));
         }
     }

@@ -32,9 +32,9 @@ fn main() -> ExitCode {
 }
 
 fn preprocess() -> Result<(), Vec<String>> {
-    let told = |why: String| vec![format!("mdbook-raft: {why}")];
+    let describe = |why: String| vec![format!("mdbook-raft: {why}")];
     let mut input = String::new();
-    stdin().read_to_string(&mut input).map_err(|why| told(why.to_string()))?;
+    stdin().read_to_string(&mut input).map_err(|why| describe(why.to_string()))?;
     let output = mdbook_raft::preprocess(&input)?;
-    stdout().write_all(output.as_bytes()).map_err(|why| told(why.to_string()))
+    stdout().write_all(output.as_bytes()).map_err(|why| describe(why.to_string()))
 }

@@ -4,7 +4,7 @@
 
 use own::{OwnServer, SERVER};
 use raft::{NodeId, NodeSet};
-use sim::{ClientAct, Command, Cue, Own, Run, Script, Target, Time};
+use sim::{ClientAct, Command, TimedAction, Own, Run, Script, Target, Time};
 use std::time::Instant;
 
 fn main() {
@@ -57,7 +57,7 @@ fn run(own: Option<Own>, commands: u64) -> (f64, u64) {
     for at in (500..end).step_by(100) {
         let command = Command::Put { key: "x".into(), value: at.to_string() };
         let act = ClientAct::ask(Target::Leader, command).into();
-        script.acts.push(Cue { at: Time::ms(at), after: 0, act });
+        script.acts.push(TimedAction { at: Time::ms(at), after: 0, act });
     }
     let mut run = Run::new(&script);
     let start = Instant::now();

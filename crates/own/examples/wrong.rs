@@ -6,12 +6,12 @@
 #[path = "../tests/bugs/mod.rs"]
 mod bugs;
 
-use explore::{MOST_RECORDS, Mix, Search, Wanted};
+use explore::{MAX_RECORDS, Mix, Search, Wanted};
 use own::internal::{Judgement, Session, first_failure, judge};
 use sim::Script;
 use std::time::Instant;
 
-const MOST_CLUSTERS: u64 = 10_000;
+const MAX_CLUSTERS: u64 = 10_000;
 
 /// The number of random clusters up to the first failure, and its judgement.
 fn search(code: &str, seed: u64) -> Option<(u64, Judgement)> {
@@ -22,9 +22,9 @@ fn search(code: &str, seed: u64) -> Option<(u64, Judgement)> {
     let settings = session.script(&Script::default()).settings;
     let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
     let mut search = Search::new(wanted, seed);
-    let clusters = (1..=MOST_CLUSTERS).find(|_| search.advance(1).is_shorter)?;
+    let clusters = (1..=MAX_CLUSTERS).find(|_| search.advance(1).is_shorter)?;
     let found = search.shortest()?;
-    Some((clusters, judge(code, &found.script, found.at, MOST_RECORDS).ok()?))
+    Some((clusters, judge(code, &found.script, found.at, MAX_RECORDS).ok()?))
 }
 
 fn main() {
@@ -46,7 +46,7 @@ fn main() {
             let text = code.lines().nth(it.line as usize - 1).unwrap_or_default();
             it.suspect.difference.rule.id() == rule && text.contains(&line)
         });
-        let most = finds.iter().map(|(clusters, _)| *clusters).max().unwrap_or(MOST_CLUSTERS);
+        let most = finds.iter().map(|(clusters, _)| *clusters).max().unwrap_or(MAX_CLUSTERS);
         println!("| {name} | {} | {} | {most} | {mean:.2} s |", finds.len(), blamed.count());
     }
 }

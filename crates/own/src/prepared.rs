@@ -4,7 +4,7 @@ use crate::exercises::COURSE;
 use crate::host::session::Session;
 use crate::js::mistake::Mistake;
 use crate::judge::verdict::{Judgement, Outcome, judge};
-use explore::{Failure, Found, MOST_RECORDS};
+use explore::{Failure, Found, MAX_RECORDS};
 use scenario::Scenario;
 
 /// The number of records for shortening a run, which is the same everywhere so that the result is.
@@ -30,7 +30,7 @@ pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
     let others = COURSE.iter().flat_map(|task| task.files.tests).filter(|it| !staged.contains(it));
     for text in staged.iter().copied().chain(others) {
         let Ok(run) = scenario::parse(text) else { continue };
-        let judgement = judge(code, &run.script, run.end, MOST_RECORDS)?;
+        let judgement = judge(code, &run.script, run.end, MAX_RECORDS)?;
         if let Outcome::Violation(violation) = judgement.outcome
             && !staged.contains(&text)
         {
@@ -43,7 +43,7 @@ pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
             let (Found { mut script, at: end, .. }, lengths) =
                 explore::internal::shrink(found, SHRINKING);
             script.settings.own = None;
-            let judgement = judge(code, &script, end, MOST_RECORDS)?;
+            let judgement = judge(code, &script, end, MAX_RECORDS)?;
             return Ok(Some(FailedRun {
                 run: Scenario { script, end, ..Scenario::default() },
                 judgement,

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use explore::internal::Stall;
-use explore::{MOST_RECORDS, Mix, Search, Wanted};
+use explore::{MAX_RECORDS, Mix, Search, Wanted};
 use own::SERVER;
 use own::internal::{COURSE, Judgement, Outcome, Session, first_failure, judge, standalone_server};
 use scenario::Scenario;
@@ -22,7 +22,7 @@ fn run(lines: &str) -> Scenario {
 }
 
 fn judged(code: &str, run: &Scenario) -> Judgement {
-    judge(code, &run.script, run.end, MOST_RECORDS).unwrap()
+    judge(code, &run.script, run.end, MAX_RECORDS).unwrap()
 }
 
 fn passes(code: &str, run: &Scenario) -> bool {

@@ -6,7 +6,7 @@ mod travel;
 pub use travel::Travel;
 
 use sim::{
-    ClientAct, Command, Cue, Faults, Run, Script, ServerAct, Span, Target, Time, TroubleAct,
+    ClientAct, Command, TimedAction, Faults, Run, Script, ServerAct, Span, Target, Time, TroubleAct,
 };
 
 /// Work whose speed is compared.
@@ -36,7 +36,7 @@ impl Work {
         if self == Self::Stormy {
             let all = Faults((1 << Faults::IDS.len()) - 1);
             let act = TroubleAct::Make(Span::ms(50), all).into();
-            script.insert(Cue { at: Time::ms(500), after: 0, act });
+            script.insert(TimedAction { at: Time::ms(500), after: 0, act });
         } else {
             script.settings.link.loss_ppm = 10_000;
         }
@@ -44,7 +44,7 @@ impl Work {
             let at = Time::ms(500 + step * 10);
             let command = Command::Put { key: "x".into(), value: step.to_string() };
             let act = ClientAct::ask(Target::Leader, command).into();
-            script.insert(Cue { at, after: 0, act });
+            script.insert(TimedAction { at, after: 0, act });
             let server = raft::NodeId::new((step / 100 % 5) as u8 + 1);
             let server = server.filter(|_| self == Self::Busy);
             let fault = server.and_then(|server| match step % 100 {
@@ -53,7 +53,7 @@ impl Work {
                 _ => None,
             });
             if let Some(act) = fault {
-                script.insert(Cue { at, after: 0, act: act.into() });
+                script.insert(TimedAction { at, after: 0, act: act.into() });
             }
         }
         script

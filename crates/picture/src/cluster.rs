@@ -3,7 +3,7 @@
 use crate::palette::Palette;
 use crate::pen::{Pen, escaped};
 use raft::NodeId;
-use sim::{MessageKind, Standing};
+use sim::{MessageKind, RoleKind};
 use view::frame::{Cluster, Frame, LinkView, Mark, Motion, Moving, ServerView};
 use view::geometry::{Point, Ring, Round, Size, along, path, translate};
 use view::shapes::{self, CROWN, MARKS, SHAPES};
@@ -157,10 +157,10 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
     let (r, body) = (radius.px(), (radius * 0.86).px());
     let is_frozen = view.frozen.is_some();
     let track = match view.standing {
-        Standing::Down | Standing::Learner => None,
+        RoleKind::Down | RoleKind::Learner => None,
         _ if is_frozen => Some((palette.muted, "1.8", "1 5")),
-        Standing::Leader => Some((colours.line, "1.8", "")),
-        Standing::Follower | Standing::PreCandidate | Standing::Candidate => {
+        RoleKind::Leader => Some((colours.line, "1.8", "")),
+        RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate => {
             Some((palette.line, "3.6", ""))
         }
     };
@@ -168,7 +168,7 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
         pen.raw(&format!("<circle r=\"{r}\" fill=\"{}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\"/>", palette.panel));
     }
     let timer = motion.timers.iter().find(|(id, _)| *id == view.id);
-    let runs = track.is_some() && view.standing != Standing::Leader;
+    let runs = track.is_some() && view.standing != RoleKind::Leader;
     if let Some((_, over)) = timer.filter(|(_, over)| runs && 0.0 < *over) {
         let length = std::f64::consts::TAU * radius;
         let done = (length * f64::from(*over)).px();
@@ -176,17 +176,17 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
     }
     let (fill, stroke, width, dashes) = match view.standing {
         _ if is_frozen => (palette.panel, colours.line, "1.8", ""),
-        Standing::Leader => (colours.solid, "none", "0", ""),
-        Standing::Down => (palette.panel, palette.muted, "1.8", "4 5"),
-        Standing::Candidate => (colours.tint, colours.line, "2.2", "5 3.2"),
-        Standing::PreCandidate => (palette.panel, colours.line, "3", "0.1 5.4"),
-        Standing::Follower | Standing::Learner => (colours.tint, colours.line, "1.8", ""),
+        RoleKind::Leader => (colours.solid, "none", "0", ""),
+        RoleKind::Down => (palette.panel, palette.muted, "1.8", "4 5"),
+        RoleKind::Candidate => (colours.tint, colours.line, "2.2", "5 3.2"),
+        RoleKind::PreCandidate => (palette.panel, colours.line, "3", "0.1 5.4"),
+        RoleKind::Follower | RoleKind::Learner => (colours.tint, colours.line, "1.8", ""),
     };
     let stroke = if view.refuses { palette.danger } else { stroke };
     let look = format!(
         "fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\" stroke-linecap=\"round\""
     );
-    if view.standing == Standing::Learner {
+    if view.standing == RoleKind::Learner {
         // A server without a vote is not a circle.
         for (half, look) in [
             (radius * 0.86, look),
@@ -203,10 +203,10 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
 /// The sign of the role, the name, the term, a candidate's votes.
 fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
     let palette = pen.palette();
-    let leads = view.standing == Standing::Leader && view.frozen.is_none();
+    let leads = view.standing == RoleKind::Leader && view.frozen.is_none();
     let ink = if leads {
         palette.on_solid
-    } else if view.standing == Standing::Down {
+    } else if view.standing == RoleKind::Down {
         palette.muted
     } else {
         palette.ink
@@ -228,7 +228,7 @@ fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
             "<path d=\"{CROWN}\" transform=\"translate(0 -16.5) scale(.8)\" fill=\"{ink}\"/>"
         ));
     }
-    let votes = matches!(view.standing, Standing::Candidate | Standing::PreCandidate);
+    let votes = matches!(view.standing, RoleKind::Candidate | RoleKind::PreCandidate);
     let (name, term) = if leads {
         (4, 17)
     } else if votes {
@@ -237,11 +237,11 @@ fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
         (1, 15)
     };
     pen.element("text", &format!("y=\"{name}\" text-anchor=\"middle\" font-size=\"15\" font-weight=\"700\" fill=\"{ink}\""), &view.id.to_string());
-    let says = scenario::say!(pen.language(), "term", term = view.term.0);
+    let text = scenario::say!(pen.language(), "term", term = view.term.0);
     pen.element(
         "text",
         &format!("y=\"{term}\" text-anchor=\"middle\" font-size=\"11.500\" fill=\"{ink}\""),
-        &says,
+        &text,
     );
     let needed = if votes { view.votes_needed as usize } else { 0 };
     let line = palette.term(view.term).line;
@@ -249,7 +249,7 @@ fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
         let x = 8.0 * place as f64 - (needed as f64 - 1.0) * 4.0;
         let fill = if place < view.votes.len() { line } else { "none" };
         // A vote that counts is a square, one that was only asked for a diamond.
-        let turn = if view.standing == Standing::PreCandidate { 45 } else { 0 };
+        let turn = if view.standing == RoleKind::PreCandidate { 45 } else { 0 };
         pen.raw(&format!("<rect x=\"{}\" y=\"14\" width=\"6\" height=\"6\" rx=\"1.500\" fill=\"{fill}\" stroke=\"{line}\" transform=\"rotate({turn} {} 17)\"/>", (x - 3.0).px(), x.px()));
     }
     pen.raw("</g>");
@@ -261,7 +261,7 @@ fn labels(pen: &mut Pen, view: &ServerView, ring: &Ring, place: Point, language:
     let (at, anchor) = ring.label(place);
     let mut role = vec![view.role(language).to_owned()];
     role.extend(view.besides(language));
-    let is_plain = view.standing == Standing::Follower && view.frozen.is_none();
+    let is_plain = view.standing == RoleKind::Follower && view.frozen.is_none();
     let mut say = |y: f64, fill: &str, weight: u16, text: &str| {
         pen.element(
             "text",

@@ -159,8 +159,8 @@ fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     let bytes = run(name)?;
     scenario::open(&bytes).map_err(|error| {
         if name.as_bytes() != bytes {
-            let said = error.say_all(language);
-            said.iter().map(|said| format!("{name}: {said}")).collect::<Vec<_>>().join("\n")
+            let lines = error.say_all(language);
+            lines.iter().map(|text| format!("{name}: {text}")).collect::<Vec<_>>().join("\n")
         } else if matches!(error, OpenError::Link(_)) && is_file_name(name) {
             format!("{name}: expected a file or a link, found no such file")
         } else {

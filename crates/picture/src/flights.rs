@@ -5,7 +5,7 @@ use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
 use crate::stage::Look;
 use raft::{NodeId, Timer};
-use sim::{Fate, MessageId, MessageKind, Span, Standing, Time, World};
+use sim::{Fate, MessageId, MessageKind, Span, RoleKind, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
 
 /// Everything that moved so far.
@@ -98,7 +98,7 @@ impl Flights {
         let running = world.servers().iter().filter_map(|server| {
             let waits = matches!(
                 server.standing(),
-                Standing::Follower | Standing::PreCandidate | Standing::Candidate
+                RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate
             );
             let running = server.running().filter(|it| waits && it.frozen().is_none())?;
             let (server, term) = (server.node().id(), server.node().current_term());

@@ -219,11 +219,11 @@ fn whole(
         title,
     );
     let raft = if frame.header.is_standard { palette.muted } else { palette.warning };
-    let said = format!("{} · {when}", frame.header.raft);
+    let text = format!("{} · {when}", frame.header.raft);
     sheet.element(
         "text",
         &format!("x=\"{right}\" y=\"25\" text-anchor=\"end\" fill=\"{raft}\""),
-        &said,
+        &text,
     );
     sheet.raw(drawing);
     sheet.raw("</svg>\n");
@@ -236,13 +236,13 @@ fn in_words(frame: &Frame) -> String {
     let servers = frame.cluster.servers.iter().map(|server| {
         let role = server.role(language);
         let term = scenario::say!(language, "term", term = server.term.0);
-        let mut said = vec![format!("{}: {role}, {term}", server.id)];
-        said.extend(server.besides(language));
-        said.extend(server.goes_on(language));
-        said.join(", ")
+        let mut lines = vec![format!("{}: {role}, {term}", server.id)];
+        lines.extend(server.besides(language));
+        lines.extend(server.goes_on(language));
+        lines.join(", ")
     });
     let why = frame.why.first().map(|why| why.headline.clone());
-    why.into_iter().chain(servers.map(|said| format!("{said}."))).collect::<Vec<_>>().join(" ")
+    why.into_iter().chain(servers.map(|text| format!("{text}."))).collect::<Vec<_>>().join(" ")
 }
 
 /// Writes the last event, in as many lines as it needs.

@@ -4,7 +4,7 @@ use crate::Picture;
 use crate::pen::{Pen, cut};
 use raft::{Index, Term};
 use scenario::say;
-use sim::Standing;
+use sim::RoleKind;
 use view::frame::{Cell, Frame, LogRow};
 use view::geometry::Round;
 use view::msg::Msg;
@@ -58,7 +58,7 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
     }
     let commit = width - Picture::MARGIN - COMMIT / 2.0;
     pen.element("text", &format!("x=\"{}\" {head}", commit.px()), say!(pen.language(), "commit"));
-    let leads = logs.rows.iter().filter(|row| row.standing == Standing::Leader);
+    let leads = logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
     let term = leads.map(|row| row.term).max().unwrap_or_default();
     pen.part("logs");
     pen.raw(&format!("<g {mono}>"));
@@ -101,17 +101,17 @@ fn name(pen: &mut Pen, row: &LogRow, y: f64) {
     let palette = pen.palette();
     let colour = palette.term(row.term).solid;
     let sign = match row.standing {
-        Standing::Leader => {
+        RoleKind::Leader => {
             format!("<path d=\"{CROWN}\" transform=\"scale(.8)\" fill=\"{colour}\"/>")
         }
-        Standing::Follower => format!("<circle r=\"4.5\" fill=\"{colour}\"/>"),
-        Standing::Learner => format!(
+        RoleKind::Follower => format!("<circle r=\"4.5\" fill=\"{colour}\"/>"),
+        RoleKind::Learner => format!(
             "<rect x=\"-4\" y=\"-4\" width=\"8\" height=\"8\" rx=\"2\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.800\"/>"
         ),
-        Standing::PreCandidate | Standing::Candidate => {
+        RoleKind::PreCandidate | RoleKind::Candidate => {
             format!("<circle r=\"4\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.800\"/>")
         }
-        Standing::Down => format!(
+        RoleKind::Down => format!(
             "<path d=\"m-4-4 8 8m0-8-8 8\" stroke=\"{}\" stroke-width=\"1.800\"/>",
             palette.muted
         ),

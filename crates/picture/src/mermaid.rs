@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use view::store::Store;
 
 /// More than this no diagram shows so that anyone could read it.
-const MOST_LINES: usize = 200;
+const MAX_LINES: usize = 200;
 
 /// The reason why there is no diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl fmt::Display for MermaidError {
             }
             Self::TooLong { lines } => write!(
                 f,
-                "expected a span of at most {MOST_LINES} messages and marks, found one of {lines}"
+                "expected a span of at most {MAX_LINES} messages and marks, found one of {lines}"
             ),
         }
     }
@@ -79,8 +79,8 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     for marker in history.notable(history.notable_before(from)..history.notable_before(until)) {
         let over = match &marker.mark {
             Mark::Election(server, term) => {
-                let says = scenario::say!(language, "leads", server = server, term = term);
-                Some((server.to_string(), says))
+                let sentence = scenario::say!(language, "leads", server = server, term = term);
+                Some((server.to_string(), sentence))
             }
             Mark::Act(act) | Mark::Trouble(act) => {
                 let (first, last) = (servers.iter().next(), servers.iter().last());
@@ -94,11 +94,11 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
             Mark::Commit(_) => None,
         };
         debug_assert!(marker.mark.kind() != MarkKind::Commit || over.is_none());
-        if let Some((over, says)) = over {
-            lines.push((marker.time, format!("Note over {over}: {}", plain(&says))));
+        if let Some((over, sentence)) = over {
+            lines.push((marker.time, format!("Note over {over}: {}", plain(&sentence))));
         }
     }
-    if MOST_LINES < lines.len() {
+    if MAX_LINES < lines.len() {
         return Err(MermaidError::TooLong { lines: lines.len() });
     }
     lines.sort_by_key(|(time, _)| *time);

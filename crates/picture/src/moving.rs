@@ -21,7 +21,7 @@ use view::stage::Plan;
 use view::store::Store;
 
 /// The most records of a moving picture.
-const MOST: usize = 1_500;
+const MAX: usize = 1_500;
 
 /// The style of a picture for readers who want nothing to move, and for paper.
 const STILL: &str = "@media print,(prefers-reduced-motion:reduce){.raft-moves{display:none}.raft-stands{display:inline}}";
@@ -99,16 +99,16 @@ impl Picture {
         let moves = scenes.parts.develop(pace, (cluster::FLIGHTS, &moved));
         let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
         let captions = if has_captions { scenes.captions() } else { Vec::new() };
-        let (told, below) = tell(&captions, &scenes, palette, pace);
-        let (first_told, _) = tell(&captions[..captions.len().min(1)], &scenes, palette, pace);
+        let (text, below) = draw_captions(&captions, &scenes, palette, pace);
+        let (first_told, _) = draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
         let drawing = format!(
-            "<g class=\"raft-stands\" display=\"none\">{still}{first_told}</g><g class=\"raft-moves\">{moves}{told}</g>"
+            "<g class=\"raft-stands\" display=\"none\">{still}{first_told}</g><g class=\"raft-moves\">{moves}{text}</g>"
         );
         let when = format!("{begin}–{}", Motion::of(&scenes.store).clock);
         let said = captions.into_iter().map(|(_, caption)| caption);
-        let said: Vec<String> = core::iter::once(in_words(&first)).chain(said).collect();
+        let lines: Vec<String> = core::iter::once(in_words(&first)).chain(said).collect();
         let size = (scenes.picture.width, scenes.height + below + 10.0);
-        let svg = whole(&first, palette, (&when, &said.join(" ")), &drawing, size);
+        let svg = whole(&first, palette, (&when, &lines.join(" ")), &drawing, size);
         let (svg, dark) = match self.theme {
             Theme::System => {
                 let follows = svg.replacen(palette.name, palette::FOLLOWS, 1);
@@ -205,7 +205,7 @@ impl Scenes {
         for count in 0.. {
             let (frame, world) = (Frame::of(&self.store), self.store.timeline().world());
             let (now, record) = (world.now(), world.record().number);
-            if MOST < count {
+            if MAX < count {
                 return Err(NoMotion::TooMuch(now));
             }
             self.see(&frame, now);
@@ -238,7 +238,7 @@ impl Scenes {
         let notes: Vec<_> = notes.map(|note| (note.moment.at, text(&note.text))).collect();
         // A note holds until the next act. From there to the next note, the events tell what happens.
         let acts = &self.store.timeline().branch().script().acts;
-        let holds = |noted: Time, at: Time| !acts.iter().any(|cue| noted < cue.at && cue.at <= at);
+        let holds = |noted: Time, at: Time| !acts.iter().any(|timed| noted < timed.at && timed.at <= at);
         let is_noted = |at: Time| {
             notes
                 .iter()
@@ -262,17 +262,17 @@ fn go(store: &mut Store, at: Time) {
 }
 
 /// The captions below the drawing, and the height that they need.
-fn tell(
+fn draw_captions(
     captions: &[(Time, String)],
     scenes: &Scenes,
     palette: Palette,
     pace: Pace,
 ) -> (String, f64) {
     let width = scenes.picture.width - 2.0 * Picture::MARGIN;
-    let (mut parts, mut most) = (Parts::default(), 0);
+    let (mut parts, mut max) = (Parts::default(), 0);
     for (at, caption) in captions {
         let lines = lines(caption, width, 13.0);
-        most = most.max(lines.len());
+        max = max.max(lines.len());
         let mut pen = Pen::new(palette, scenes.store.language());
         pen.part("caption");
         for (place, line) in lines.iter().enumerate() {
@@ -282,5 +282,5 @@ fn tell(
         }
         parts.add(*at, pen.into_parts());
     }
-    (parts.develop(pace, ("", "")), 18.0 * most as f64 + 6.0)
+    (parts.develop(pace, ("", "")), 18.0 * max as f64 + 6.0)
 }

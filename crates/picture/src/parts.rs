@@ -171,10 +171,10 @@ mod tests {
             parts.add(Time::ms(ms), drawing(look));
         }
         let pace = Pace::new(Time(0), Time::ms(3_000), 1.0);
-        let told = parts.develop(pace, ("", ""));
-        assert_eq!((told.matches("<x/>").count(), told.matches("<b/>").count()), (1, 1), "{told}");
-        assert!(told.contains("values=\"visible;hidden;visible\" keyTimes=\"0;.2;.4\""), "{told}");
-        assert!(told.contains("values=\"hidden;visible;hidden\" keyTimes=\"0;.2;.4\""), "{told}");
-        assert!(told.contains("dur=\"5s\""), "{told}");
+        let text = parts.develop(pace, ("", ""));
+        assert_eq!((text.matches("<x/>").count(), text.matches("<b/>").count()), (1, 1), "{text}");
+        assert!(text.contains("values=\"visible;hidden;visible\" keyTimes=\"0;.2;.4\""), "{text}");
+        assert!(text.contains("values=\"hidden;visible;hidden\" keyTimes=\"0;.2;.4\""), "{text}");
+        assert!(text.contains("dur=\"5s\""), "{text}");
     }
 }

@@ -49,8 +49,8 @@ pub(crate) fn draw(pen: &mut Pen, pinned: &Pinned, width: f64) {
             pen.raw(&format!("<path d=\"{CLIENT}\" transform=\"translate(14 {y})\" fill=\"none\" stroke=\"{ink}\"/>"));
             left += 22.0;
         }
-        let said = format!("{} {} · {}", card.ends, card.text, card.state);
-        for line in lines(&said, width - left - Picture::MARGIN, 12.0) {
+        let sentence = format!("{} {} · {}", card.ends, card.text, card.state);
+        for line in lines(&sentence, width - left - Picture::MARGIN, 12.0) {
             text(pen, left, &format!("fill=\"{}\"", palette.ink), &line);
             pen.down(ROW);
         }

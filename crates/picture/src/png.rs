@@ -10,7 +10,7 @@ const SANS: [&str; 6] =
 const MONO: [&str; 5] =
     ["Noto Sans Mono", "Menlo", "Consolas", "DejaVu Sans Mono", "Liberation Mono"];
 /// The largest that there is: a picture of the widest, four times as large.
-const MOST: f32 = 8_192.0;
+const MAX: f32 = 8_192.0;
 
 /// The picture `svg` as PNG, `scale` times as large.
 ///
@@ -37,8 +37,8 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     }
     let tree = Tree::from_str(svg, &options).map_err(|why| why.to_string())?;
     let (width, height) = (tree.size().width() * scale, tree.size().height() * scale);
-    if !(1.0..=MOST).contains(&width) || !(1.0..=MOST).contains(&height) {
-        return Err(format!("expected at most {MOST} × {MOST} pixels, found {width} × {height}"));
+    if !(1.0..=MAX).contains(&width) || !(1.0..=MAX).contains(&height) {
+        return Err(format!("expected at most {MAX} × {MAX} pixels, found {width} × {height}"));
     }
     let mut pixels = Pixmap::new(width.ceil() as u32, height.ceil() as u32)
         .ok_or("expected a picture of some pixels, found none")?;

@@ -2,7 +2,7 @@
 
 use crate::Picture;
 use crate::pen::Pen;
-use sim::Standing;
+use sim::RoleKind;
 use view::decimal;
 use view::frame::{EdgeView, Frame};
 use view::geometry::{Anchor, Diagram, EdgeLine, LINE, Round, Size, Stand, text_width};
@@ -41,7 +41,7 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
         }
     }
     for of in &diagram.stands {
-        stand(pen, *of, frame);
+        role_box(pen, *of, frame);
     }
     pen.raw("</svg>");
     pen.down(height + 8.0);
@@ -50,10 +50,10 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
 fn edge(pen: &mut Pen, line: &EdgeLine, taken: &EdgeView) {
     let palette = pen.palette();
     let language = pen.language();
-    let says = |part| language.part("edge", taken.edge.id(), part).replace(BREAK, "\n");
-    let is_short = line.is_short && !says(1).is_empty();
+    let describe = |part| language.part("edge", taken.edge.id(), part).replace(BREAK, "\n");
+    let is_short = line.is_short && !describe(1).is_empty();
     let between = if is_short && line.may_break { '\n' } else { ' ' };
-    let label = format!("{}{between}×{}", says(usize::from(is_short)), taken.count);
+    let label = format!("{}{between}×{}", describe(usize::from(is_short)), taken.count);
     let label = if line.may_break { label } else { label.replace('\n', " ") };
     let (stroke, ink, width, weight) = match taken.lit {
         Some(term) => (palette.term(term).line, palette.term(term).solid, 2.4, 700),
@@ -117,11 +117,11 @@ fn head(pen: &mut Pen, path: &str, colour: &str) {
     pen.raw(&format!("<path d=\"M1.500 0-5-3.500v7Z\" fill=\"{colour}\" transform=\"translate({} {}) rotate({turn})\"/>", x.px(), y.px()));
 }
 
-fn stand(pen: &mut Pen, stand: Stand, frame: &Frame) {
+fn role_box(pen: &mut Pen, stand: Stand, frame: &Frame) {
     let palette = pen.palette();
     let rect = stand.rect;
-    let is_low = matches!(stand.standing, Standing::Down | Standing::Learner);
-    let dashes = if stand.standing == Standing::Down { "4 4" } else { "" };
+    let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
+    let dashes = if stand.standing == RoleKind::Down { "4 4" } else { "" };
     pen.raw(&format!("<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-dasharray=\"{dashes}\"/>", rect.x.px(), rect.y.px(), rect.width.px(), rect.height.px(), palette.empty, palette.strong));
     let (x, y, anchor) = if is_low {
         (rect.x + 7.0, rect.y + 17.5, "start")
@@ -131,7 +131,7 @@ fn stand(pen: &mut Pen, stand: Stand, frame: &Frame) {
     let name = pen.language().part("standing", stand.standing.id(), 0);
     pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" font-size=\"13\" font-weight=\"600\" fill=\"{}\"", x.px(), y.px(), palette.ink), name);
     let here: Vec<_> =
-        frame.roles.servers.iter().filter(|(_, standing, _)| *standing == stand.standing).collect();
+        frame.roles.servers.iter().filter(|(_, role, _)| *role == stand.standing).collect();
     let ids: Vec<_> = here.iter().map(|(id, ..)| *id).collect();
     for ((.., term), Chip { rect, label }) in here.iter().zip(chips(stand, &ids)) {
         let [x, y, width, height] = [rect.x, rect.y, rect.width, rect.height].map(Round::px);

@@ -3,7 +3,7 @@
 use crate::Picture;
 use crate::pen::{Pen, escaped};
 use raft::NodeId;
-use sim::{Standing, Time};
+use sim::{RoleKind, Time};
 use view::frame::{Frame, MarkerKind, TimelineView};
 use view::geometry::{Round, Scale, Tracks, place_labels, text_width};
 
@@ -78,10 +78,10 @@ fn bands(pen: &mut Pen, timeline: &TimelineView, scale: Scale, tracks: Tracks) {
         }
         for piece in &band.pieces {
             let dashes = match piece.standing {
-                Standing::Leader | Standing::Follower => "",
-                Standing::PreCandidate | Standing::Candidate => "2 2",
-                Standing::Learner => "4 2",
-                Standing::Down => "1 4",
+                RoleKind::Leader | RoleKind::Follower => "",
+                RoleKind::PreCandidate | RoleKind::Candidate => "2 2",
+                RoleKind::Learner => "4 2",
+                RoleKind::Down => "1 4",
             };
             let width = tracks.thickness(piece.standing);
             pen.raw(&format!("<path d=\"M{} {}H{}\" stroke=\"{}\" stroke-width=\"{}\" stroke-dasharray=\"{dashes}\"/>", scale.x(piece.from).px(), y.px(), scale.x(piece.to).px(), palette.term(piece.term).line, width.px()));

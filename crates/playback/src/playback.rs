@@ -4,13 +4,13 @@ use crate::state::explanation::Explanation;
 use crate::state::lesson::Lesson;
 use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
-use crate::state::seek_target::Heading;
+use crate::state::seek_target::SeekTarget;
 use crate::state::undo::Deeds;
 use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Change, Comparison, Moment, Pin, Scenario};
 use sim::{
-    Account, Act, Amount, Bounds, BranchId, History, Script, Setting, SettingAct, Sorted, Time,
+    CausalChain, Act, Amount, Bounds, BranchId, History, Script, Setting, SettingAct, Sorted, Time,
     Timeline,
 };
 
@@ -24,7 +24,7 @@ pub struct Playback {
     /// The branch that a comparison made and that has no name yet.
     pub(crate) unnamed: Option<BranchId>,
     /// The destination, while it is too far away to be reached at once.
-    pub(crate) heading: Option<Heading>,
+    pub(crate) heading: Option<SeekTarget>,
     pub(crate) lesson: Option<Lesson>,
     /// The branch that the lesson's notes are about.
     pub(crate) home: BranchId,
@@ -93,7 +93,7 @@ impl Playback {
 
     /// The explanation of the property that broke here in a run.
     #[must_use]
-    pub const fn account(&self) -> Option<&Account> {
+    pub const fn account(&self) -> Option<&CausalChain> {
         if self.log.is_some() { None } else { self.explanation.account.as_ref() }
     }
 
@@ -211,7 +211,7 @@ impl Playback {
     pub fn with_all_rules(&self) -> Self {
         let mut script = self.timeline.branch().script().clone();
         script.settings.raft.off = RuleSet::NONE;
-        script.acts.retain(|cue| !switches_off(&cue.act));
+        script.acts.retain(|timed| !switches_off(&timed.act));
         let written = self.lesson.clone().filter(|lesson| lesson.name.is_none());
         let lesson = written.map(|lesson| Lesson {
             scenario: Scenario { script: script.clone(), ..lesson.scenario },
@@ -227,7 +227,7 @@ impl Playback {
     pub fn with_rules_beside(&self) -> Option<Self> {
         let rules = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules)?;
         let acts = &self.timeline.branch().script().acts;
-        if acts.iter().any(|cue| switches_off(&cue.act)) {
+        if acts.iter().any(|timed| switches_off(&timed.act)) {
             return None;
         }
         let mut beside = self.clone();

@@ -1,6 +1,6 @@
 //! Remarks to a person who asked for something.
 
-use scenario::limits::MOST_RECORDS;
+use scenario::limits::MAX_RECORDS;
 use scenario::{Language, say};
 use sim::{ENGINE_VERSION, NotActed, Refusal, Timeline};
 
@@ -33,12 +33,12 @@ impl Remark {
                 say!(language, "run-differs", theirs = engine, ours = ENGINE_VERSION)
             }
             Self::LessonGone(name) => say!(language, "lesson-gone", name = name),
-            Self::TooFar => say!(language, "too-far", most = MOST_RECORDS),
+            Self::TooFar => say!(language, "too-far", most = MAX_RECORDS),
             Self::Nowhere => String::new(),
             Self::HoldsProgram => say!(language, "holds-program").to_owned(),
             Self::NotActed(NotActed::Refused(why)) => refusal(why, language),
             Self::NotActed(NotActed::TooManyBranches) => {
-                say!(language, "too-many-branches", most = Timeline::MOST_BRANCHES)
+                say!(language, "too-many-branches", most = Timeline::MAX_BRANCHES)
             }
         }
     }

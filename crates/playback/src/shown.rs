@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use sim::{History, Property, Server, Standing, Time, Violation, World};
+use sim::{History, Property, Server, RoleKind, Time, Violation, World};
 use trace::Moment;
 
 /// A cluster at a moment.
@@ -32,7 +32,7 @@ pub struct Seen {
     /// The server.
     pub id: NodeId,
     /// The role, or that it is down.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// `currentTerm`.
     pub term: Term,
     /// `votedFor`.
@@ -93,7 +93,7 @@ fn seen(server: &Server) -> Seen {
     Seen {
         id: node.id(),
         standing: if sim::internal::is_stopped(server) {
-            Standing::Down
+            RoleKind::Down
         } else {
             server.standing()
         },
@@ -119,7 +119,7 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
         votes.map(|moment| moment.server).collect()
     };
     let seen = |&&Moment { server: id, state, .. }: &&Moment| {
-        let asks = matches!(state.standing, Standing::Candidate | Standing::PreCandidate);
+        let asks = matches!(state.standing, RoleKind::Candidate | RoleKind::PreCandidate);
         Seen {
             id,
             standing: state.standing,

@@ -83,7 +83,7 @@ impl Listeners {
     }
 
     /// Calls all listeners. An exception of a listener is thrown again after all were called.
-    fn tell<T: Serialize>(&self, event: Event, what: &T) -> Result<(), JsValue> {
+    fn emit<T: Serialize>(&self, event: Event, what: &T) -> Result<(), JsValue> {
         if !self.has(event) {
             return Ok(());
         }
@@ -188,9 +188,9 @@ impl Door {
         let record = self.playground.borrow_mut().act(text).map_err(wrong)?;
         let told = js(&record)?;
         if branch != self.branch() {
-            self.tell_branch()?;
+            self.emit_branch()?;
         }
-        self.tell_record()?;
+        self.emit_record()?;
         Ok(told)
     }
 
@@ -201,7 +201,7 @@ impl Door {
             return Ok(JsValue::UNDEFINED);
         };
         let told = js(&record)?;
-        self.tell_record()?;
+        self.emit_record()?;
         Ok(told)
     }
 
@@ -211,14 +211,14 @@ impl Door {
     pub fn run_until(&self, time: f64, fact: Option<String>) -> Result<bool, JsValue> {
         // One record at a time, so that listeners find the playground as each of them left it.
         let is_heard = self.listeners.has(Event::Record) || self.listeners.has(Event::Violation);
-        let each = if is_heard { 1 } else { Playground::MOST_RECORDS };
-        let mut left = Playground::MOST_RECORDS;
+        let each = if is_heard { 1 } else { Playground::MAX_RECORDS };
+        let mut left = Playground::MAX_RECORDS;
         loop {
             let before = self.playground.borrow().number();
             let reached = self.playground.borrow_mut().run_until(time, fact.as_deref(), each);
             let reached = reached.map_err(wrong)?;
             if before < self.playground.borrow().number() {
-                self.tell_record()?;
+                self.emit_record()?;
             }
             match reached {
                 Reached::Fact => return Ok(true),
@@ -229,7 +229,7 @@ impl Door {
                 }
                 Reached::Most if each < left => left -= each,
                 Reached::Most => {
-                    let most = Playground::MOST_RECORDS;
+                    let most = Playground::MAX_RECORDS;
                     return Err(wrong(format!("given up after {most} records")).into());
                 }
             }
@@ -299,7 +299,7 @@ impl Door {
     #[wasm_bindgen(js_name = switchTo)]
     pub fn switch_to(&self, branch: u32) -> Result<(), JsValue> {
         self.playground.borrow_mut().switch(branch).map_err(wrong)?;
-        self.tell_branch()
+        self.emit_branch()
     }
 
     /// The link to this moment, as the fragment of the playground's address.
@@ -339,23 +339,23 @@ impl Door {
         self.playground.borrow().current()
     }
 
-    fn tell_record(&self) -> Result<(), JsValue> {
+    fn emit_record(&self) -> Result<(), JsValue> {
         if self.listeners.has(Event::Record) {
             let record = self.playground.borrow().last();
-            self.listeners.tell(Event::Record, &record)?;
+            self.listeners.emit(Event::Record, &record)?;
         }
         if self.listeners.has(Event::Violation) {
             let broken = self.playground.borrow().last().broken;
             if !broken.is_empty() {
-                self.listeners.tell(Event::Violation, &broken)?;
+                self.listeners.emit(Event::Violation, &broken)?;
             }
         }
         Ok(())
     }
 
-    fn tell_branch(&self) -> Result<(), JsValue> {
+    fn emit_branch(&self) -> Result<(), JsValue> {
         let branches = self.playground.borrow().branches();
         let current = branches.into_iter().find(|branch| branch.current);
-        current.map_or(Ok(()), |branch| self.listeners.tell(Event::Branch, &branch))
+        current.map_or(Ok(()), |branch| self.listeners.emit(Event::Branch, &branch))
     }
 }

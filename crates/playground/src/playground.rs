@@ -68,9 +68,9 @@ pub enum Reached {
 
 impl Playground {
     /// The most records that one run makes.
-    pub const MOST_RECORDS: u64 = scenario::limits::MOST_RECORDS;
+    pub const MAX_RECORDS: u64 = scenario::limits::MAX_RECORDS;
     /// The most records that one call returns.
-    pub const MOST_RETURNED: usize = 10_000;
+    pub const MAX_RETURNED: usize = 10_000;
 
     /// Makes one.
     ///
@@ -117,7 +117,7 @@ impl Playground {
         self.timeline.act(act).map_err(|why| match why {
             NotActed::Refused(refusal) => scenario::why_not(&refusal, self.language),
             NotActed::TooManyBranches => {
-                format!("there are {} branches already", Timeline::MOST_BRANCHES)
+                format!("there are {} branches already", Timeline::MAX_BRANCHES)
             }
         })?;
         Ok(self.last())
@@ -176,10 +176,10 @@ impl Playground {
         &mut self,
         until: f64,
         fact: Option<&str>,
-        most: u64,
+        max: u64,
     ) -> Result<Reached, String> {
         let until = time(until)?;
-        for _ in 0..most {
+        for _ in 0..max {
             if let Some(fact) = fact
                 && self.holds(fact)?
             {
@@ -210,14 +210,14 @@ impl Playground {
         described::state(self.timeline.world(), self.language)
     }
 
-    /// The records of times from `from` to `until`, in milliseconds, [`Playground::MOST_RETURNED`] at
+    /// The records of times from `from` to `until`, in milliseconds, [`Playground::MAX_RETURNED`] at
     /// most.
     ///
     /// # Errors
     /// One of them is no time.
     pub fn records(&self, from: f64, until: f64) -> Result<Vec<RunRecord>, String> {
         let (from, until) = (time(from)?, time(until)?);
-        let records = self.timeline.records(from, until, Self::MOST_RETURNED);
+        let records = self.timeline.records(from, until, Self::MAX_RETURNED);
         Ok(records.iter().map(|record| described::record(record, self.language)).collect())
     }
 
@@ -269,8 +269,8 @@ impl Playground {
     pub fn link(&self) -> Result<String, String> {
         let script = self.timeline.branch().script().clone();
         let link = ShareLink::to(script, self.timeline.world());
-        let said = |error| scenario::explain_link_error(&error, self.language);
-        scenario::link::encode(&link).map_err(said)
+        let describe_error = |error| scenario::explain_link_error(&error, self.language);
+        scenario::link::encode(&link).map_err(describe_error)
     }
 
     /// The run as the text of a scenario, with all that was done.

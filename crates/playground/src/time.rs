@@ -11,10 +11,10 @@ pub(crate) use scenario::described::ms;
 /// It is no time, or later than a run can last.
 #[allow(clippy::float_arithmetic, reason = "JavaScript counts in milliseconds, with fractions")]
 pub(crate) fn time(ms: f64) -> Result<Time, String> {
-    let most = self::ms(LATEST);
-    if (0.0..=most).contains(&ms) {
+    let max = self::ms(LATEST);
+    if (0.0..=max).contains(&ms) {
         Ok(Time((ms * 1_000.0).round() as u64))
     } else {
-        Err(format!("expected a time of 0 to {most} milliseconds, found {ms}"))
+        Err(format!("expected a time of 0 to {max} milliseconds, found {ms}"))
     }
 }

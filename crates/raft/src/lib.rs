@@ -36,7 +36,7 @@ pub use quorum::configuration::{Change, ChangeError, Configuration, MemberChange
 pub use quorum::{Sum, Sums, VoteResult, committed_index};
 pub use rule::{Fired, Guarantee, Operand, Rule, RuleSet};
 pub use storage::{Persistent, Snapshot, Write, WriteId};
-pub use types::hash::Words;
+pub use types::hash::StableHash;
 pub use types::node_set::NodeSet;
 pub use types::{
     Command, Index, LocalSpan, LocalTime, LogPosition, NodeId, RequestId, Round, Term,

@@ -2,7 +2,7 @@
 
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints rates")]
 
-use sim::{ClientAct, Command, Cue, Run, Script, Target, Time};
+use sim::{ClientAct, Command, TimedAction, Run, Script, Target, Time};
 use std::time::Instant;
 
 fn main() {
@@ -22,7 +22,7 @@ fn script(interval_ms: u64) -> Script {
         let key = "x".into();
         let command = Command::Put { key, value: at.to_string() };
         let act = ClientAct::ask(Target::Leader, command).into();
-        script.acts.push(Cue { at: Time::ms(at), after: 0, act });
+        script.acts.push(TimedAction { at: Time::ms(at), after: 0, act });
         at += interval_ms;
     }
     script

@@ -11,7 +11,7 @@ pub use crate::server::state::Summary;
 /// A table of logs, and the check that it can occur.
 pub mod table {
     pub use crate::table::logs::{Flaw, Key, Logs, Vote, common, key, row};
-    pub use crate::table::past::Reign;
+    pub use crate::table::past::Leadership;
     pub use crate::table::start::{history, impossible_start, limits};
 }
 
@@ -59,7 +59,7 @@ pub fn is_stopped(server: &Server) -> bool {
 /// True if the server is up and not paused, and its disk and clock are normal.
 #[must_use]
 pub fn is_healthy(server: &Server) -> bool {
-    liveness::is_well(server)
+    liveness::is_healthy(server)
 }
 
 /// The time from which no message sent so far delays later ones.
@@ -159,7 +159,7 @@ pub fn script_so_far(timeline: &Timeline) -> Script {
 }
 
 /// The actions so far whose request number stands for different requests in two compared runs.
-pub fn renumbered(timeline: &Timeline) -> impl Iterator<Item = &crate::Cue> {
+pub fn renumbered(timeline: &Timeline) -> impl Iterator<Item = &crate::TimedAction> {
     timeline.renumbered()
 }
 

@@ -37,15 +37,15 @@ pub use act::action::Action;
 pub use act::event::Event;
 pub use act::{
     Act, CallerAct, ClientAct, ClockAct, DiskAct, Kind, Leaves, LinkAct, MemberAct, MessageAct,
-    ServerAct, SettingAct, Several, TroubleAct, Usual, Value, Verb, Which,
+    ServerAct, SettingAct, Several, TroubleAct, Prior, Value, Verb, Which,
 };
 pub use check::properties::{Property, Violation};
-pub use client::request::{ClientId, Life, Outcome, ReadBy, RequestLife, Target, Wish};
+pub use client::request::{ClientId, RequestStatus, Outcome, ReadBy, RequestLife, Target, ClientOperation};
 /// The name of earlier versions.
 #[doc(hidden)]
 pub use cluster::consequences::Consequences as Followed;
 pub use cluster::consequences::{Consequences, Rerouted};
-pub use cluster::faults::{Faults, Trouble};
+pub use cluster::faults::{Faults, RandomFaults};
 pub use cluster::refusal::Refusal;
 pub use draw::{Draws, Purpose};
 pub use machine::command::{Command, Keys};
@@ -58,12 +58,12 @@ pub use machine::watch::{Told, Watched};
 pub use network::flight::{Flight, MessageKind};
 pub use network::message::{Fate, InFlight, MessageId};
 pub use play::branch::{Branch, BranchId, Kept};
-pub use play::cause::{Account, Step};
-pub use play::cost::Spent;
-pub use play::divergence::{Difference, Parting};
+pub use play::cause::{CausalChain, Step};
+pub use play::cost::RequestCost;
+pub use play::divergence::{Difference, DivergenceSearch};
 pub use play::figures::{Baseline, Figures};
 pub use play::role::{FOLLOWER, LEADER, roles};
-pub use play::run::{Cue, Run, Script};
+pub use play::run::{TimedAction, Run, Script};
 pub use play::timeline::{NotActed, Timeline};
 pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
@@ -73,11 +73,11 @@ pub use records::mark::{Mark, MarkKind, Marker};
 pub use records::record::Record;
 pub use server::clock::Clock;
 pub use server::disk::{Disk, DiskState};
-pub use server::role_kind::{Edge, RoleChange, Standing};
+pub use server::role_kind::{Edge, RoleChange, RoleKind};
 pub use server::state::{Frozen, Running, Server, Status};
 pub use server::tally::Tally;
 pub use settings::initial::InitialLogs;
-pub use settings::link::{Link, Ways};
+pub use settings::link::{Link, LinkSelector};
 pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Setting};
 pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};

@@ -8,11 +8,11 @@ use crate::act::{Act, ClientAct, Kind, LinkAct, MessageAct, ServerAct, Several, 
 use crate::client::request::{ClientId, Target};
 use crate::draw::{Draws, Purpose};
 use crate::network::flight::MessageKind;
-use crate::play::run::{Cue, Run, Script};
+use crate::play::run::{TimedAction, Run, Script};
 use crate::play::world::World;
 use crate::records::digest::Digest;
 use crate::settings::initial::InitialLogs;
-use crate::settings::link::{Link, Ways};
+use crate::settings::link::{Link, LinkSelector};
 use crate::settings::setting::{Amount, Bounds, Section, Setting};
 use crate::settings::values::{ClientSettings, Settings};
 use crate::time::{Span, SpanRange, Time};
@@ -75,7 +75,7 @@ fn script(seed: u64) -> Script {
         let Some(act) = act else { continue };
         if run.world().allows(&act).is_ok() {
             let (at, after) = run.moment();
-            script.acts.push(Cue { at, after, act });
+            script.acts.push(TimedAction { at, after, act });
             run.step(&script, at);
         }
     }
@@ -134,8 +134,8 @@ fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Act {
         5 => ServerAct::ElectionTimeout(server).into(),
         6 => ServerAct::HeartbeatTimeout(world.leader().unwrap_or(server)).into(),
         7 | 8 => {
-            let place = place(draw(7), world.messages().count());
-            let flight = world.messages().nth(place);
+            let position = place(draw(7), world.messages().count());
+            let flight = world.messages().nth(position);
             flight.map_or(LinkAct::Heal().into(), |flight| MessageAct::Drop(flight.id).into())
         }
         9 => ClientAct::Delete(key, target).into(),
@@ -174,7 +174,7 @@ fn any_settings(seed: u64) -> Settings {
 fn any_amount(bounds: Bounds, draw: u64) -> Amount {
     let short = 1 + draw % 40_000;
     match bounds {
-        Bounds::Number(least, most) => Amount::Number(least + (draw % 9) as u32 % (most - least)),
+        Bounds::Number(least, max) => Amount::Number(least + (draw % 9) as u32 % (max - least)),
         Bounds::Share => Amount::Share((draw % 200_000) as u32),
         Bounds::Span(least, _) => Amount::Span(Span(least.0 + short)),
         Bounds::Range(least, _) => {
@@ -240,12 +240,12 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             }),
             Kind::Ways => {
                 let to = servers.iter().nth(place(draw(12), servers.len()));
-                let ways = Ways { from: Some(server), to, both: draw(13).is_multiple_of(2) };
-                Value::Ways(if ways.is_proper() { ways } else { Ways::around(server) })
+                let links = LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
+                Value::Ways(if links.is_proper() { links } else { LinkSelector::around(server) })
             }
             Kind::Span => Value::Span(Span(1 + draw(14) % 300_000)),
-            Kind::Share(least, most) => {
-                Value::Share(least + (draw(15) % u64::from(most - least)) as u32)
+            Kind::Share(least, max) => {
+                Value::Share(least + (draw(15) % u64::from(max - least)) as u32)
             }
             Kind::Index => Value::Index(Index(1 + draw(16) % 9)),
             Kind::Choices(words) => {

@@ -62,9 +62,9 @@ impl<K: Ord, V> Sorted<K, V> {
     /// Sets the value of this key, and returns the one it had.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
-            Ok(place) => Some(core::mem::replace(&mut self.pairs[place].1, value)),
-            Err(place) => {
-                self.pairs.insert(place, (key, value));
+            Ok(position) => Some(core::mem::replace(&mut self.pairs[position].1, value)),
+            Err(position) => {
+                self.pairs.insert(position, (key, value));
                 None
             }
         }
@@ -75,7 +75,7 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| self.pairs.remove(place).1)
+        self.place(key).ok().map(|position| self.pairs.remove(position).1)
     }
 
     /// The value of this key.
@@ -83,7 +83,7 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.pairs[place].1)
+        self.place(key).ok().map(|position| &self.pairs[position].1)
     }
 
     /// The value of this key, to be changed.
@@ -91,19 +91,19 @@ impl<K: Ord, V> Sorted<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &mut self.pairs[place].1)
+        self.place(key).ok().map(|position| &mut self.pairs[position].1)
     }
 
     /// The value of this key, for changes. A new key starts with `first`.
     pub fn entry(&mut self, key: K, first: impl FnOnce() -> V) -> &mut V {
-        let place = match self.place(&key) {
-            Ok(place) => place,
-            Err(place) => {
-                self.pairs.insert(place, (key, first()));
-                place
+        let position = match self.place(&key) {
+            Ok(position) => position,
+            Err(position) => {
+                self.pairs.insert(position, (key, first()));
+                position
             }
         };
-        &mut self.pairs[place].1
+        &mut self.pairs[position].1
     }
 }
 
@@ -121,10 +121,10 @@ impl<K: Ord, V> FromIterator<(K, V)> for Sorted<K, V> {
 /// compiled anew for every type.
 pub fn ascend<T, K: Ord>(list: &mut [T], key: impl Fn(&T) -> K) {
     for end in 1..list.len() {
-        let mut place = end;
-        while 0 < place && key(&list[place]) < key(&list[place - 1]) {
-            list.swap(place, place - 1);
-            place -= 1;
+        let mut position = end;
+        while 0 < position && key(&list[position]) < key(&list[position - 1]) {
+            list.swap(position, position - 1);
+            position -= 1;
         }
     }
 }

@@ -54,8 +54,8 @@ impl Span {
 impl SpanRange {
     /// From `least` to `most` milliseconds.
     #[must_use]
-    pub const fn ms(least: u64, most: u64) -> Self {
-        Self { least: Span::ms(least), most: Span::ms(most) }
+    pub const fn ms(least: u64, max: u64) -> Self {
+        Self { least: Span::ms(least), most: Span::ms(max) }
     }
 
     /// Always the same.

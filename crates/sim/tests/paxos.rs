@@ -6,8 +6,8 @@ mod common;
 use common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
-    Act, Clock, ClockAct, Cue, DiskAct, DiskState, LinkAct, MemberAct, Refusal, Run, Script,
-    ServerAct, Settings, Span, SpanRange, Standing, Time, World,
+    Act, Clock, ClockAct, TimedAction, DiskAct, DiskState, LinkAct, MemberAct, Refusal, Run, Script,
+    ServerAct, Settings, Span, SpanRange, RoleKind, Time, World,
 };
 
 /// The number of worlds among the tests. `STORMS=100000` runs more by hand, best with `--release`.
@@ -59,7 +59,7 @@ impl Storm {
 
     fn act(&mut self, act: impl Into<Act>) -> Judged {
         let (at, after) = self.run.moment();
-        self.script.acts.push(Cue { at, after, act: act.into() });
+        self.script.acts.push(TimedAction { at, after, act: act.into() });
         self.run.step(&self.script, at);
         self.judge()
     }
@@ -137,7 +137,7 @@ impl Storm {
 
 /// True if one server leads, and all know all that it has.
 fn agrees(world: &World) -> bool {
-    let mut leaders = world.servers().iter().filter(|one| one.standing() == Standing::Leader);
+    let mut leaders = world.servers().iter().filter(|one| one.standing() == RoleKind::Leader);
     let (Some(leader), None) = (leaders.next(), leaders.next()) else { return false };
     let last = leader.node().log().last_index();
     world.servers().iter().all(|server| server.node().last_applied() == last)

@@ -12,7 +12,7 @@ use std::time::Duration;
 /// A longer request line is refused.
 const LONGEST_LINE: u64 = 8 * 1024;
 /// More header lines are refused.
-const MOST_HEADERS: usize = 100;
+const MAX_HEADERS: usize = 100;
 /// A client that sends or takes nothing for so long is left alone.
 const PATIENCE: Duration = Duration::from_secs(10);
 
@@ -53,7 +53,7 @@ fn answer(connection: &TcpStream, folder: &Path) -> io::Result<()> {
     let mut headers = 0;
     while !read_line(&mut reader)?.is_empty() {
         headers += 1;
-        if MOST_HEADERS < headers {
+        if MAX_HEADERS < headers {
             return Ok(());
         }
     }

@@ -4,9 +4,9 @@ use crate::cluster::assembly::Assembly;
 use crate::cluster::proof::Assumption;
 use crate::cluster::trace::Trace;
 use crate::file::{File, Input, LeftOut, Limit, Skipped, Source, leave_out};
-use crate::format::pattern::{MOST_MATCHED, Pattern};
+use crate::format::pattern::{MAX_MATCHED, Pattern};
 use crate::format::suggest;
-use crate::line::prose::may_tell;
+use crate::line::prose::may_have_event;
 use crate::line::{Reader, Unread};
 use crate::text::heading::{self, Heading, heading};
 use crate::text::path::labels;
@@ -53,7 +53,7 @@ pub struct Log {
 }
 
 /// The most lines that are kept to suggest a pattern.
-const MOST_UNREAD: usize = 500;
+const MAX_UNREAD: usize = 500;
 
 impl Log {
     /// Starts a log of these files. An input is known by its position here.
@@ -244,7 +244,7 @@ impl Log {
                 file.note(&path, Skipped::CutLine);
                 leave_out(left_out, Unread::Print, file.count);
             }
-            if MOST_MATCHED < line.len() && !line.contains('{') && may_tell(line) {
+            if MAX_MATCHED < line.len() && !line.contains('{') && may_have_event(line) {
                 file.note(&path, Skipped::LongLine);
             }
             if is_kept {
@@ -281,9 +281,9 @@ fn read_line(
     let Err(why) = reader.read(file.count, (line, above), file.next_offset()) else { return true };
     let is_near = why == Unread::Print
         && heading.is_none()
-        && file.unread.len() < MOST_UNREAD
+        && file.unread.len() < MAX_UNREAD
         && reader.is_noticing()
-        && may_tell(line)
+        && may_have_event(line)
         && suggest::role(line).is_some();
     if is_near {
         file.unread.push(file.count);
@@ -311,8 +311,8 @@ impl Trace {
     #[must_use]
     pub fn read(text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
         let mut all = Self::read_all("", text, patterns, unit);
-        let most = Self::most(&all);
-        all.swap_remove(most)
+        let max = Self::most(&all);
+        all.swap_remove(max)
     }
 
     /// Reads all clusters of a file, in the order of their appearance: there is one at least. `name` is the

@@ -21,12 +21,12 @@ fn read(text: &str, without: &str) -> String {
     let mut log = Log::new(&["sample.log"], Options::default());
     log.use_formats(Formats::of(patterns));
     log.push(0, text);
-    let mut said = String::new();
+    let mut sentence = String::new();
     for trace in log.clusters() {
-        said += &format!("  cluster {}: {:?}\n", trace.name().unwrap_or("-"), trace.status());
+        sentence += &format!("  cluster {}: {:?}\n", trace.name().unwrap_or("-"), trace.status());
         for moment in (1..=trace.records()).filter_map(|record| trace.moment(record)) {
             let (name, state) = (trace.server_name(moment.server).unwrap_or("?"), moment.state);
-            said += &format!(
+            sentence += &format!(
                 "    line {}: {name} {:?} {}\n",
                 moment.line + 1,
                 state.standing,
@@ -34,14 +34,14 @@ fn read(text: &str, without: &str) -> String {
             );
         }
         for leader in trace.leaders() {
-            said += &format!("    leader {} {:?}\n", leader.server, leader.term.map(|it| it.0));
+            sentence += &format!("    leader {} {:?}\n", leader.server, leader.term.map(|it| it.0));
         }
         for it in trace.outages().iter().flat_map(|outage| &outage.findings) {
-            said += &format!("    {} {}\n", it.symptom.id(), it.peer.as_deref().unwrap_or("-"));
+            sentence += &format!("    {} {}\n", it.symptom.id(), it.peer.as_deref().unwrap_or("-"));
         }
         assert_eq!(trace.suspects(), [], "{text}");
     }
-    said
+    sentence
 }
 
 #[test]

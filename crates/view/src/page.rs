@@ -4,7 +4,7 @@ use crate::frame::pending::Pending;
 use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
 use crate::frame::{Annex, Frame, Motion};
-use crate::stage::Telling;
+use crate::stage::Narration;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::exhaustive::state::FIGURE_8;
@@ -25,7 +25,7 @@ pub struct Page {
     /// The values that are released separately.
     pub annex: Rc<Annex>,
     /// The stage, if it is shown in place of the panels.
-    pub telling: Option<Telling>,
+    pub telling: Option<Narration>,
     /// The screen of the lesson.
     pub screen: Screen,
     /// The panels of the compared run, if there is room for both.
@@ -83,7 +83,7 @@ impl Page {
             other.map_or_else(Default::default, |(frame, rest)| (Some(frame), rest));
         Self {
             annex: Rc::new(Annex::of(store)),
-            telling: Telling::of(store, &frame),
+            telling: Narration::of(store, &frame),
             screen: store.screen(),
             other,
             other_table,

@@ -115,8 +115,8 @@ mod tests {
             "a.log",
             "{\"t\":1}\n<b>&amp;",
         );
-        let said = "<html data-log=\"{&quot;t&quot;:1}\n<b>&amp;amp;\" data-log-name=\"a.log\">";
-        assert_eq!(page, said);
+        let text = "<html data-log=\"{&quot;t&quot;:1}\n<b>&amp;amp;\" data-log-name=\"a.log\">";
+        assert_eq!(page, text);
     }
 
     #[test]

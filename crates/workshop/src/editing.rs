@@ -93,7 +93,7 @@ impl Workshop {
         (self.code, self.keeps_vote) = (code.to_owned(), false);
         self.cells.follow(&self.code, self.exercise.is_whole());
         // The dots are about the code as it was.
-        (self.typo, self.link, self.hunt.dots) = (None, None, Dots::default());
+        (self.typo, self.link, self.search.dots) = (None, None, Dots::default());
         if self.failure().is_none() && self.phase != Phase::Write {
             self.phase = Phase::Write;
             self.rewind();

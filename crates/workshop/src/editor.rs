@@ -86,20 +86,20 @@ pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
 /// The last lines of console output up to the moment that is shown, each with its time and server.
 #[must_use]
 pub fn console(workshop: &Workshop) -> String {
-    const MOST: usize = 200;
+    const MAX: usize = 200;
     let lines = workshop
-        .reel
+        .replay
         .as_ref()
         .map_or(&[][..], |it| sim::internal::console(it.play.timeline().world()));
-    let recent = lines.iter().skip(lines.len().saturating_sub(MOST));
+    let recent = lines.iter().skip(lines.len().saturating_sub(MAX));
     recent.map(|it| format!("{} {} › {}\n", it.time, it.server, it.value)).collect()
 }
 
 /// The lines that matter now.
 #[must_use]
 pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
-    if let Some((line, says)) = &workshop.typo {
-        return vec![Mark { line: *line, says: says.clone(), tone: Tone::Wrong }];
+    if let Some((line, text)) = &workshop.typo {
+        return vec![Mark { line: *line, says: text.clone(), tone: Tone::Wrong }];
     }
     match &workshop.phase {
         Phase::Write => will_answer(workshop, language).into_iter().collect(),
@@ -108,7 +108,7 @@ pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
             blamed(report, language).into_iter().collect()
         }
         Phase::Shows(report) => answered(workshop, report, language),
-        Phase::Holds if Dots::ENOUGH <= workshop.hunt.dots.count => corrections(workshop, language),
+        Phase::Holds if Dots::ENOUGH <= workshop.search.dots.count => corrections(workshop, language),
         Phase::Holds | Phase::Tries | Phase::Searches => Vec::new(),
     }
 }
@@ -129,7 +129,7 @@ fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<
 
 /// The lines that have answered the two candidates so far.
 fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mark> {
-    let record = workshop.reel.as_ref().filter(|it| it.is_first).map_or(0, |it| it.play.record());
+    let record = workshop.replay.as_ref().filter(|it| it.is_first).map_or(0, |it| it.play.record());
     let has_held = report.outcome == Outcome::Holds && !workshop.is_moving();
     let tone = if has_held { Tone::Right } else { Tone::Answers };
     let mut marks: Vec<Mark> = Vec::new();
@@ -145,7 +145,7 @@ fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mar
 
 fn corrections(workshop: &Workshop, language: Language) -> Vec<Mark> {
     let mark = |&(line, key)| Mark { line, says: language.say(key).to_owned(), tone: Tone::Right };
-    workshop.hunt.proven.iter().map(mark).collect()
+    workshop.search.proven.iter().map(mark).collect()
 }
 
 fn vote(candidate: u8, is_yes: bool, language: Language) -> String {

@@ -47,19 +47,19 @@ const BATCH: usize = 20;
 const MAX_SHORTENING: u64 = 60_000;
 
 impl Job {
-    /// Carries out the work, as long as `tell` returns true.
-    pub fn run(&self, tell: &mut dyn FnMut(News) -> bool) {
+    /// Carries out the work, as long as `notify` returns true.
+    pub fn run(&self, notify: &mut dyn FnMut(News) -> bool) {
         let refused = |Mistake { error, correction, .. }| {
             Some(Report { correction, ..Report::error(error.kind, error.says, error.line) })
         };
-        if let Some(report) = self.result(tell).unwrap_or_else(refused) {
+        if let Some(report) = self.result(notify).unwrap_or_else(refused) {
             let keeps_vote = !matches!(report.outcome, Outcome::Error(..))
                 && Session::new(&self.code).is_ok_and(|it| it.definition().keeps_vote());
-            tell(News::Done(Box::new(Report { keeps_vote, ..report })));
+            notify(News::Done(Box::new(Report { keeps_vote, ..report })));
         }
     }
 
-    fn result(&self, tell: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Mistake> {
+    fn result(&self, notify: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Mistake> {
         let code = &self.code;
         Ok(Some(match &self.work {
             Work::Read => Session::new(code).map(|_| Report::default())?,
@@ -71,7 +71,7 @@ impl Job {
             Work::Search(seed) => match first_failure(code)? {
                 Some(it) => Report { lengths: it.lengths, ..report(&it.run, it.judgement) },
                 None => {
-                    let Some((run, lengths)) = search(&Session::new(code)?, *seed, tell) else {
+                    let Some((run, lengths)) = search(&Session::new(code)?, *seed, notify) else {
                         return Ok(None);
                     };
                     repeated(Report { lengths, ..trial(code, &run)? })
@@ -94,7 +94,7 @@ fn repeated(report: Report) -> Report {
 fn search(
     session: &Session,
     seed: u32,
-    tell: &mut dyn FnMut(News) -> bool,
+    notify: &mut dyn FnMut(News) -> bool,
 ) -> Option<(Scenario, Vec<u32>)> {
     let settings = session.script(&Script::default()).settings;
     let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
@@ -104,16 +104,16 @@ fn search(
         if let Some((script, term)) =
             search.take_last().filter(|_| progress.phase == Phase::Searches)
         {
-            let end = script.acts.last().map(|cue| cue.at).unwrap_or_default() + Span::ms(300);
+            let end = script.acts.last().map(|timed| timed.at).unwrap_or_default() + Span::ms(300);
             held.push((u8::try_from(term.0).unwrap_or(u8::MAX), printed(script, end)));
-            if held.len() == BATCH && !tell(News::Held(core::mem::take(&mut held))) {
+            if held.len() == BATCH && !notify(News::Held(core::mem::take(&mut held))) {
                 return None;
             }
         }
         progress = search.advance(1);
     }
     let found = search.shortest()?.clone();
-    tell(News::Shortens(found.script.acts.len() as u32));
+    notify(News::Shortens(found.script.acts.len() as u32));
     let (found, lengths) = shrink(found, if is_at_limit(&search) { 0 } else { MAX_SHORTENING });
     Some((Scenario { script: found.script, end: found.at, ..Scenario::default() }, lengths))
 }

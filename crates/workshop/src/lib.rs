@@ -1,6 +1,6 @@
 //! The exercises of the page, without a browser: people write a part of a server, and the cluster runs it.
 //!
-//! A [`Msg`] changes the [`Workshop`], and a [`Sheet`] says what there is to show. Code is tried by a
+//! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] says what there is to show. Code is tried by a
 //! [`Job`] in a thread that can be ended, which answers with [`News`].
 //!
 //! Invariant: the workshop plays somebody's code only as far as a job has played it before.
@@ -32,7 +32,7 @@ pub use exercise::{EXERCISES, Exercise};
 pub use job::{Job, News, Work};
 pub use proof::Proof;
 pub use state::{Kept, Msg, Request, Workshop};
-pub use view_model::{Choice, Sheet};
+pub use view_model::{Choice, ViewModel};
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]

@@ -34,7 +34,7 @@ const MAX_LONGER: usize = 3;
 impl Proof {
     pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
         let blame = &report.blame;
-        if let Outcome::Error(kind, says) = &report.outcome {
+        if let Outcome::Error(kind, text) = &report.outcome {
             let correction = workshop.corrected().and_then(|code| {
                 let (old, new) =
                     workshop.code.lines().zip(code.lines()).find(|(old, new)| old != new)?;
@@ -42,16 +42,16 @@ impl Proof {
             });
             let is_said = correction.is_some() || kind == "loop";
             return Self {
-                error: if is_said { String::new() } else { says.clone() },
+                error: if is_said { String::new() } else { text.clone() },
                 correction,
                 ..Self::default()
             };
         }
-        let found = report.lengths.first().zip(workshop.reel.as_ref());
-        let faults = found.map(|(before, reel)| {
-            let acts = &reel.play.timeline().branch().script().acts;
+        let found = report.lengths.first().zip(workshop.replay.as_ref());
+        let faults = found.map(|(before, replay)| {
+            let acts = &replay.play.timeline().branch().script().acts;
             let title = say!(language, "exercise.faults", before = before, n = acts.len());
-            (title, acts.iter().map(|cue| scenario::mark(&cue.act, language)).collect())
+            (title, acts.iter().map(|timed| scenario::mark(&timed.act, language)).collect())
         });
         let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
         let named = |rule: Rule| {

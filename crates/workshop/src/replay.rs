@@ -9,7 +9,7 @@ use sim::{Span, Time, Violation};
 
 /// A run that plays to its stop.
 #[derive(Debug)]
-pub(crate) struct Reel {
+pub(crate) struct Replay {
     pub(crate) play: Playback,
     /// The code that it runs, which may have been edited since.
     pub(crate) code: String,
@@ -27,7 +27,7 @@ pub(crate) struct Reel {
     pub(crate) result: (Option<NodeId>, Option<Violation>),
 }
 
-impl Reel {
+impl Replay {
     /// The milliseconds for which it plays at least, and the most microseconds of the run in one.
     const SHORTEST: f64 = 2_500.0;
     const FASTEST: f64 = 100.0;
@@ -38,7 +38,7 @@ impl Reel {
     pub(crate) fn new(code: &str, run: &Scenario, from: Time, stops: (Time, u64)) -> Option<Self> {
         let server = OwnServer::load(code).ok()?;
         let play = Playback::new(with_server(&run.script, server));
-        let mut reel = Self {
+        let mut replay = Self {
             play,
             code: code.to_owned(),
             end: run.end,
@@ -49,8 +49,8 @@ impl Reel {
             is_first: false,
             result: (None, None),
         };
-        reel.tick(0.0);
-        Some(reel)
+        replay.tick(0.0);
+        Some(replay)
     }
 
     pub(crate) fn tick(&mut self, ms: f64) {
@@ -91,7 +91,7 @@ impl Reel {
     }
 }
 
-impl Drop for Reel {
+impl Drop for Replay {
     fn drop(&mut self) {
         self.server.inspect(|server| server.unload());
     }

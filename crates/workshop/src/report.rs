@@ -62,9 +62,9 @@ pub(crate) struct Blame {
 
 impl Report {
     /// The report of a mistake that keeps the code from running.
-    pub(crate) fn error(kind: &str, says: String, line: u32) -> Self {
+    pub(crate) fn error(kind: &str, text: String, line: u32) -> Self {
         let blame = Blame { line, ..Blame::default() };
-        Self { outcome: Outcome::Error(kind.to_owned(), says), blame, ..Self::default() }
+        Self { outcome: Outcome::Error(kind.to_owned(), text), blame, ..Self::default() }
     }
 
     /// The misspelt word and the one that is meant.

@@ -12,16 +12,16 @@ use sim::Property;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
-    let (name, count) = (workshop.exercise.name, workshop.hunt.dots.count);
+    let (name, count) = (workshop.exercise.name, workshop.search.dots.count);
     let counted = |key| {
-        language.say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.hunt.watched))])
+        language.say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.search.watched))])
     };
     match &workshop.phase {
         Phase::Write if workshop.code == workshop.exercise.template => {
             row(language, &format!("write-{name}"))
         }
         Phase::Write => say!(language, "exercise.changed").to_owned(),
-        Phase::Searches if workshop.hunt.faults.is_some() => {
+        Phase::Searches if workshop.search.faults.is_some() => {
             say!(language, "exercise.shortens").to_owned()
         }
         Phase::Searches => counted(key!("exercise.search")),
@@ -36,8 +36,8 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 }
 
 fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
-    let (blame, reel) = (&report.blame, workshop.reel.as_ref());
-    let (leader, broken) = reel.map_or((None, None), |reel| reel.result);
+    let (blame, replay) = (&report.blame, workshop.replay.as_ref());
+    let (leader, broken) = replay.map_or((None, None), |replay| replay.result);
     let (bracket_key, bracket) =
         unmatched_bracket(&workshop.tried).unwrap_or((key!("exercise.error"), ""));
     let text = outcome(workshop, report, bracket_key, language);
@@ -85,19 +85,19 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
 
 /// The text for the outcome of a run, with its placeholders. `unparsed` is the text for a syntax error.
 fn outcome(workshop: &Workshop, report: &Report, unparsed: Line, language: Language) -> String {
-    let (blame, reel) = (&report.blame, workshop.reel.as_ref());
-    let leader = reel.and_then(|reel| reel.result.0);
+    let (blame, replay) = (&report.blame, workshop.replay.as_ref());
+    let leader = replay.and_then(|replay| replay.result.0);
     let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
     let say = |line| language.say(line).to_owned();
     match &report.outcome {
         Outcome::Holds
             if workshop.exercise.name == "1"
-                && reel.is_some_and(|it| it.is_first)
+                && replay.is_some_and(|it| it.is_first)
                 && chose_leader =>
         {
             say(key!("exercise.chose"))
         }
-        Outcome::Holds if leader.is_some() && reel.is_some_and(|it| it.is_first) => {
+        Outcome::Holds if leader.is_some() && replay.is_some_and(|it| it.is_first) => {
             row(language, &format!("works-{}", workshop.exercise.name))
         }
         Outcome::Holds => say(key!("exercise.works")),

@@ -4,12 +4,12 @@ use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::exercise::{Exercise, Step};
 use crate::job::{Job, News};
-use crate::replay::Reel;
+use crate::replay::Replay;
 use crate::report::{Outcome, Report};
 use crate::share::changes;
 use playback::Playback;
 use scenario::link::{LinkError, ShareLink};
-use view::user_code::Foreign;
+use view::user_code::UserCode;
 
 /// An open exercise.
 #[derive(Debug)]
@@ -36,8 +36,8 @@ pub struct Workshop {
     /// The link whose run is being tried, and true if it asks for the laboratory.
     pub(crate) link: Option<(Box<ShareLink>, bool)>,
     pub(crate) phase: Phase,
-    pub(crate) reel: Option<Reel>,
-    pub(crate) hunt: Hunt,
+    pub(crate) replay: Option<Replay>,
+    pub(crate) search: SearchState,
     pub(crate) help: Help,
     /// The line that cannot be read, and why.
     pub(crate) typo: Option<(u32, String)>,
@@ -71,7 +71,7 @@ pub(crate) enum Phase {
 
 /// The last search.
 #[derive(Debug, Default)]
-pub(crate) struct Hunt {
+pub(crate) struct SearchState {
     /// True if there was one: from then on the code is tried by a search.
     pub(crate) has_begun: bool,
     pub(crate) dots: Dots,
@@ -171,7 +171,7 @@ pub enum Request {
     /// Offer the link with this fragment.
     Share(String),
     /// Open the laboratory with this run.
-    Lab(Box<(Playback, Foreign)>),
+    Lab(Box<(Playback, UserCode)>),
 }
 
 impl Workshop {
@@ -190,7 +190,7 @@ impl Workshop {
     /// True if it changes with time.
     #[must_use]
     pub fn is_moving(&self) -> bool {
-        self.reel.as_ref().is_some_and(|reel| reel.is_playing)
+        self.replay.as_ref().is_some_and(|replay| replay.is_playing)
     }
 
     /// The line to which the failure that is shown goes back.
@@ -214,25 +214,25 @@ impl Workshop {
     pub(crate) fn rewind(&mut self) {
         let Exercise { template, stands, .. } = *self.exercise;
         let first = self.exercise.runs().next();
-        self.reel = first.and_then(|run| Reel::new(template, &run, stands, (stands, u64::MAX)));
-        if let Some(reel) = &mut self.reel {
-            reel.play.leap_to(stands);
-            reel.is_playing = false;
+        self.replay = first.and_then(|run| Replay::new(template, &run, stands, (stands, u64::MAX)));
+        if let Some(replay) = &mut self.replay {
+            replay.play.leap_to(stands);
+            replay.is_playing = false;
         }
     }
 
     /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
     pub(crate) fn fragment(&mut self) -> Option<String> {
-        let reel = self.reel.as_ref()?;
-        let (foreign, timeline) = (self.foreign(&self.code, reel), reel.play.timeline());
-        let has_run = reel.code == self.code && self.report().is_some();
-        let link = foreign.link(timeline.branch().script(), has_run.then(|| timeline.world()));
+        let replay = self.replay.as_ref()?;
+        let (user_code, timeline) = (self.foreign(&self.code, replay), replay.play.timeline());
+        let has_run = replay.code == self.code && self.report().is_some();
+        let link = user_code.link(timeline.branch().script(), has_run.then(|| timeline.world()));
         link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()
     }
 
     /// The run with this code in its links.
-    pub(crate) fn foreign(&self, code: &str, reel: &Reel) -> Foreign {
+    pub(crate) fn foreign(&self, code: &str, replay: &Replay) -> UserCode {
         let changes = changes(self.exercise.template, code);
-        Foreign { address: self.exercise.address(), changes, code: code.to_owned(), end: reel.end }
+        UserCode { address: self.exercise.address(), changes, code: code.to_owned(), end: replay.end }
     }
 }

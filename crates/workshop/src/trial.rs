@@ -17,13 +17,13 @@ pub(crate) fn with_server(script: &Script, server: &'static OwnServer) -> Script
 
 /// The text of a run, without its program.
 pub(crate) fn printed(mut script: Script, end: Time) -> String {
-    script.acts.retain(|cue| cue.at <= end);
+    script.acts.retain(|timed| timed.at <= end);
     scenario::print(&Scenario { script, end, ..Scenario::default() })
 }
 
 /// Judges one run.
 pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
-    let judgement = internal::judge(code, &run.script, run.end, explore::MOST_RECORDS)?;
+    let judgement = internal::judge(code, &run.script, run.end, explore::MAX_RECORDS)?;
     let reply = |Ballot { record, candidate, answer, .. }| {
         let line = *internal::trail(code, &run.script, record, "answer")?.0.lines.last()?;
         Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })

@@ -5,12 +5,12 @@ use crate::dots::Dots;
 use crate::editing::archive;
 use crate::exercise::{EXERCISES, Exercise};
 use crate::job::{Job, News, Work};
-use crate::replay::Reel;
+use crate::replay::Replay;
 use crate::report::{Outcome, Report};
 use crate::share::{LONGEST_CODE, changed};
-use crate::state::{Help, Hunt, Kept, Msg, Notice, Phase, Request, Workshop};
+use crate::state::{Help, SearchState, Kept, Msg, Notice, Phase, Request, Workshop};
 use crate::trial::{printed, proven_lines};
-use scenario::link::{LinkError, Replay};
+use scenario::link::{self, LinkError};
 use scenario::{OpenError, OpenedRun, Run};
 use sim::Time;
 use view::stage::Plan;
@@ -46,8 +46,8 @@ impl Workshop {
             is_borrowed: false,
             link: None,
             phase: Phase::Write,
-            reel: None,
-            hunt: Hunt::default(),
+            replay: None,
+            search: SearchState::default(),
             help: Help::default(),
             typo: None,
             notice: None,
@@ -77,7 +77,7 @@ impl Workshop {
                 != self.code;
         let end = Time::ms(u64::from(reading.note)).max(link.moment.time);
         let is_for_lab =
-            !shown.is_empty() || Plan::MOST_COLUMNS < usize::from(link.script.settings.servers);
+            !shown.is_empty() || Plan::MAX_COLUMNS < usize::from(link.script.settings.servers);
         let work = if is_for_lab { Work::PlayAll } else { Work::Play };
         self.start(Phase::Tries, [work(printed(link.script.clone(), end))], out);
         self.link = Some((link, is_for_lab));
@@ -89,7 +89,7 @@ impl Workshop {
         let mut requests = Vec::new();
         let (out, blamed) = (&mut requests, self.blamed_line());
         match msg {
-            Msg::Tick(ms) => self.reel.iter_mut().for_each(|reel| reel.tick(ms)),
+            Msg::Tick(ms) => self.replay.iter_mut().for_each(|replay| replay.tick(ms)),
             Msg::Type(place, text) => self.type_into(place, &text, out),
             Msg::Fold(place) => {
                 self.cells.get_mut(place).into_iter().for_each(|it| it.is_open ^= true)
@@ -106,15 +106,15 @@ impl Workshop {
             Msg::Search => self.search(out),
             Msg::Resume => self.resume(out),
             // A failure that is being shortened must not get lost.
-            Msg::Stop | Msg::Watch(..) if self.hunt.faults.is_some() => {}
+            Msg::Stop | Msg::Watch(..) if self.search.faults.is_some() => {}
             Msg::Stop => self.start(Phase::Holds, [], out),
             Msg::Watch(x, y) => {
-                if let Some((number, run)) = self.hunt.dots.nearest(x, y) {
-                    self.hunt.watched = number;
+                if let Some((number, run)) = self.search.dots.nearest(x, y) {
+                    self.search.watched = number;
                     self.start(Phase::Tries, [Work::Play(run)], out);
                 }
             }
-            Msg::Step(is_forward) => self.reel.iter_mut().for_each(|reel| reel.step(is_forward)),
+            Msg::Step(is_forward) => self.replay.iter_mut().for_each(|replay| replay.step(is_forward)),
             Msg::Edit(line) => {
                 self.cells.open(line, false);
                 out.push(Request::Caret(line));
@@ -147,7 +147,7 @@ impl Workshop {
                 self.open_lab(out);
             }
             Msg::Next => out.extend(self.exercise.next().map(|next| Request::Go(next.address()))),
-            Msg::Hear(news) => self.hear(news, out),
+            Msg::Hear(news) => self.handle_news(news, out),
             Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
         }
         if let Some(line) = self.blamed_line().filter(|line| 0 < *line && Some(*line) != blamed) {
@@ -177,12 +177,12 @@ impl Workshop {
     }
 
     fn run(&mut self, out: &mut Vec<Request>) {
-        if self.hunt.has_begun {
+        if self.search.has_begun {
             return self.search(out);
         }
         // A failure from a link or the lab is tried again until it is fixed.
         let first = self.exercise.runs().next();
-        let is_other = self.reel.as_ref().is_some_and(|it| !it.is_first);
+        let is_other = self.replay.as_ref().is_some_and(|it| !it.is_first);
         // The lab can play the first run past its end. So does the progress check, which repeats anyway.
         let is_later = |it: &Report| {
             let is_past = first.as_ref().is_some_and(|first| first.end < Time(it.stops.0));
@@ -195,7 +195,7 @@ impl Workshop {
     }
 
     fn search(&mut self, out: &mut Vec<Request>) {
-        self.hunt = Hunt { has_begun: true, ..Hunt::default() };
+        self.search = SearchState { has_begun: true, ..SearchState::default() };
         self.rewind();
         self.start(Phase::Searches, (1..=self.threads).map(Work::Search), out);
     }
@@ -203,7 +203,7 @@ impl Workshop {
     /// Goes on with a search, from other seeds, so that no cluster counts twice.
     fn resume(&mut self, out: &mut Vec<Request>) {
         if self.phase == Phase::Holds {
-            let used = self.hunt.dots.count as u32 * self.threads;
+            let used = self.search.dots.count as u32 * self.threads;
             self.start(Phase::Searches, (used + 1..=used + self.threads).map(Work::Search), out);
         }
     }
@@ -211,7 +211,7 @@ impl Workshop {
     fn start_over(&mut self, out: &mut Vec<Request>) {
         self.replace(self.exercise.template, out);
         self.cells.open(1, true);
-        (self.phase, self.hunt, self.help) = (Phase::Write, Hunt::default(), Help::default());
+        (self.phase, self.search, self.help) = (Phase::Write, SearchState::default(), Help::default());
         self.rewind();
     }
 
@@ -229,7 +229,7 @@ impl Workshop {
         }
     }
 
-    fn hear(&mut self, news: News, out: &mut Vec<Request>) {
+    fn handle_news(&mut self, news: News, out: &mut Vec<Request>) {
         if let News::Done(report) = &news {
             self.keeps_vote = report.keeps_vote;
         }
@@ -238,26 +238,26 @@ impl Workshop {
                 self.show(*report, out)
             }
             News::Done(report) => {
-                if let Outcome::Error(_, says) = report.outcome {
+                if let Outcome::Error(_, text) = report.outcome {
                     self.cells.open(report.blame.line, false);
-                    self.typo = Some((report.blame.line, says));
+                    self.typo = Some((report.blame.line, text));
                 }
             }
-            News::Shortens(faults) => self.hunt.faults = self.hunt.faults.max(Some(faults)),
-            News::Held(..) if self.hunt.faults.is_some() => {}
+            News::Shortens(faults) => self.search.faults = self.search.faults.max(Some(faults)),
+            News::Held(..) if self.search.faults.is_some() => {}
             News::Held(clusters) => {
-                if self.hunt.dots.count == 0 {
+                if self.search.dots.count == 0 {
                     // The prepared runs have passed, and a voter crashes in one of them.
-                    (self.keeps_vote, self.hunt.proven) = (true, proven_lines(&self.code));
+                    (self.keeps_vote, self.search.proven) = (true, proven_lines(&self.code));
                 }
                 clusters
                     .into_iter()
-                    .for_each(|(elections, run)| self.hunt.dots.add(elections, run));
-                if Dots::ENOUGH <= self.hunt.dots.count && !self.kept.is_done && !self.is_borrowed {
+                    .for_each(|(elections, run)| self.search.dots.add(elections, run));
+                if Dots::ENOUGH <= self.search.dots.count && !self.kept.is_done && !self.is_borrowed {
                     self.kept.is_done = true;
                     out.push(Request::Keep(self.kept.clone()));
                 }
-                if self.hunt.dots.count == Dots::ALL {
+                if self.search.dots.count == Dots::ALL {
                     self.start(Phase::Holds, [], out);
                 }
             }
@@ -270,7 +270,7 @@ impl Workshop {
         self.tried.clone_from(&self.code);
         let stops = (Time(report.stops.0), report.stops.1);
         let run = scenario::parse(&report.run).ok().filter(|_| !report.run.is_empty());
-        self.reel = run.and_then(|run| {
+        self.replay = run.and_then(|run| {
             let is_first = self.exercise.runs().next().is_some_and(|it| it.script == run.script);
             let from = match report.outcome {
                 _ if self.link.is_some() => stops.0,
@@ -279,11 +279,11 @@ impl Workshop {
                 Outcome::Holds => Time::ZERO,
                 Outcome::Broken | Outcome::Stuck(_) => Time::ZERO + stops.0.since(BEFORE_FAILURE),
             };
-            let mut reel = Reel::new(&self.code, &run, from, stops)?;
-            reel.is_first = is_first;
-            Some(reel)
+            let mut replay = Replay::new(&self.code, &run, from, stops)?;
+            replay.is_first = is_first;
+            Some(replay)
         });
-        if self.reel.is_none() {
+        if self.replay.is_none() {
             self.link = None;
             self.rewind();
         }
@@ -317,17 +317,17 @@ impl Workshop {
     /// Goes to the moment of a link, once its run has been played.
     fn arrive(&mut self, out: &mut Vec<Request>) {
         let has_arrived = self.report().is_some();
-        let Some(((link, is_for_lab), reel)) =
-            self.link.take_if(|_| has_arrived).zip(self.reel.as_mut())
+        let Some(((link, is_for_lab), replay)) =
+            self.link.take_if(|_| has_arrived).zip(self.replay.as_mut())
         else {
             return;
         };
         // A link from before the first press has no moment of its own.
-        if (1..=reel.play.record()).contains(&link.moment.record) {
-            if link.moment.record < reel.play.record() {
-                reel.play.go(playback::Destination::Record(link.moment.record));
+        if (1..=replay.play.record()).contains(&link.moment.record) {
+            if link.moment.record < replay.play.record() {
+                replay.play.go(playback::Destination::Record(link.moment.record));
             }
-            if link.judge(reel.play.timeline().world()) != Replay::Same {
+            if link.judge(replay.play.timeline().world()) != link::Replay::Same {
                 self.notice = Some(Notice::Text(scenario::key!("exercise.other-run")));
             }
         }
@@ -337,9 +337,9 @@ impl Workshop {
     }
 
     fn open_lab(&mut self, out: &mut Vec<Request>) {
-        if let Some(reel) = &self.reel {
-            out.push(Request::Lab(Box::new((reel.play.clone(), self.foreign(&reel.code, reel)))));
+        if let Some(replay) = &self.replay {
+            out.push(Request::Lab(Box::new((replay.play.clone(), self.foreign(&replay.code, replay)))));
         }
-        self.reel.iter_mut().for_each(|reel| reel.server = None);
+        self.replay.iter_mut().for_each(|replay| replay.server = None);
     }
 }

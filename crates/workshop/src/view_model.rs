@@ -16,7 +16,7 @@ use view::words::parts;
 
 /// An exercise at one moment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Sheet<'a> {
+pub struct ViewModel<'a> {
     /// The headline, what happened, and why it matters.
     pub sentence: [String; 3],
     /// The stage.
@@ -60,7 +60,7 @@ pub struct Choice {
     pub msg: Msg,
 }
 
-impl<'a> Sheet<'a> {
+impl<'a> ViewModel<'a> {
     /// Everything that the exercise shows now.
     #[must_use]
     pub fn of(workshop: &'a Workshop, language: Language) -> Self {
@@ -90,8 +90,8 @@ impl<'a> Sheet<'a> {
             scene,
             act,
             asked: NodeId::new(workshop.exercise.asked).filter(|_| workshop.phase == Phase::Write),
-            is_of_search: workshop.hunt.has_begun,
-            dots: has_dots.then_some(&workshop.hunt.dots),
+            is_of_search: workshop.search.has_begun,
+            dots: has_dots.then_some(&workshop.search.dots),
             cells: cells(workshop, language),
             marks: marks(workshop, language),
             proof: failure.map(|report| Proof::of(workshop, report, language)),
@@ -129,12 +129,12 @@ fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)
 }
 
 fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
-    let reel = workshop.reel.as_ref()?;
+    let replay = workshop.replay.as_ref()?;
     let has_indexes = workshop.exercise.name != "1"
         || matches!(&workshop.phase, Phase::Shows(report) if !report.lengths.is_empty());
     let rows = if has_indexes { 4 } else { 3 };
-    let mut scene = Scene::of(&reel.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
-    let Some(report) = workshop.report().filter(|_| reel.is_at_stop()) else { return Some(scene) };
+    let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
+    let Some(report) = workshop.report().filter(|_| replay.is_at_stop()) else { return Some(scene) };
     let stage = &mut scene.stage;
     if let Some(actor) = stage.servers.iter_mut().find(|it| it.id.number() == report.blame.server) {
         actor.ring = Some(Ring::Wrong);
@@ -162,7 +162,7 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
             ..flight
         })
     };
-    if !report.answers.is_empty() && (has_failed || reel.is_first) {
+    if !report.answers.is_empty() && (has_failed || replay.is_first) {
         stage.flights = report.answers.iter().enumerate().filter_map(answer).collect();
     }
     Some(scene)
@@ -170,7 +170,7 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
 
 fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
     let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
-    let count = workshop.hunt.dots.count;
+    let count = workshop.search.dots.count;
     let next = workshop.exercise.next().filter(|_| Dots::ENOUGH <= count).map(|next| {
         let name = row(language, &format!("name-{}", next.name));
         (say!(language, "exercise.next", name = name), Msg::Next)
@@ -179,7 +179,7 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
         Phase::Write if workshop.code != workshop.exercise.template => {
             [button(key!("exercise.run"), Msg::Run), None]
         }
-        Phase::Searches if workshop.hunt.faults.is_none() => {
+        Phase::Searches if workshop.search.faults.is_none() => {
             [next, button(key!("exercise.stop"), Msg::Stop)]
         }
         Phase::Holds if count < Dots::ENOUGH => {
@@ -201,7 +201,7 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
             } else if workshop.corrected().is_some() {
                 Some((label, Msg::Correct))
             } else {
-                Some((label, place_to_mend(workshop, &report.blame)))
+                Some((label, place_to_fix(workshop, &report.blame)))
             };
             let hint = Some((row(language, &format!("how-{}", workshop.help.hints)), Msg::Hint));
             [main, hint.filter(|_| workshop.help.step.is_some())]
@@ -211,7 +211,7 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
 }
 
 /// The message that puts the caret where the correction belongs, which may be before the blamed line.
-fn place_to_mend(workshop: &Workshop, blame: &Blame) -> Msg {
+fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
     let Some(step) = workshop.help.step.as_ref().filter(|it| it.key == blame.key) else {
         return Msg::Edit(blame.line.max(1));
     };
@@ -228,7 +228,7 @@ fn place_to_mend(workshop: &Workshop, blame: &Blame) -> Msg {
 
 fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
     let has_run = workshop.report().is_some_and(|report| !report.run.is_empty());
-    let is_at_stop = workshop.reel.as_ref().is_some_and(|reel| reel.is_at_stop());
+    let is_at_stop = workshop.replay.as_ref().is_some_and(|replay| replay.is_at_stop());
     let all = [
         (workshop.report().is_some(), key!("exercise.again"), Msg::Run),
         (has_run, key!("exercise.back"), Msg::Step(false)),

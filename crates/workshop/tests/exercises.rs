@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 use view::frame::Frame;
 use view::store::Store;
-use workshop::{EXERCISES, Kept, Msg, News, Request, Sheet, Tone, Workshop};
+use workshop::{EXERCISES, Kept, Msg, News, Request, ViewModel, Tone, Workshop};
 
 /// An exercise with a browser around it.
 struct Page {
@@ -28,7 +28,7 @@ impl Page {
     fn tell(&mut self, msg: Msg) -> String {
         let requests = self.workshop.update(msg);
         self.carry_out(requests);
-        assert!(!Sheet::of(&self.workshop, Language::KOREAN).sentence.concat().contains('{'));
+        assert!(!ViewModel::of(&self.workshop, Language::KOREAN).sentence.concat().contains('{'));
         self.sheet().sentence.join(" ")
     }
 
@@ -50,8 +50,8 @@ impl Page {
         }
     }
 
-    fn sheet(&self) -> Sheet<'_> {
-        Sheet::of(&self.workshop, Language::ENGLISH)
+    fn sheet(&self) -> ViewModel<'_> {
+        ViewModel::of(&self.workshop, Language::ENGLISH)
     }
 
     fn marked(&self) -> &str {

@@ -6,6 +6,9 @@ use crate::test::Step;
 /// The default port of the page.
 const DEFAULT_PORT: u16 = 8080;
 
+/// The answer to the task `words`, which scripts may still name.
+pub(crate) const WORDS_REMOVED: &str = "the check of doc comments has been removed";
+
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     /// Prints the help.
@@ -26,13 +29,13 @@ pub(crate) enum Command {
     Styles,
     /// Splits the program, and lists the files that the service worker keeps. Called by Trunk.
     Offline,
-    /// Lists the imports that form a circle.
-    Circles,
-    /// Checks how doc comments start.
+    /// Lists the imports that form a cycle.
+    Cycles,
+    /// Does nothing.
     Words,
     /// Builds the page, serves it, and builds it again whenever a source changes.
     Serve { port: u16 },
-    /// Runs these steps, in this order. With `is_strict`, a step that cannot run fails.
+    /// Runs these steps, in this order. With `is_strict`, a step or a test that cannot run fails.
     Test { steps: Vec<Step>, is_strict: bool },
     /// Takes these measurements, in this order.
     Measure(Vec<Part>),
@@ -52,7 +55,7 @@ impl Command {
             "screenshots" => nothing_more("screenshots", &rest).map(|()| Command::Screenshots),
             "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
             "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
-            "circles" => nothing_more("circles", &rest).map(|()| Command::Circles),
+            "cycles" | "circles" => nothing_more(&word, &rest).map(|()| Command::Cycles),
             "words" => nothing_more("words", &rest).map(|()| Command::Words),
             "serve" => port(&rest).map(|port| Command::Serve { port }),
             "test" => {
@@ -62,7 +65,7 @@ impl Command {
             }
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
             found => Err(format!(
-                "expected help, setup, build, package, install, sites, screenshots, styles, offline, circles, words, serve, test or measure, found {found:?}"
+                "expected help, setup, build, package, install, sites, screenshots, styles, offline, cycles, serve, test or measure, found {found:?}"
             )),
         }
     }
@@ -79,21 +82,20 @@ cargo xtask sites            builds and tests all example documentation sites
 cargo xtask screenshots      regenerates the screenshots in docs/
 cargo xtask styles           concatenates the stylesheets (called by Trunk)
 cargo xtask offline          splits the wasm and lists files (called by Trunk)
-cargo xtask circles          checks files and folders for import cycles
-cargo xtask words            checks that doc comments start with a noun or verb
+cargo xtask cycles           checks files and folders for import cycles
 cargo xtask serve            builds and serves the page, rebuilding on changes
       --port N               at 127.0.0.1:N, or the next free port (8080)
 cargo xtask test [STEP…]     runs the pre-commit checks, or the named steps
 cargo xtask test release     runs the additional release checks
 cargo xtask test all         runs both, as .ci/run does
-      --strict               fails if a step cannot run
+      --strict               fails if a step or a test cannot run
 cargo xtask measure [PART…]  runs all benchmarks, or the named parts
 ",
     );
     for (when, steps) in [("commit", Step::BEFORE_COMMIT), ("release", Step::BEFORE_RELEASE)] {
         text += &format!("\nSteps before a {when}, in the order in which they run:\n");
         for step in steps {
-            text += &format!("  {:<9} {}\n", step.name(), step.about());
+            text += &format!("  {:<12} {}\n", step.name(), step.about());
         }
     }
     text += "\nParts of measure:\n";
@@ -138,7 +140,20 @@ fn steps(rest: &[String]) -> Result<Vec<Step>, String> {
         [] => Ok(Step::BEFORE_COMMIT.to_vec()),
         [group] if group == "release" => Ok(Step::BEFORE_RELEASE.to_vec()),
         [group] if group == "all" => Ok(Step::all()),
-        named_ones => named(named_ones, "release, all or steps", &Step::all(), Step::name),
+        names => match &names.iter().filter_map(|it| current_name(it)).collect::<Vec<_>>()[..] {
+            [] => Ok(Vec::new()),
+            names => named(names, "release, all or steps", &Step::all(), Step::name),
+        },
+    }
+}
+
+/// The current name of a step that an earlier release named so; none if the step has been removed.
+fn current_name(name: &str) -> Option<String> {
+    match name {
+        "words" => None,
+        "circles" => Some("cycles".into()),
+        "again" => Some("reproducible".into()),
+        _ => Some(name.into()),
     }
 }
 

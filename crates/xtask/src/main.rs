@@ -25,7 +25,6 @@ mod split;
 mod styles;
 mod test;
 mod tree;
-mod words;
 
 use command::Command;
 use std::process::ExitCode;
@@ -44,7 +43,7 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    match obey(command) {
+    match run_command(command) {
         Ok(code) => code,
         Err(why) => {
             report::failure(&why);
@@ -53,7 +52,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn obey(command: Command) -> Outcome<ExitCode> {
+fn run_command(command: Command) -> Outcome<ExitCode> {
     match command {
         Command::Help => print!("{}", command::help()),
         Command::Setup => setup::everything()?,
@@ -74,8 +73,8 @@ fn obey(command: Command) -> Outcome<ExitCode> {
         Command::Install => package::install()?,
         Command::Sites => test::sites()?,
         Command::Screenshots => screenshots::write()?,
-        Command::Circles => cycles::check()?,
-        Command::Words => words::check()?,
+        Command::Cycles => cycles::check()?,
+        Command::Words => report::note(command::WORDS_REMOVED),
         Command::Serve { port } => serve::serve(port)?,
         Command::Test { steps, is_strict } => return Ok(test::test(&steps, is_strict)),
         Command::Measure(parts) => measure::measure(&parts)?,

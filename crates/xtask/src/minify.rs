@@ -12,21 +12,21 @@ pub(crate) fn write() -> Outcome {
         return Ok(());
     }
     let stage = offline::stage()?;
-    let told = |why: std::io::Error| format!("{}: {why}", stage.display());
-    for entry in fs::read_dir(&stage).map_err(told)? {
-        let path = entry.map_err(told)?.path();
+    let describe_error = |why: std::io::Error| format!("{}: {why}", stage.display());
+    for entry in fs::read_dir(&stage).map_err(describe_error)? {
+        let path = entry.map_err(describe_error)?.path();
         if path.extension().is_some_and(|it| it == "js") {
             let is_classic = CLASSIC.iter().any(|name| path.ends_with(name));
             let format: &[&str] = if is_classic { &[] } else { &["--format=esm"] };
-            let text = fs::read_to_string(&path).map_err(told)?;
-            fs::write(&path, minified(&text, "js", format)?).map_err(told)?;
+            let text = fs::read_to_string(&path).map_err(describe_error)?;
+            fs::write(&path, minified(&text, "js", format)?).map_err(describe_error)?;
         }
         if let Some(stem) = path.to_str().and_then(|it| it.strip_suffix("_bg.wasm")) {
             let (mut hashes, script) = (Vec::new(), format!("{stem}.js").into());
             for file in [&path, &script] {
-                let mut bytes = fs::read(file).map_err(told)?;
+                let mut bytes = fs::read(file).map_err(describe_error)?;
                 number_imports(&mut bytes, &mut hashes);
-                fs::write(file, bytes).map_err(told)?;
+                fs::write(file, bytes).map_err(describe_error)?;
             }
         }
     }
@@ -90,9 +90,9 @@ pub(crate) fn markup(page: &str) -> String {
 fn minified(text: &str, extension: &str, options: &[&str]) -> Outcome<String> {
     let esbuild = setup::editor::packages()?.join(".bin/esbuild");
     let file = project::root().join("target/minify").with_extension(extension);
-    let told = |why: std::io::Error| format!("{}: {why}", file.display());
-    fs::create_dir_all(project::root().join("target")).map_err(told)?;
-    fs::write(&file, text).map_err(told)?;
+    let describe_error = |why: std::io::Error| format!("{}: {why}", file.display());
+    fs::create_dir_all(project::root().join("target")).map_err(describe_error)?;
+    fs::write(&file, text).map_err(describe_error)?;
     let mut minify = run::program(esbuild);
     minify.arg(&file).args(["--minify", "--charset=utf8"]).args(options);
     Ok(run::answer(&mut minify)?.trim_end().to_owned())

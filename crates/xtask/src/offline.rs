@@ -37,13 +37,13 @@ pub(crate) fn write() -> Outcome {
 }
 
 fn list(folder: &Path, program: &str) -> Outcome<String> {
-    let told = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(told)? {
-        let entry = entry.map_err(told)?;
+    for entry in fs::read_dir(folder).map_err(describe_error)? {
+        let entry = entry.map_err(describe_error)?;
         let name = entry.file_name().to_string_lossy().into_owned();
         if !NOT_KEPT.contains(&name.as_str()) {
-            files.push((name, fs::read(entry.path()).map_err(told)?));
+            files.push((name, fs::read(entry.path()).map_err(describe_error)?));
         }
     }
     files.sort();

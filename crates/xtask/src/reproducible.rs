@@ -9,40 +9,40 @@ use std::path::{Path, PathBuf};
 use std::process::Child;
 
 /// A second build that is under way beside other work. What it says goes into a file.
-pub(crate) struct Again {
+pub(crate) struct SecondBuild {
     copy: PathBuf,
-    said: PathBuf,
+    log: PathBuf,
     build: Child,
 }
 
-impl Again {
+impl SecondBuild {
     /// Copies the sources and begins to build them. What was built there before is used again: other
     /// people's crates take most of the time, and say nothing new.
-    pub(crate) fn begin() -> Outcome<Again> {
+    pub(crate) fn begin() -> Outcome<SecondBuild> {
         let copy = project::root().join("target/once-more");
-        let told = |why: std::io::Error| format!("{}: {why}", copy.display());
+        let describe_error = |why: std::io::Error| format!("{}: {why}", copy.display());
         Tree::read(&project::root())?.write(&copy)?;
         let said = copy.with_extension("log");
-        let log = File::create(&said).map_err(told)?;
-        let errors = log.try_clone().map_err(told)?;
+        let log = File::create(&said).map_err(describe_error)?;
+        let errors = log.try_clone().map_err(describe_error)?;
         let mut build = run::cargo(&["xtask", "build"]);
         build.current_dir(&copy).env_remove("CARGO_TARGET_DIR").stdout(log).stderr(errors);
-        let build = build.spawn().map_err(told)?;
-        Ok(Again { copy, said, build })
+        let build = build.spawn().map_err(describe_error)?;
+        Ok(SecondBuild { copy, log: said, build })
     }
 
     /// Waits for its end, and compares it with `dist/`.
     pub(crate) fn compare(mut self) -> Outcome {
         let ended = self.build.wait().map_err(|why| format!("the second build: {why}"))?;
         if !ended.success() {
-            let said = fs::read_to_string(&self.said).unwrap_or_default();
-            return Err(format!("the second build ended with {ended}:\n{said}"));
+            let text = fs::read_to_string(&self.log).unwrap_or_default();
+            return Err(format!("the second build ended with {ended}:\n{text}"));
         }
         compare(&self.copy)
     }
 }
 
-impl Drop for Again {
+impl Drop for SecondBuild {
     /// Nothing goes on after the tests have ended.
     fn drop(&mut self) {
         if matches!(self.build.try_wait(), Ok(None)) {

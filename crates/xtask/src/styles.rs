@@ -25,8 +25,8 @@ pub(crate) fn write() -> Outcome {
     if fs::read_to_string(&page).is_ok_and(|old| old == all) {
         return Ok(());
     }
-    let told = |why: std::io::Error| format!("{}: {why}", page.display());
-    fs::write(&page, all).map_err(told)
+    let describe_error = |why: std::io::Error| format!("{}: {why}", page.display());
+    fs::write(&page, all).map_err(describe_error)
 }
 
 #[cfg(test)]

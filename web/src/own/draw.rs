@@ -7,7 +7,7 @@ use scenario::say;
 use view::stage::Press;
 use view::words::Language;
 use web_sys::HtmlInputElement;
-use workshop::{Choice, Dots, EXERCISES, Exercise, Msg, Proof, Sheet, Workshop, internal};
+use workshop::{Choice, Dots, EXERCISES, Exercise, Msg, Proof, ViewModel, Workshop, internal};
 use yew::prelude::*;
 
 /// The links to all exercises.
@@ -32,18 +32,18 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
 /// Everything below the header. `shared` is a link, and true if it was copied.
 pub(super) fn exercise(
     workshop: &Workshop,
-    sheet: &Sheet<'_>,
+    sheet: &ViewModel<'_>,
     shared: Option<&(String, bool)>,
     language: Language,
-    tell: &Callback<Msg>,
+    notify: &Callback<Msg>,
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
     let (act, console) = (sheet.act.clone(), internal::console(workshop));
-    let press = tell.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
+    let press = notify.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
-        html! { <button {class} onclick={on_click(tell, msg.clone())}>{ says }</button> }
+        html! { <button {class} onclick={on_click(notify, msg.clone())}>{ says }</button> }
     };
     html! {
         <main>
@@ -54,18 +54,18 @@ pub(super) fn exercise(
             <div class={classes!("front-play", sheet.is_of_search.then_some("is-of-search"))}>
                 if !sheet.notice.is_empty() { <p class="own-notice" role="alert">{ &sheet.notice }</p> }
                 if let Some(view) = &sheet.scene { { scene(view, &Callback::from(move |it| { press.emit(it); })) } }
-                if let Some(all) = sheet.dots { { dots(all, language, tell) } }
+                if let Some(all) = sheet.dots { { dots(all, language, notify) } }
             </div>
             <div class="own-card">
                 <div class="own-code" translate="no" />
                 if !console.is_empty() {
                     <section class="own-console" aria-label={say!(language, "exercise.console")} tabindex="0"><pre translate="no">{ console }</pre></section>
                 }
-                if !sheet.choices.is_empty() { { choices(&sheet.choices, language, tell) } }
+                if !sheet.choices.is_empty() { { choices(&sheet.choices, language, notify) } }
                 if let Some([words, lines]) = &sheet.hint {
                     <div class="own-proof is-hint" role="status" tabindex="0"><p>{ words }</p>if !lines.is_empty() { <pre>{ lines }</pre> }</div>
                 } else if let Some(evidence) = &sheet.proof {
-                    { proof(evidence, language, tell) }
+                    { proof(evidence, language, notify) }
                 }
                 <div class="own-buttons">{ for sheet.buttons.iter().enumerate().map(button) }</div>
                 if let Some((url, is_copied)) = shared {
@@ -83,19 +83,19 @@ pub(super) fn exercise(
                 </div>
             </div>
             if let Some(id) = sheet.asked { <svg class="own-wire" data-place={(id.number() - 1).to_string()} aria-hidden="true"><path /></svg> }
-            { foot(workshop, sheet, language, tell) }
+            { foot(workshop, sheet, language, notify) }
         </main>
     }
 }
 
-fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callback<Msg>) -> Html {
-    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(tell, msg.clone())}>{ says }</button> };
-    let (code, opened) = (workshop.code().to_owned(), tell.clone());
+fn foot(workshop: &Workshop, sheet: &ViewModel<'_>, language: Language, notify: &Callback<Msg>) -> Html {
+    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>{ says }</button> };
+    let (code, opened) = (workshop.code().to_owned(), notify.clone());
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {
-        let (input, tell) = (event.target_unchecked_into::<HtmlInputElement>(), opened.clone());
+        let (input, notify) = (event.target_unchecked_into::<HtmlInputElement>(), opened.clone());
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            ports::read(&file, move |bytes| tell.emit(Msg::Open(bytes)));
+            ports::read(&file, move |bytes| notify.emit(Msg::Open(bytes)));
         }
         // So that the same file can be opened again.
         input.set_value("");
@@ -111,9 +111,9 @@ fn foot(workshop: &Workshop, sheet: &Sheet<'_>, language: Language, tell: &Callb
     }
 }
 
-fn dots(all: &Dots, language: Language, tell: &Callback<Msg>) -> Html {
+fn dots(all: &Dots, language: Language, notify: &Callback<Msg>) -> Html {
     html! {
-        <button class="own-dots" onclick={tell.reform(|event| watch(&event))}>
+        <button class="own-dots" onclick={notify.reform(|event| watch(&event))}>
             <svg viewBox={format!("-1 -1 {} {}", Dots::WIDTH + 1, Dots::HEIGHT + 1)} aria-hidden="true">
                 { for all.paths.iter().map(|path| html! { <path d={path.clone()} /> }) }
             </svg>
@@ -136,10 +136,10 @@ fn watch(event: &MouseEvent) -> Msg {
     Msg::Watch(x as u8, y as u8)
 }
 
-fn choices(all: &[Choice], language: Language, tell: &Callback<Msg>) -> Html {
+fn choices(all: &[Choice], language: Language, notify: &Callback<Msg>) -> Html {
     let choice = |it: &Choice| {
         html! {
-            <button class={it.has_failed.then_some("has-failed")} onclick={on_click(tell, it.msg.clone())}>
+            <button class={it.has_failed.then_some("has-failed")} onclick={on_click(notify, it.msg.clone())}>
                 <b>if it.has_failed { { "✗ " } }{ &it.means }</b><code translate="no">{ &it.code }</code>
             </button>
         }
@@ -147,10 +147,10 @@ fn choices(all: &[Choice], language: Language, tell: &Callback<Msg>) -> Html {
     html! { <div class="own-choices"><h2>{ say!(language, "exercise.choose") }</h2>{ for all.iter().map(choice) }</div> }
 }
 
-fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
+fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
     let handler = |(name, line): &(&'static str, Option<u32>)| match line {
         Some(line) => {
-            html! { <li><button class="plain" onclick={on_click(tell, Msg::Edit(*line))}>{ "✗ " }{ *name }</button></li> }
+            html! { <li><button class="plain" onclick={on_click(notify, Msg::Edit(*line))}>{ "✗ " }{ *name }</button></li> }
         }
         None => html! { <li>{ "✓ " }{ *name }</li> },
     };
@@ -183,6 +183,6 @@ fn proof(proof: &Proof, language: Language, tell: &Callback<Msg>) -> Html {
     }
 }
 
-fn on_click(tell: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
-    tell.reform(move |_| msg.clone())
+fn on_click(notify: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+    notify.reform(move |_| msg.clone())
 }

@@ -1,4 +1,4 @@
-//! The exercises: a [`workshop::Sheet`] drawn with Yew, and the messages that go back.
+//! The exercises: a [`workshop::ViewModel`] drawn with Yew, and the messages that go back.
 
 mod draw;
 mod editor;
@@ -14,13 +14,13 @@ use playback::Playback;
 use screen::{Own, Props};
 use view::internal::{Route, Toolbox};
 use view::store::Store;
-use view::user_code::Foreign;
+use view::user_code::UserCode;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
 
 /// Draws the exercise that the address names.
 pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn Screen> {
-    let lab = replace.reform(|run: Box<(Playback, Foreign)>| -> OpenScreen {
+    let lab = replace.reform(|run: Box<(Playback, UserCode)>| -> OpenScreen {
         let store = store_for_lab(run.0, run.1);
         Box::new(|element| page::open(element, Some(store)))
     });
@@ -28,12 +28,12 @@ pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn 
 }
 
 /// The state in which the lab shows a run of the user's code.
-fn store_for_lab(play: Playback, code: Foreign) -> Box<Store> {
+fn store_for_lab(play: Playback, code: UserCode) -> Box<Store> {
     let (address, fragment) = ports::address();
     let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
     let play = kept.and_then(|visit| play.with_branches_of(&visit)).unwrap_or(play);
     let (language, theme) = (downloads::language(), ports::theme());
-    let store = Store::foreign_with(&address, (play, code), language, theme, Toolbox::default());
+    let store = Store::user_code_with(&address, (play, code), language, theme, Toolbox::default());
     let mut store = Box::new(store.with_learned(ports::learned()));
     // Back returns to the code, unless the address has asked for the lab itself.
     let words: Vec<String> =

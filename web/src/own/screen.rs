@@ -10,9 +10,9 @@ use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, say};
 use view::choice::Theme;
-use view::user_code::Foreign;
+use view::user_code::UserCode;
 use view::words::Language;
-use workshop::{Msg, Request, Sheet, Workshop};
+use workshop::{Msg, Request, ViewModel, Workshop};
 use yew::prelude::*;
 
 /// The time after the last key at which the code is read, in milliseconds.
@@ -23,7 +23,7 @@ const REDRAW_MS: f64 = 400.0;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     /// Called with a run for the laboratory.
-    pub(crate) lab: Callback<Box<(Playback, Foreign)>>,
+    pub(crate) lab: Callback<Box<(Playback, UserCode)>>,
 }
 
 /// A message to the screen.
@@ -161,7 +161,7 @@ impl Component for Own {
                     { colours(theme, say!(language, "colours"), &link.callback(move |it| OwnMsg::Preferences(language, it))) }
                 </header>
                 { match workshop {
-                    Ok(it) => draw::exercise(it, &Sheet::of(it, language), self.shared.as_ref(), language, &link.callback(OwnMsg::Input)),
+                    Ok(it) => draw::exercise(it, &ViewModel::of(it, language), self.shared.as_ref(), language, &link.callback(OwnMsg::Input)),
                     Err(why) => html! { <main><p role="status">{ language.say(*why) }</p></main> },
                 } }
             </div>

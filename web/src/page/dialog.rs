@@ -12,7 +12,7 @@ use view::choice::{Opening, Theme, Tool};
 use view::frame::{Annex, BranchView, Dialog};
 use view::intent::Intent;
 use view::internal::Sharing;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -143,8 +143,8 @@ fn menu(props: &Props) -> Html {
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }
                 }
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
-                { item(say!(language, "log-open"), None, Msg::Drawer(Ask::Open(Tool::Log)).into()) }
-                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(Ask::Open(*it)).into())) }
+                { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
+                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())) }
                 if !is_log { { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) } }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
                 { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }

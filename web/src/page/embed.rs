@@ -15,7 +15,7 @@ use view::choice::{Panel, Tab};
 use view::frame::EmbedView;
 use view::intent::Intent;
 use view::msg::Msg;
-use view::stage::Telling;
+use view::stage::Narration;
 use yew::prelude::*;
 
 impl App {
@@ -88,7 +88,7 @@ impl App {
     }
 
     /// The stage with its one sentence.
-    fn embedded_stage(&self, telling: &Telling) -> Html {
+    fn embedded_stage(&self, telling: &Narration) -> Html {
         html! {
             <div class="front is-embedded">
                 <h2 class={telling.is_long().then_some("is-long")} aria-live="polite">{ &telling.large }</h2>

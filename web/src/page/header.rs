@@ -10,7 +10,7 @@ use crate::preferences::{colours, languages};
 use scenario::say;
 use view::choice::{Opening, Theme, Tool};
 use view::frame;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -64,7 +64,7 @@ impl Drawing for Header {
                 <button class="plain fresh" onclick={restart}>{ say!(language, "fresh") }</button>
                 <button data-name={button_of(Tool::Log)} aria-pressed={opens_log.to_string()}
                     class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
-                    title={say!(language, "log-open")} onclick={send(Msg::Drawer(Ask::Open(Tool::Log)))}>
+                    title={say!(language, "log-open")} onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}>
                     <svg viewBox="0 0 14 16" aria-hidden="true"><path class="open" d="M8.5 1H1v14h12V5.5ZM8.5 1v4.5H13M4 9h6M4 12h6" /></svg>
                     <span>{ say!(language, "log-open") }</span>
                 </button>

@@ -54,9 +54,9 @@ pub(crate) struct Host {
 
 impl Host {
     /// Announces the playground. The window that answers with a port controls it.
-    pub(super) fn new(tell: yew::Callback<FromHost>) -> Self {
+    pub(super) fn new(notify: yew::Callback<FromHost>) -> Self {
         let around = ports::window().parent().ok().flatten();
-        let met = tell.clone();
+        let met = notify.clone();
         let parent = around.clone();
         let on_message = move |event: web_sys::Event| {
             let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
@@ -79,7 +79,7 @@ impl Host {
         let hears = Closure::new(move |event: MessageEvent| {
             // Other messages than queries are ignored.
             if let Ok(asked) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
-                tell.emit(FromHost::Asked(asked));
+                notify.emit(FromHost::Asked(asked));
             }
         });
         let teller = Teller::default();

@@ -3,7 +3,7 @@
 use crate::{downloads, ports, single_file};
 use view::embed::Embed;
 use view::internal::Toolbox;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
 /// Opens what the address, the history or the file names.
@@ -31,7 +31,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     }
     // The diagnosis of a log links to lessons.
     if let Some((name, log)) = single_file::log().filter(|_| !is_lesson) {
-        store.dispatch(Msg::Drawer(Ask::OpenLog(name, log.into_bytes())));
+        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog(name, log.into_bytes())));
     }
     if store.is_moving() && ports::prefers_stillness() {
         store.hold_still();

@@ -14,12 +14,12 @@ use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
 use view::msg::{LessonAsk, Msg};
-use view::stage::{Screen, Telling, unbroken};
+use view::stage::{Screen, Narration, unbroken};
 use yew::prelude::*;
 
 impl App {
     /// The page with a lesson on the stage.
-    fn staged(&self, telling: &Telling, lesson: &LessonView) -> Html {
+    fn staged(&self, telling: &Narration, lesson: &LessonView) -> Html {
         let (language, dispatch) = (self.page.frame.language, &self.dispatch);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
@@ -62,7 +62,7 @@ impl App {
     }
 
     /// The same with what may lie over it.
-    pub(super) fn stage_page(&self, telling: &Telling, lesson: &LessonView) -> Html {
+    pub(super) fn stage_page(&self, telling: &Narration, lesson: &LessonView) -> Html {
         let frame = &self.page.frame;
         let notice =
             notice("notice".to_owned(), frame.notice.as_ref(), frame.language, &self.dispatch);
@@ -87,7 +87,7 @@ impl App {
     }
 
     /// The text, which is the only live region.
-    fn text(&self, telling: &Telling, lesson: &LessonView) -> Html {
+    fn text(&self, telling: &Narration, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
         let is_large = |word: &&Word| word.find(&telling.large, language).is_some();
         let (large, rest): (Vec<Word>, Vec<Word>) =

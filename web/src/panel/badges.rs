@@ -11,31 +11,31 @@ use yew::prelude::*;
 
 /// The row of lamps. One that went out leads to the record that broke it. Where there is little
 /// room, names are shorter, then there are none.
-pub(crate) fn lamps(
-    lamps: &frame::Lamps,
+pub(crate) fn badges(
+    lamps: &frame::PropertyBadges,
     is_log: bool,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
     // A log shows only some of the properties.
-    let all_hold = !is_log && lamps.named.iter().all(|lamp| lamp.broken.is_none());
+    let all_hold = !is_log && lamps.named.iter().all(|badge| badge.broken.is_none());
     html! {
         <ul class="lamps" aria-label={say!(language, "properties")}>
-            { for lamps.named.iter().map(|it| html! { <li>{ lamp(it, language, dispatch) }</li> }) }
+            { for lamps.named.iter().map(|it| html! { <li>{ badge(it, language, dispatch) }</li> }) }
             if !lamps.others.is_empty() { <li>{ others(&lamps.others, language) }</li> }
             if all_hold { <li class="all" aria-hidden="true">{ say!(language, "all-hold") }</li> }
         </ul>
     }
 }
 
-fn lamp(lamp: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
-    let name = language.part("property", lamp.property.id(), 0);
-    match &lamp.broken {
+fn badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
+    let name = language.part("property", badge.property.id(), 0);
+    match &badge.broken {
         None => html! {
             <span class="lamp" title={format!("{name}: {}", say!(language, "holds"))}>
                 { tick() }
                 <span class="full" aria-hidden="true">{ name }</span>
-                <span class="brief" aria-hidden="true">{ language.part("property", lamp.property.id(), 1) }</span>
+                <span class="brief" aria-hidden="true">{ language.part("property", badge.property.id(), 1) }</span>
                 <span class="unseen">{ format!("{name}: {}", say!(language, "holds")) }</span>
             </span>
         },
@@ -46,7 +46,7 @@ fn lamp(lamp: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
                     onclick={on_click(dispatch, Msg::SeekRecord(record))}>
                     <span aria-hidden="true">{ "✗" }</span>
                     <span class="full" aria-hidden="true">{ name }</span>
-                    <span class="brief" aria-hidden="true">{ language.part("property", lamp.property.id(), 1) }</span>
+                    <span class="brief" aria-hidden="true">{ language.part("property", badge.property.id(), 1) }</span>
                     <span class="unseen">{ format!("{name}: {}. {says}", say!(language, "broken")) }</span>
                 </button>
             }

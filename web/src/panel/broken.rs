@@ -9,7 +9,7 @@ use raft::Term;
 use scenario::say;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
 use view::geometry::{Point, translate};
-use view::msg::{Ask, Copied, Msg};
+use view::msg::{DrawerMsg, Copied, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -53,11 +53,11 @@ impl Drawing for Broken {
                         { button("primary", say!(language, "broke-again"), Msg::PlayAgain, dispatch) }
                     }
                     if let Some((place, property)) = broken.next {
-                        <button key={property} class="primary" onclick={send(Msg::Drawer(Ask::ShowBroken(place)))}>
+                        <button key={property} class="primary" onclick={send(Msg::Drawer(DrawerMsg::ShowBroken(place)))}>
                             { say!(language, "log-next", property = property) }
                         </button>
                     }
-                    if !*is_log { { button("", say!(language, "copy-link"), Msg::Drawer(Ask::Copy(Copied::Link)), dispatch) } }
+                    if !*is_log { { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Link)), dispatch) } }
                 </div>
             </section>
         }

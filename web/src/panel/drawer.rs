@@ -10,7 +10,7 @@ use std::rc::Rc;
 use view::choice::Tool;
 use view::frame::{Annex, DrawerView};
 use view::internal::LogReport;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ pub(crate) fn tools(
         Some(html! {
             <button data-name={button_of(first)} class={classes!("plain", "tool", shown.map(|_| "is-open"))}
                 aria-pressed={shown.is_some().to_string()} disabled={why_not.is_some()} title={why_not}
-                onclick={on_click(dispatch, Msg::Drawer(Ask::Open(shown.unwrap_or(first))))}>{ name }</button>
+                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Open(shown.unwrap_or(first))))}>{ name }</button>
         })
     };
     html! { <nav class="tools">{ for GROUPS.iter().filter_map(button) }</nav> }
@@ -72,7 +72,7 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
     let group: Vec<Tool> =
         group_of(open).iter().copied().filter(|it| offered.contains(it)).collect();
     let tab = |tool: &Tool| {
-        let onclick = (*tool != open).then(|| on_click(dispatch, Msg::Drawer(Ask::Open(*tool))));
+        let onclick = (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
         html! {
             <button role="tab" class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
                 aria-selected={(*tool == open).to_string()} {onclick}>{ language.part("panel", tool.id(), 0) }</button>
@@ -120,8 +120,8 @@ impl Drawer {
                     <p class="hint">{ language.part("panel", tool.id(), 1) }</p>
                     <button class="plain icon widen" aria-pressed={is_wide.to_string()}
                         aria-label={say!(language, "widen")} title={say!(language, "widen")}
-                        onclick={send(Msg::Drawer(Ask::Widen(!is_wide)))}>{ "⇔" }</button>
-                    { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(Ask::Shut), dispatch) }
+                        onclick={send(Msg::Drawer(DrawerMsg::Widen(!is_wide)))}>{ "⇔" }</button>
+                    { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(DrawerMsg::Shut), dispatch) }
                 </header>
                 { siblings(tool, self.offered, *language, dispatch) }
                 { content(*is_readonly && tool != Tool::Status, self.tools.view(slot, *language, dispatch)) }

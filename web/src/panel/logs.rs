@@ -12,7 +12,7 @@ use super::{standing_class, term_class};
 use crate::dispatch::Dispatch;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::say;
-use sim::Standing;
+use sim::RoleKind;
 use std::rc::Rc;
 use view::frame::{self, Cell, Concern, LogRow};
 use view::intent::Intent;
@@ -30,7 +30,7 @@ pub(crate) const TABLE: &str = "logs";
 pub(crate) struct Logs {
     pub(crate) logs: Part<frame::Logs>,
     pub(crate) pair: Part<Option<frame::Names>>,
-    pub(crate) lamps: Part<frame::Lamps>,
+    pub(crate) lamps: Part<frame::PropertyBadges>,
     pub(crate) table: Table,
     /// True if entries can be selected and the logs edited.
     pub(crate) can_ask: bool,
@@ -53,7 +53,7 @@ impl Drawing for Logs {
         let indexes = (logs.first.0..).take(logs.columns);
         let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
         // `nextIndex` and `matchIndex` are the leader's, so they have the colour of its term.
-        let leaders = logs.rows.iter().filter(|row| row.standing == Standing::Leader);
+        let leaders = logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
         let term = leaders.map(|row| row.term).max().unwrap_or_default();
         let has_conflict =
             logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
@@ -114,7 +114,7 @@ impl Drawing for Logs {
                 if let Some(says) = exception {
                     <div class="lamps" role="alert"><button class="lamp is-broken" onclick={back_to_code.clone()}>{ "✗ " }{ says }</button></div>
                 } else {
-                    { super::badges::lamps(lamps, *is_log, *language, dispatch) }
+                    { super::badges::badges(lamps, *is_log, *language, dispatch) }
                 }
             </section>
         }

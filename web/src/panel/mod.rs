@@ -28,7 +28,7 @@ pub(crate) mod why;
 pub(crate) mod word;
 
 use raft::Term;
-use sim::Standing;
+use sim::RoleKind;
 use web_sys::KeyboardEvent;
 
 /// The name of the log editor's table.
@@ -59,13 +59,13 @@ pub(crate) fn presses(event: &KeyboardEvent) -> bool {
 }
 
 /// The class that gives an element the shape of a role.
-pub(crate) const fn standing_class(standing: Standing) -> &'static str {
+pub(crate) const fn standing_class(standing: RoleKind) -> &'static str {
     match standing {
-        Standing::Down => "is-down",
-        Standing::Learner => "is-learner",
-        Standing::Follower => "is-follower",
-        Standing::PreCandidate => "is-pre-candidate",
-        Standing::Candidate => "is-candidate",
-        Standing::Leader => "is-leader",
+        RoleKind::Down => "is-down",
+        RoleKind::Learner => "is-learner",
+        RoleKind::Follower => "is-follower",
+        RoleKind::PreCandidate => "is-pre-candidate",
+        RoleKind::Candidate => "is-candidate",
+        RoleKind::Leader => "is-leader",
     }
 }

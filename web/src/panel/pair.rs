@@ -3,14 +3,14 @@
 use super::button::on_click;
 use crate::dispatch::Dispatch;
 use view::frame::Names;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use yew::prelude::*;
 
 /// The switch between two runs.
 pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
     let side = |side: usize| {
         let is_on = names.is_changed == (side == 1);
-        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(Ask::Turn)));
+        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
         let says = names.sides[side].clone();
         html! {
             <button key={says.clone()} class={classes!("small", is_on.then_some("is-on"))} aria-pressed={is_on.to_string()}

@@ -8,7 +8,7 @@ use super::term_class;
 use super::word::named;
 use crate::dispatch::Dispatch;
 use scenario::say;
-use sim::Standing;
+use sim::RoleKind;
 use view::frame::{self, EdgeView};
 use view::geometry::{Diagram, EdgeLine, LINE, Round, Size, text_width};
 use view::msg::Msg;
@@ -41,9 +41,9 @@ impl Drawing for Roles {
         let stands = diagram.stands.iter().map(|stand| {
             let mut on_it = roles.servers.clone();
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
-            let has_left = stand.standing == Standing::Learner && self.has_left;
+            let has_left = stand.standing == RoleKind::Learner && self.has_left;
             let id = if has_left { "no-member" } else { stand.standing.id() };
-            role_box::stand(*stand, language.part("standing", id, 0), &on_it)
+            role_box::role_box(*stand, language.part("standing", id, 0), &on_it)
         });
         let edges = diagram.edges.iter().filter_map(|line| {
             let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;

@@ -2,21 +2,21 @@
 
 use super::{standing_class, term_class};
 use raft::Term;
-use sim::Standing;
+use sim::RoleKind;
 use view::shapes::CROWN;
 use view::words::Language;
 use yew::prelude::*;
 
 /// A small sign before a name.
-pub(crate) fn sign(standing: Standing, term: Term, language: Language) -> Html {
+pub(crate) fn sign(standing: RoleKind, term: Term, language: Language) -> Html {
     let shape = match standing {
-        Standing::Leader => html! { <path d={CROWN} transform="scale(.8)" /> },
-        Standing::Learner => {
+        RoleKind::Leader => html! { <path d={CROWN} transform="scale(.8)" /> },
+        RoleKind::Learner => {
             html! { <rect class="open" x="-4" y="-4" width="8" height="8" rx="2" /> }
         }
-        Standing::Follower => html! { <circle r="4.5" /> },
-        Standing::PreCandidate | Standing::Candidate => html! { <circle class="open" r="4" /> },
-        Standing::Down => html! { <path class="open" d="m-4-4 8 8m0-8-8 8" /> },
+        RoleKind::Follower => html! { <circle r="4.5" /> },
+        RoleKind::PreCandidate | RoleKind::Candidate => html! { <circle class="open" r="4" /> },
+        RoleKind::Down => html! { <path class="open" d="m-4-4 8 8m0-8-8 8" /> },
     };
     let class = classes!("sign", term_class(term), standing_class(standing));
     html! {

@@ -28,7 +28,7 @@ use view::frame::{
 };
 use view::geometry::{Round, Scale, Size, Tracks};
 use view::keys::ZOOM;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
@@ -163,7 +163,7 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
     let name = |side: usize| {
         let is_on = names.is_changed == (side == 1);
         let class = classes!("run", is_on.then_some("is-on"));
-        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(Ask::Turn)));
+        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
         html! {
             <button key={names.whole(side)} {class} aria-pressed={is_on.to_string()} onclick={turn}>
                 <span>{ names.subject }</span>{ " " }<b>{ names.sides[side].clone() }</b>

@@ -8,7 +8,7 @@ use super::term_class;
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::frame::{Frame, Names, Reason, Why};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ impl Drawing for Whys {
 /// in elements of its own, and a text that only changed would stay translated.
 fn in_full(why: &Why, language: Language, dispatch: &Dispatch) -> Html {
     let reason = |Reason { text, section, rule }: &Reason| {
-        let show = on_click(dispatch, Msg::Drawer(Ask::ShowRule(*rule)));
+        let show = on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(*rule)));
         html! { <p>{ text }{ " " }<button class="section link" onclick={show}>{ cited(section, language) }</button></p> }
     };
     html! {

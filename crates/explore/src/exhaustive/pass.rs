@@ -58,9 +58,9 @@ impl Pass {
     }
 
     /// Expands at most this many states.
-    pub fn advance(&mut self, most: usize) -> Status {
+    pub fn advance(&mut self, max: usize) -> Status {
         let (mut old, mut new, mut steps) = (State::default(), State::default(), Vec::new());
-        for _ in 0..most {
+        for _ in 0..max {
             if self.done == self.store.end() {
                 return Status::Exhausted;
             }

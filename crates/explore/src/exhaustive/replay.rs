@@ -9,7 +9,7 @@ use raft::{Message, NodeId, NodeSet};
 use sim::internal::Monitor;
 use sim::{
     Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, Run, ServerAct,
-    Standing, Target, Violation, World,
+    RoleKind, Target, Violation, World,
 };
 
 /// A run that reaches a goal.
@@ -111,7 +111,7 @@ fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>
         }
         Goal::Election(id) => {
             let led = |world: &World| {
-                let server = world.server(id).filter(|it| it.standing() == Standing::Leader)?;
+                let server = world.server(id).filter(|it| it.standing() == RoleKind::Leader)?;
                 Some(server.node().current_term())
             };
             (led(&start.origin.world) < led(world)).then_some(None)

@@ -107,7 +107,7 @@ pub struct Exhaustive {
 }
 
 /// The highest memory limit. The store addresses its bytes with 32 bits.
-const MOST_BYTES: usize = 4_095 << 20;
+const MAX_BYTES: usize = 4_095 << 20;
 
 impl Exhaustive {
     /// A search from the current moment of a run.
@@ -134,7 +134,7 @@ impl Exhaustive {
         let mut search = Self {
             pass: pass(&start, goal, bounds),
             report: Report { bounds, states: 1, ..Report::default() },
-            most_bytes: most_bytes.min(MOST_BYTES),
+            most_bytes: most_bytes.min(MAX_BYTES),
             start,
             goal,
             is_fixed,

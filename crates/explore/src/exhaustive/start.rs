@@ -12,7 +12,7 @@ use sim::internal::{Monitor, monitor};
 use sim::{Act, DiskState, Property, Settings, Timeline};
 
 /// The most servers of a search.
-pub(super) const MOST_SERVERS: usize = 9;
+pub(super) const MAX_SERVERS: usize = 9;
 
 /// The reason why a search cannot answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,7 +140,7 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         (raft.lease_reads, Obstacle::Leases),
         (0 < clients.sessions, Obstacle::Sessions),
         (world.servers().iter().any(|it| it.disk().corrupt().is_some()), Obstacle::CorruptDisk),
-        (MOST_SERVERS < world.servers().len(), Obstacle::Servers),
+        (MAX_SERVERS < world.servers().len(), Obstacle::Servers),
     ];
     let feature = features.into_iter().find_map(|(is_used, it)| is_used.then_some(it));
     feature.or_else(|| raft.off.iter().find(|rule| !is_modelled(*rule)).map(Obstacle::Rule))

@@ -1,19 +1,19 @@
 //! The acts of a search. Each is drawn so that it is mostly possible in the cluster at that moment.
 
 use crate::faults::Fault;
-use crate::random::rng::Dice;
+use crate::random::rng::Rng;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
     Act, Amount, CallerAct, ClientAct, ClientId, ClockAct, DiskAct, DiskState, LinkAct, MemberAct,
-    MessageAct, MessageKind, ReadBy, ServerAct, Setting, Several, Span, SpanRange, Standing,
-    Target, Ways, World,
+    MessageAct, MessageKind, ReadBy, ServerAct, Setting, Several, Span, SpanRange, RoleKind,
+    Target, LinkSelector, World,
 };
 
 /// A kind of act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Deed {
+pub(crate) enum ActionKind {
     Timeout,
     Crash,
     Restart,
@@ -34,7 +34,7 @@ pub(crate) enum Deed {
     SlowLink,
 }
 
-impl Deed {
+impl ActionKind {
     /// The kind of fault that it is; none for the acts of clients and operators.
     pub(crate) const fn fault(self) -> Option<Fault> {
         match self {
@@ -50,42 +50,42 @@ impl Deed {
 
     /// An act of this kind; none if there is nothing that it could be done to. `count` makes values
     /// distinct.
-    pub(crate) fn act(self, world: &World, count: usize, dice: &mut Dice) -> Option<Act> {
-        let of = |standing: fn(Standing) -> bool| -> Vec<NodeId> {
-            let those = world.servers().iter().filter(|server| standing(server.standing()));
+    pub(crate) fn act(self, world: &World, count: usize, rng: &mut Rng) -> Option<Act> {
+        let of = |role: fn(RoleKind) -> bool| -> Vec<NodeId> {
+            let those = world.servers().iter().filter(|server| role(server.standing()));
             those.map(|server| server.node().id()).collect()
         };
-        let up = of(|standing| standing != Standing::Down);
-        let down = of(|standing| standing == Standing::Down);
+        let up = of(|role| role != RoleKind::Down);
+        let down = of(|role| role == RoleKind::Down);
         let all: Vec<NodeId> = world.all().iter().collect();
         let key = || String::from("x");
-        let target = match dice.once_in(4) {
-            true => Target::Server(dice.of(&up)?),
+        let target = match rng.once_in(4) {
+            true => Target::Server(rng.of(&up)?),
             false => Target::Leader,
         };
         Some(match self {
-            Self::Timeout => ServerAct::ElectionTimeout(dice.of(&up)?).into(),
-            Self::Crash => ServerAct::Crash(dice.of(&up)?).into(),
-            Self::Restart => ServerAct::Restart(dice.of(&down)?).into(),
-            Self::Disk => match dice.of(&DiskState::ALL) {
+            Self::Timeout => ServerAct::ElectionTimeout(rng.of(&up)?).into(),
+            Self::Crash => ServerAct::Crash(rng.of(&up)?).into(),
+            Self::Restart => ServerAct::Restart(rng.of(&down)?).into(),
+            Self::Disk => match rng.of(&DiskState::ALL) {
                 // The last write may be there in part.
-                None | Some(DiskState::Fine) => ServerAct::CrashTorn(dice.of(&up)?).into(),
-                Some(state) => DiskAct::Becomes(dice.of(&up)?, state).into(),
+                None | Some(DiskState::Fine) => ServerAct::CrashTorn(rng.of(&up)?).into(),
+                Some(state) => DiskAct::Becomes(rng.of(&up)?, state).into(),
             },
-            Self::Wipe => ServerAct::Wipe(dice.of(&down)?).into(),
+            Self::Wipe => ServerAct::Wipe(rng.of(&down)?).into(),
             Self::Divide => {
-                let group: NodeSet = all.iter().copied().filter(|_| dice.once_in(2)).collect();
+                let group: NodeSet = all.iter().copied().filter(|_| rng.once_in(2)).collect();
                 LinkAct::Partition([group].into()).into()
             }
             Self::Isolate => {
-                let leader = world.leader().filter(|_| !dice.once_in(4));
-                LinkAct::Cut(Ways::around(leader.or_else(|| dice.of(&up))?)).into()
+                let leader = world.leader().filter(|_| !rng.once_in(4));
+                LinkAct::Cut(LinkSelector::around(leader.or_else(|| rng.of(&up))?)).into()
             }
             Self::Heal => LinkAct::Heal().into(),
             Self::Put => ClientAct::Put(key(), count.to_string(), target).into(),
             Self::Append => {
                 let append = ClientAct::Append(key(), count.to_string(), target);
-                match ClientId::new(1 + dice.below(2) as u8)
+                match ClientId::new(1 + rng.below(2) as u8)
                     .filter(|client| *client != ClientId::FIRST)
                 {
                     Some(client) => CallerAct::As(client, append).into(),
@@ -94,35 +94,35 @@ impl Deed {
             }
             Self::Retry => {
                 let asked = world.ended() + world.pending().count();
-                CallerAct::Retry(RequestId(1 + dice.below(asked) as u64), target).into()
+                CallerAct::Retry(RequestId(1 + rng.below(asked) as u64), target).into()
             }
             Self::Read | Self::Lease => {
                 let by = if self == Self::Lease { ReadBy::Lease } else { ReadBy::ReadIndex };
                 ClientAct::Read(key(), by, target).into()
             }
-            Self::Members => members(world, &all, dice)?,
-            Self::Transfer => ServerAct::Transfer(dice.of(&up)?).into(),
-            Self::Message => message(world, dice)?,
+            Self::Members => members(world, &all, rng)?,
+            Self::Transfer => ServerAct::Transfer(rng.of(&up)?).into(),
+            Self::Message => message(world, rng)?,
             Self::Clock => {
-                let rate = dice.of(&[550_000, 700_000, 1_500_000, 2_000_000])?;
-                ClockAct::Rate(dice.of(&up)?, rate).into()
+                let rate = rng.of(&[550_000, 700_000, 1_500_000, 2_000_000])?;
+                ClockAct::Rate(rng.of(&up)?, rate).into()
             }
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
                 let slow = Amount::Range(SpanRange::ms(500, 500));
-                LinkAct::Turn(Ways::around(dice.of(&up)?), (latency, slow)).into()
+                LinkAct::Turn(LinkSelector::around(rng.of(&up)?), (latency, slow)).into()
             }
         })
     }
 }
 
 /// A change of the members.
-fn members(world: &World, all: &[NodeId], dice: &mut Dice) -> Option<Act> {
-    Some(match dice.below(4) {
+fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
+    Some(match rng.below(4) {
         0 | 1 => MemberAct::Add(world.next_server().filter(|_| all.len() < 7)?).into(),
-        2 => MemberAct::Remove(dice.of(all)?).into(),
+        2 => MemberAct::Remove(rng.of(all)?).into(),
         _ => {
-            let voters: NodeSet = all.iter().copied().filter(|_| dice.once_in(2)).collect();
+            let voters: NodeSet = all.iter().copied().filter(|_| rng.once_in(2)).collect();
             let voters =
                 if voters.is_empty() { all.iter().copied().take(1).collect() } else { voters };
             MemberAct::Become([voters].into()).into()
@@ -131,25 +131,25 @@ fn members(world: &World, all: &[NodeId], dice: &mut Dice) -> Option<Act> {
 }
 
 /// An act on a message in flight, or on all of a kind.
-fn message(world: &World, dice: &mut Dice) -> Option<Act> {
-    let long = Span::ms(dice.of(&[50, 100, 200, 500])?);
-    let kind = Several::Kind(dice.of(&MessageKind::ALL)?);
+fn message(world: &World, rng: &mut Rng) -> Option<Act> {
+    let long = Span::ms(rng.of(&[50, 100, 200, 500])?);
+    let kind = Several::Kind(rng.of(&MessageKind::ALL)?);
     let flights = world.messages().count();
-    let flight = world.messages().nth(dice.below(flights));
+    let flight = world.messages().nth(rng.below(flights));
     // The number of a message changes with everything before it, the kind does not.
-    let alike = flight.filter(|_| dice.once_in(2)).map(|flight| {
+    let alike = flight.filter(|_| rng.once_in(2)).map(|flight| {
         let kind = MessageKind::from(&flight.message.body);
         Several::Way(flight.id.from, flight.id.to, kind)
     });
     if let Some(alike) = alike {
-        return Some(match dice.below(4) {
+        return Some(match rng.below(4) {
             0 => MessageAct::DropAll(alike).into(),
             1 => MessageAct::DuplicateAll(alike).into(),
             _ => MessageAct::DelayAll(alike, long).into(),
         });
     }
     let flight = flight.map(|flight| flight.id);
-    Some(match (dice.below(6), flight) {
+    Some(match (rng.below(6), flight) {
         (0, _) => MessageAct::DropAll(kind).into(),
         (1, _) | (_, None) => MessageAct::DelayAll(kind, long).into(),
         (2, Some(id)) => MessageAct::Drop(id).into(),

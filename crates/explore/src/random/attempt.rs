@@ -1,11 +1,11 @@
 //! A run whose acts are decided while it plays.
 
 use crate::judge::{
-    Failure, Found, MOST_RECORDS, MOST_WAITING, is_limit, is_stuck, must_agree, quiet_end,
+    Failure, Found, MAX_RECORDS, MAX_WAITING, is_limit, is_stuck, must_agree, quiet_end,
     stall_shown_at,
 };
 use raft::{Rule, RuleSet};
-use sim::{Act, Amount, Cue, Property, Run, Script, Setting, SettingAct, Span, Time, Violation};
+use sim::{Act, Amount, TimedAction, Property, Run, Script, Setting, SettingAct, Span, Time, Violation};
 
 /// The length of a random run.
 pub(crate) const LENGTH: Span = Span::ms(1_700);
@@ -43,7 +43,7 @@ impl Attempt {
             fault: None,
             records: 0,
             missed: 0,
-            most: MOST_RECORDS,
+            most: MAX_RECORDS,
             end,
         }
     }
@@ -56,7 +56,7 @@ impl Attempt {
         off: RuleSet,
         property: Option<Property>,
     ) -> Option<Self> {
-        script.acts.retain(|cue| cue.at <= at);
+        script.acts.retain(|timed| timed.at <= at);
         let mut attempt = Self::new(script, None);
         attempt.play(at);
         // The search needs messages and timers that happen by themselves.
@@ -71,7 +71,7 @@ impl Attempt {
         if before != off {
             attempt.perform(SettingAct::Set((switch, Amount::Rules(off))));
         }
-        let (most, end) = (attempt.records + MOST_RECORDS, at + LENGTH);
+        let (most, end) = (attempt.records + MAX_RECORDS, at + LENGTH);
         (!attempt.is_over()).then_some(Self { property, most, end, ..attempt })
     }
 
@@ -108,14 +108,14 @@ impl Attempt {
             return false;
         }
         let (at, after) = self.run.moment();
-        self.script.acts.push(Cue { at, after, act });
+        self.script.acts.push(TimedAction { at, after, act });
         self.step(at).is_some()
     }
 
     /// Waits until all servers must agree, and notes if they do not.
     pub(crate) fn wait_for_agreement(mut self) -> Option<Found> {
         let end = quiet_end(&self.script);
-        self.most += MOST_WAITING;
+        self.most += MAX_WAITING;
         self.play(end);
         if self.broken.is_none()
             && self.fault.is_none()

@@ -6,24 +6,24 @@ use crate::random::attempt::{Attempt, LENGTH};
 use crate::random::coverage::Reached;
 use crate::random::probe::probe;
 use crate::random::recipe::Recipe;
-use crate::random::rng::Dice;
+use crate::random::rng::Rng;
 use crate::random::schedule::{self, Schedule};
 use crate::random::theme::{self, Theme};
 use crate::shrink::Past;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Standing, Time};
+use sim::{Act, LinkAct, Property, Script, ServerAct, Span, RoleKind, Time};
 
 /// The most moments that are kept.
-const MOST_MOMENTS: usize = 64;
+const MAX_MOMENTS: usize = 64;
 
 /// The source of random runs.
 #[derive(Clone, Debug)]
-pub(crate) struct Worlds {
+pub(crate) struct Generator {
     wanted: Wanted,
     /// The run from whose end each one goes on; none if each begins anew.
     pub(crate) begin: Option<Attempt>,
-    dice: Dice,
+    rng: Rng,
     /// Runs up to moments at which a rule that is off would have decided. Most runs go on from one.
     moments: Vec<(Attempt, Theme)>,
     /// The place of the moment that the next one replaces.
@@ -35,13 +35,13 @@ pub(crate) struct Worlds {
     pub(crate) is_at_limit: bool,
 }
 
-impl Worlds {
+impl Generator {
     pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
-        let (dice, reached) = (Dice::new(seed), Reached::NONE);
+        let (rng, reached) = (Rng::new(seed), Reached::NONE);
         Self {
             wanted,
             begin: None,
-            dice,
+            rng,
             moments: Vec::new(),
             oldest: 0,
             reached,
@@ -61,22 +61,22 @@ impl Worlds {
         if self.wanted.settings.own.is_some() {
             return self.play_user_server(played);
         }
-        let goes_on = !self.moments.is_empty() && !self.dice.once_in(4);
-        let place = if goes_on { self.dice.below(self.moments.len()) } else { usize::MAX };
+        let goes_on = !self.moments.is_empty() && !self.rng.once_in(4);
+        let place = if goes_on { self.rng.below(self.moments.len()) } else { usize::MAX };
         let (mut attempt, theme, waits) = match self.moments.get(place) {
             Some((attempt, theme)) => (attempt.clone(), *theme, false),
             None => self.fresh(),
         };
         let records = attempt.records;
         played.worlds += 1;
-        if !goes_on && self.dice.once_in(2) {
-            let (mix, dice) = (self.wanted.mix, &mut self.dice);
-            Recipe { attempt: &mut attempt, mix, dice }.follow(theme, waits);
+        if !goes_on && self.rng.once_in(2) {
+            let (mix, rng) = (self.wanted.mix, &mut self.rng);
+            Recipe { attempt: &mut attempt, mix, rng }.follow(theme, waits);
         }
         self.disturb(&mut attempt, theme);
         self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
         if waits {
-            mend(&mut attempt);
+            heal(&mut attempt);
             // The length of a run is known before it is played, closely enough for a slice of work.
             played.records += attempt.records - records + 1_000;
             return attempt.wait_for_agreement();
@@ -92,15 +92,15 @@ impl Worlds {
         let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
         let (mut attempt, theme, waits) = self.fresh();
         let records = attempt.records;
-        if !self.dice.once_in(3) {
+        if !self.rng.once_in(3) {
             if varies_settings && self.begin.is_none() {
-                schedule::configure(&mut settings, &mut self.dice);
+                schedule::configure(&mut settings, &mut self.rng);
                 attempt = Attempt::new(Script { settings, ..attempt.script }, property);
             }
-            Schedule::play(&mut attempt, mix, &mut self.dice);
+            Schedule::play(&mut attempt, mix, &mut self.rng);
         } else {
-            if self.dice.once_in(2) {
-                Recipe { attempt: &mut attempt, mix, dice: &mut self.dice }.follow(theme, false);
+            if self.rng.once_in(2) {
+                Recipe { attempt: &mut attempt, mix, rng: &mut self.rng }.follow(theme, false);
             }
             self.disturb(&mut attempt, theme);
         }
@@ -108,11 +108,11 @@ impl Worlds {
         let term = terms.max().unwrap_or_default();
         if attempt.run.world().settings().is_timely() && (property.is_none() || waits) {
             let mut running = attempt.run.world().all();
-            let is_bare = mix.has(Fault::Crashes) && self.dice.once_in(2);
+            let is_bare = mix.has(Fault::Crashes) && self.rng.once_in(2);
             for _ in 0..if is_bare { running.len() - running.majority() } else { 0 } {
-                running.remove(running.iter().nth(self.dice.below(running.len()))?);
+                running.remove(running.iter().nth(self.rng.below(running.len()))?);
             }
-            probe(&mut attempt, running, self.dice.once_in(4));
+            probe(&mut attempt, running, self.rng.once_in(4));
         } else {
             attempt.play(attempt.end);
         }
@@ -133,27 +133,27 @@ impl Worlds {
         let Wanted { mut settings, property, varies_settings, .. } = self.wanted;
         let is_own = settings.own.is_some();
         let theme = if is_own {
-            Theme::of_program(&mut self.dice)
+            Theme::of_program(&mut self.rng)
         } else {
-            Theme::of(settings.raft.off, &mut self.dice)
+            Theme::of(settings.raft.off, &mut self.rng)
         };
         if let Some(begin) = &self.begin {
             return (begin.clone(), theme, property.is_some_and(Property::is_of_time));
         }
         let waits = match property {
             Some(property) => property.is_of_time(),
-            None => theme.can_get_stuck() && self.dice.once_in(4),
+            None => theme.can_get_stuck() && self.rng.once_in(4),
         };
         if varies_settings {
-            theme.set(&mut settings, &mut self.dice);
-            if !is_own && self.dice.once_in(if settings.raft.off.is_empty() { 2 } else { 8 }) {
-                theme::extend(&mut settings, &mut self.dice);
+            theme.set(&mut settings, &mut self.rng);
+            if !is_own && self.rng.once_in(if settings.raft.off.is_empty() { 2 } else { 8 }) {
+                theme::extend(&mut settings, &mut self.rng);
             }
             if waits {
                 theme::hurry(&mut settings);
             }
         }
-        let seed = 1 + self.dice.word() % 1_000_000;
+        let seed = 1 + self.rng.word() % 1_000_000;
         let script = Script { settings, seed, acts: Vec::new() };
         (Attempt::new(script, property), theme, waits)
     }
@@ -161,11 +161,11 @@ impl Worlds {
     /// Performs random acts of the theme, and keeps the moments at which a rule that is off would
     /// have decided.
     fn disturb(&mut self, attempt: &mut Attempt, theme: Theme) {
-        let most = self.dice.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
-        let gap = LENGTH.0 / (most as u64 + 1);
-        for count in 0..most {
+        let max = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
+        let gap = LENGTH.0 / (max as u64 + 1);
+        for count in 0..max {
             let now = attempt.run.world().now();
-            let until = now + Span(self.dice.word() % (2 * gap));
+            let until = now + Span(self.rng.word() % (2 * gap));
             let until = Time(until.0 / 1_000 * 1_000).max(now);
             if attempt.end <= until {
                 return;
@@ -188,7 +188,7 @@ impl Worlds {
         let world = attempt.run.world();
         (0..TRIES).find_map(|_| {
             let act =
-                theme.deed(self.wanted.mix, &mut self.dice)?.act(world, count + 1, &mut self.dice);
+                theme.action_kind(self.wanted.mix, &mut self.rng)?.act(world, count + 1, &mut self.rng);
             act.filter(|act| world.allows(act).is_ok())
         })
     }
@@ -196,19 +196,19 @@ impl Worlds {
     /// Keeps a moment to go on from.
     fn keep(&mut self, attempt: &Attempt, theme: Theme) {
         let moment = (attempt.clone(), theme);
-        if self.moments.len() < MOST_MOMENTS {
+        if self.moments.len() < MAX_MOMENTS {
             self.moments.push(moment);
         } else {
             self.moments[self.oldest] = moment;
-            self.oldest = (self.oldest + 1) % MOST_MOMENTS;
+            self.oldest = (self.oldest + 1) % MAX_MOMENTS;
         }
     }
 }
 
 /// Heals the network and restarts every server: from now on nothing prevents a leader.
-fn mend(attempt: &mut Attempt) {
+fn heal(attempt: &mut Attempt) {
     let servers = attempt.run.world().servers().iter();
-    let down = servers.filter(|server| server.standing() == Standing::Down);
+    let down = servers.filter(|server| server.standing() == RoleKind::Down);
     let down: Vec<_> = down.map(|server| server.node().id()).collect();
     for server in down {
         attempt.perform(ServerAct::Restart(server));

@@ -1,6 +1,6 @@
 //! The end of a user server's run: faults stop, and a new command must commit.
 
-use crate::judge::MOST_WAITING;
+use crate::judge::MAX_WAITING;
 use crate::liveness::{Liveness, LivenessWatch, is_idle};
 use crate::random::attempt::Attempt;
 use raft::NodeSet;
@@ -12,7 +12,7 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
     if attempt.is_over() {
         return;
     }
-    attempt.most += MOST_WAITING;
+    attempt.most += MAX_WAITING;
     attempt.perform(LinkAct::Heal());
     for id in attempt.run.world().all().iter() {
         attempt.perform(DiskAct::Becomes(id, DiskState::Fine));

@@ -2,21 +2,21 @@
 
 use crate::faults::{Fault, Mix};
 use crate::random::attempt::Attempt;
-use crate::random::rng::Dice;
+use crate::random::rng::Rng;
 use crate::random::theme::Theme;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
     ClientAct, ClockAct, LinkAct, MessageAct, MessageKind, ReadBy, ServerAct, Several, Span,
-    Standing, Target, Time, Ways, World,
+    RoleKind, Target, Time, LinkSelector, World,
 };
 
 /// A run that is being prepared.
 pub(crate) struct Recipe<'a> {
     pub(crate) attempt: &'a mut Attempt,
     pub(crate) mix: Mix,
-    pub(crate) dice: &'a mut Dice,
+    pub(crate) rng: &'a mut Rng,
 }
 
 impl Recipe<'_> {
@@ -26,7 +26,7 @@ impl Recipe<'_> {
         match theme {
             Theme::Reads | Theme::Leases => self.ask_an_old_leader(theme == Theme::Leases),
             Theme::Elections => self.ask_late_for_a_vote(),
-            Theme::Log if waits => self.stand_often_in_vain(),
+            Theme::Log if waits => self.campaign_with_stale_log(),
             Theme::Log | Theme::Snapshots => self.write_to_an_old_leader(),
             Theme::Disks | Theme::LostDisks | Theme::Sessions | Theme::Members => None,
         }
@@ -39,21 +39,21 @@ impl Recipe<'_> {
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
         if by_lease {
-            if self.mix.has(Fault::Clocks) && self.dice.once_in(2) {
+            if self.mix.has(Fault::Clocks) && self.rng.once_in(2) {
                 self.attempt.perform(ClockAct::Rate(leader, 550_000));
             } else if self.mix.has(Fault::Messages) {
                 // TimeoutNow bypasses the lease. The act comes when the old leader has given up,
                 // and answers clients again.
-                self.attempt.perform(ServerAct::Transfer(self.dice.of(&others)?));
+                self.attempt.perform(ServerAct::Transfer(self.rng.of(&others)?));
                 let late = Several::Kind(MessageKind::TimeoutNow);
                 self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
                 let now = self.attempt.run.world().now();
-                self.attempt.play(now + Span::ms(400 + 10 * (self.dice.word() % 10)));
+                self.attempt.play(now + Span::ms(400 + 10 * (self.rng.word() % 10)));
             }
         }
         // The server hears nobody, and perhaps nobody hears it.
-        let deaf = Ways { from: None, to: Some(leader), both: false };
-        let cut_off = if self.dice.once_in(2) { Ways::around(leader) } else { deaf };
+        let deaf = LinkSelector { from: None, to: Some(leader), both: false };
+        let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { deaf };
         self.attempt.perform(LinkAct::Cut(cut_off));
         self.until(Span::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
@@ -68,19 +68,19 @@ impl Recipe<'_> {
         self.needs(Fault::Links)?;
         self.wait(600);
         let (leader, _) = self.leader_and_others()?;
-        if self.mix.has(Fault::Messages) && self.dice.once_in(2) {
+        if self.mix.has(Fault::Messages) && self.rng.once_in(2) {
             // An acknowledgement is sent when it may not be true any more.
             self.write(Target::Leader);
             self.wait(60);
             let late = Several::Kind(MessageKind::Acknowledgement);
             self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
         }
-        self.attempt.perform(LinkAct::Cut(Ways::around(leader)));
-        for _ in 0..self.dice.below(5) {
+        self.attempt.perform(LinkAct::Cut(LinkSelector::around(leader)));
+        for _ in 0..self.rng.below(5) {
             self.write(Target::Server(leader));
         }
         self.until(Span::ms(10), |world| world.leader() != Some(leader));
-        for _ in 0..self.dice.below(4) {
+        for _ in 0..self.rng.below(4) {
             self.write(Target::Leader);
         }
         self.wait(100);
@@ -97,18 +97,18 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
         self.wait(300);
         let (early, others) = self.leader_and_others()?;
-        let late = self.dice.of(&others)?;
-        self.attempt.perform(LinkAct::Cut(Ways { from: Some(early), to: None, both: false }));
+        let late = self.rng.of(&others)?;
+        self.attempt.perform(LinkAct::Cut(LinkSelector { from: Some(early), to: None, both: false }));
         self.write(Target::Leader);
         self.wait(60);
         self.attempt.perform(ServerAct::Crash(early));
         self.attempt.perform(LinkAct::Heal());
         self.attempt.perform(ServerAct::Restart(early));
         // The candidate does not learn that the election is over.
-        self.attempt.perform(LinkAct::Cut(Ways { from: Some(early), to: Some(late), both: false }));
+        self.attempt.perform(LinkAct::Cut(LinkSelector { from: Some(early), to: Some(late), both: false }));
         self.attempt.perform(ServerAct::ElectionTimeout(late));
         let stands = |world: &World| {
-            world.server(late).is_some_and(|server| server.standing() == Standing::Candidate)
+            world.server(late).is_some_and(|server| server.standing() == RoleKind::Candidate)
         };
         self.until(Span::ms(5), stands);
         let requests = self.attempt.run.world().messages();
@@ -124,7 +124,7 @@ impl Recipe<'_> {
             self.attempt.perform(ServerAct::ElectionTimeout(*voter));
         }
         let follows = |world: &World, id: &NodeId| {
-            world.server(*id).is_some_and(|server| server.standing() == Standing::Follower)
+            world.server(*id).is_some_and(|server| server.standing() == RoleKind::Follower)
         };
         self.until(Span::ms(1), |world| voters.iter().all(|voter| follows(world, voter)));
         for request in requests {
@@ -135,12 +135,12 @@ impl Recipe<'_> {
 
     /// Restarts a server that lacks an entry, with a fast clock, and the leader too: it stands
     /// before all others, and cannot win.
-    fn stand_often_in_vain(&mut self) -> Option<()> {
+    fn campaign_with_stale_log(&mut self) -> Option<()> {
         self.needs(Fault::Crashes)?;
         self.needs(Fault::Clocks)?;
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
-        let fast = self.dice.of(&others)?;
+        let fast = self.rng.of(&others)?;
         self.attempt.perform(ServerAct::Crash(fast));
         self.write(Target::Leader);
         self.wait(100);
@@ -161,14 +161,14 @@ impl Recipe<'_> {
     }
 
     fn write(&mut self, to: Target) {
-        let value = self.dice.below(90).to_string();
+        let value = self.rng.below(90).to_string();
         self.attempt.perform(ClientAct::Put(String::from("x"), value, to));
     }
 
     /// Plays on for a random time of at most so many milliseconds.
     fn wait(&mut self, ms: u64) {
         let now = self.attempt.run.world().now().0 / 10_000 * 10_000;
-        self.attempt.play(Time(now + 10_000 * (1 + self.dice.word() % (ms / 10))));
+        self.attempt.play(Time(now + 10_000 * (1 + self.rng.word() % (ms / 10))));
     }
 
     /// Plays on in such steps until this is so, or for forty of them.

@@ -6,13 +6,13 @@
 use crate::faults::{Fault, Mix};
 use crate::liveness::round_trip;
 use crate::random::attempt::Attempt;
-use crate::random::rng::Dice;
+use crate::random::rng::Rng;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
     ClientAct, InFlight, LinkAct, MessageAct, MessageKind, Server, ServerAct, Settings, Several,
-    Span, SpanRange, Standing, Target, Ways, World,
+    Span, SpanRange, RoleKind, Target, LinkSelector, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
@@ -22,7 +22,7 @@ const HELD: u64 = 100;
 pub(crate) struct Schedule<'a> {
     attempt: &'a mut Attempt,
     mix: Mix,
-    dice: &'a mut Dice,
+    rng: &'a mut Rng,
     /// The leaders so far, in order.
     leaders: Vec<NodeId>,
     /// The sender, receiver and kind of the messages that are held back.
@@ -30,16 +30,16 @@ pub(crate) struct Schedule<'a> {
 }
 
 /// Chooses a network so fast that the schedule's terms are over before most timers fire.
-pub(crate) fn configure(settings: &mut Settings, dice: &mut Dice) {
-    settings.servers = dice.of(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
+pub(crate) fn configure(settings: &mut Settings, rng: &mut Rng) {
+    settings.servers = rng.of(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
     settings.link.latency = SpanRange::ms(1, 1);
     settings.disk_sync = SpanRange::ms(1, 1);
 }
 
 impl<'a> Schedule<'a> {
-    pub(crate) fn play(attempt: &'a mut Attempt, mix: Mix, dice: &'a mut Dice) {
-        let mut schedule = Self { attempt, mix, dice, leaders: Vec::new(), held: Vec::new() };
-        for _ in 0..4 + schedule.dice.below(3) {
+    pub(crate) fn play(attempt: &'a mut Attempt, mix: Mix, rng: &'a mut Rng) {
+        let mut schedule = Self { attempt, mix, rng, leaders: Vec::new(), held: Vec::new() };
+        for _ in 0..4 + schedule.rng.below(3) {
             if let Some(leader) = schedule.elect() {
                 schedule.lead(leader);
                 schedule.leaders.push(leader);
@@ -60,12 +60,12 @@ impl<'a> Schedule<'a> {
             self.wait(|_| false);
         }
         // A candidate that is one vote short must lose to a rival, whatever replies it gets.
-        let (all, is_short) = (self.attempt.run.world().all(), self.dice.once_in(10));
-        if is_short || self.dice.once_in(8) {
+        let (all, is_short) = (self.attempt.run.world().all(), self.rng.once_in(10));
+        if is_short || self.rng.once_in(8) {
             self.cut(candidate, if is_short { all.len() - all.majority() + 1 } else { 1 });
         }
         for round in 0..3 {
-            if self.dice.once_in(if round == 0 { 10 } else { 2 }) {
+            if self.rng.once_in(if round == 0 { 10 } else { 2 }) {
                 let rival = self.any()?;
                 self.attempt.perform(ServerAct::ElectionTimeout(rival));
             }
@@ -76,7 +76,7 @@ impl<'a> Schedule<'a> {
                 self.attempt.perform(ServerAct::ElectionTimeout(rival));
             }
             self.release(candidate);
-            if round == 0 && (is_short || self.dice.once_in(6)) {
+            if round == 0 && (is_short || self.rng.once_in(6)) {
                 self.interfere(&[MessageKind::Vote, MessageKind::Vote, MessageKind::VoteRequest]);
             }
             if self.wait(|world| world.leader() == Some(candidate)) {
@@ -99,10 +99,10 @@ impl<'a> Schedule<'a> {
         };
         let mut all: Vec<NodeId> =
             world.servers().iter().filter(can_win).map(|it| it.node().id()).collect();
-        if all.iter().any(|id| self.leaders.contains(id)) && !self.dice.once_in(4) {
+        if all.iter().any(|id| self.leaders.contains(id)) && !self.rng.once_in(4) {
             all.retain(|id| self.leaders.contains(id));
         }
-        if self.dice.once_in(8) { self.any() } else { self.dice.of(&all) }
+        if self.rng.once_in(8) { self.any() } else { self.rng.of(&all) }
     }
 
     /// Lets a new leader replicate to some of the servers, for a few heartbeats.
@@ -116,14 +116,14 @@ impl<'a> Schedule<'a> {
         } else {
             ([0, spare, spare + 1, spare + 1, spare + 1, all.len()], [0, 0, 1, 1, 2, 3], 0..3)
         };
-        let unreachable = self.dice.of(&unreachable).unwrap_or(0);
+        let unreachable = self.rng.of(&unreachable).unwrap_or(0);
         self.cut(leader, unreachable);
-        (0..self.dice.of(&commands).unwrap_or(0)).for_each(|_| self.write(leader));
-        for _ in 0..rounds.start + self.dice.below(rounds.len()) {
+        (0..self.rng.of(&commands).unwrap_or(0)).for_each(|_| self.write(leader));
+        for _ in 0..rounds.start + self.rng.below(rounds.len()) {
             self.wait(|_| false);
             self.release(leader);
             self.attempt.perform(ServerAct::HeartbeatTimeout(leader));
-            match self.dice.below(if is_returning { 24 } else { 9 }) {
+            match self.rng.below(if is_returning { 24 } else { 9 }) {
                 0..5 => self.interfere(&[MessageKind::Acknowledgement]),
                 5 | 6 => self.interfere(&[
                     MessageKind::Entries,
@@ -143,13 +143,13 @@ impl<'a> Schedule<'a> {
         let mut others: Vec<NodeId> =
             self.attempt.run.world().all().iter().filter(|id| *id != from).collect();
         // A former leader either keeps its conflicting entries, or has them overwritten.
-        let cuts_rivals = self.dice.once_in(2);
+        let cuts_rivals = self.rng.once_in(2);
         for _ in 0..if self.mix.has(Fault::Links) { count.min(others.len()) } else { 0 } {
-            let turn = self.dice.below(others.len());
+            let turn = self.rng.below(others.len());
             others.rotate_left(turn);
             let preferred = others.iter().position(|id| self.leaders.contains(id) == cuts_rivals);
             let to = others.swap_remove(preferred.unwrap_or(0));
-            self.attempt.perform(LinkAct::Cut(Ways {
+            self.attempt.perform(LinkAct::Cut(LinkSelector {
                 from: Some(from),
                 to: Some(to),
                 both: false,
@@ -159,7 +159,7 @@ impl<'a> Schedule<'a> {
 
     /// Waits for messages of one of these kinds, and holds them back, duplicates them, or both.
     fn interfere(&mut self, kinds: &[MessageKind]) {
-        let Some(kind) = self.dice.of(kinds).filter(|_| self.mix.has(Fault::Messages)) else {
+        let Some(kind) = self.rng.of(kinds).filter(|_| self.mix.has(Fault::Messages)) else {
             return;
         };
         let since = self.attempt.run.world().now();
@@ -178,17 +178,17 @@ impl<'a> Schedule<'a> {
             .map(|it| it.id)
             .filter(|id| world.connects(id.from, id.to));
         let chosen: Vec<_> =
-            arriving.take(if self.dice.once_in(2) { 1 } else { world.all().len() }).collect();
+            arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
         let (delay, is_duplicated) = (
             Span(HELD * round_trip(world).0),
-            self.dice.once_in(if kind == MessageKind::Vote { 2 } else { 4 }),
+            self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 }),
         );
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
             if is_duplicated {
                 self.attempt.perform(MessageAct::DuplicateAll(messages));
             }
-            if !is_duplicated || self.dice.once_in(2) {
+            if !is_duplicated || self.rng.once_in(2) {
                 self.attempt.perform(MessageAct::DelayAll(messages, delay));
                 self.held.push((id.from, id.to, kind));
             }
@@ -197,11 +197,11 @@ impl<'a> Schedule<'a> {
 
     /// Delivers some held messages, above all replies that this server could take for current ones.
     fn release(&mut self, server: NodeId) {
-        let standing = self.attempt.run.world().server(server).map(Server::standing);
-        let leads_again = standing == Some(Standing::Leader) && self.leaders.contains(&server);
+        let role = self.attempt.run.world().server(server).map(Server::standing);
+        let leads_again = role == Some(RoleKind::Leader) && self.leaders.contains(&server);
         self.held.retain(|&(from, to, kind)| {
             let is_tempting = to == server && (leads_again || kind == MessageKind::Vote);
-            let is_due = self.dice.once_in(if is_tempting { 2 } else { 12 });
+            let is_due = self.rng.once_in(if is_tempting { 2 } else { 12 });
             !(is_due && self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind))))
         });
     }
@@ -220,7 +220,7 @@ impl<'a> Schedule<'a> {
 
     fn any(&mut self) -> Option<NodeId> {
         let all = self.attempt.run.world().all();
-        all.iter().nth(self.dice.below(all.len()))
+        all.iter().nth(self.rng.below(all.len()))
     }
 
     /// Plays for a round trip and a half. True if it ended early because `is_done`.

@@ -1,16 +1,16 @@
 //! The search: random clusters until one breaks, then shorter and shorter runs, again and again.
 
-use crate::judge::{Found, MOST_RECORDS, Played, Wanted};
+use crate::judge::{Found, MAX_RECORDS, Played, Wanted};
 use crate::random::attempt::Attempt;
 use crate::random::coverage::Reached;
-use crate::random::generator::Worlds;
+use crate::random::generator::Generator;
 use crate::shrink::Shrinker;
 use sim::{Script, Time};
 
 /// A search as a value.
 #[derive(Clone, Debug)]
 pub struct Search {
-    worlds: Worlds,
+    worlds: Generator,
     shrinker: Option<Shrinker>,
     shortest: Option<Found>,
     played: Played,
@@ -47,8 +47,8 @@ impl Search {
     pub const fn new(mut wanted: Wanted, seed: u64) -> Self {
         // The search needs messages and timers that happen by themselves.
         wanted.settings.manual = false;
-        let worlds = Worlds::new(wanted, seed);
-        let played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
+        let worlds = Generator::new(wanted, seed);
+        let played = Played { worlds: 0, records: 0, most: MAX_RECORDS };
         Self { worlds, shrinker: None, shortest: None, played }
     }
 
@@ -112,7 +112,7 @@ impl Search {
         let Some(found) = found.filter(|found| self.played.is_safe_with_rules(found)) else {
             return false;
         };
-        let is_first = self.shortest.is_none() && self.played.is_no_luck(&found);
+        let is_first = self.shortest.is_none() && self.played.is_attributable(&found);
         if is_first {
             self.shortest = Some(found.clone());
         }
@@ -126,7 +126,7 @@ impl Search {
         let Some(Shrinker { best, .. }) = self.shrinker.take() else { return false };
         let length = |found: &Found| run_length(&found.script, found.at);
         let is_shorter = self.shortest.as_ref().is_none_or(|last| length(&best) < length(last));
-        if !is_shorter || !self.played.is_no_luck(&best) {
+        if !is_shorter || !self.played.is_attributable(&best) {
             return false;
         }
         self.shortest = Some(best);

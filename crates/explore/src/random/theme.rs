@@ -1,8 +1,8 @@
 //! Themes: settings and acts that matter for a group of rules.
 
 use crate::faults::{Mix, Share};
-use crate::random::action::Deed;
-use crate::random::rng::Dice;
+use crate::random::action::ActionKind;
+use crate::random::rng::Rng;
 use raft::{Rule, RuleSet};
 use sim::{Settings, Span, SpanRange};
 
@@ -34,15 +34,15 @@ impl Theme {
     ];
 
     /// A theme of the rules that are off, or any theme.
-    pub(crate) fn of(off: RuleSet, dice: &mut Dice) -> Self {
+    pub(crate) fn of(off: RuleSet, rng: &mut Rng) -> Self {
         let mut rules = Rule::ALL.iter().copied().filter(|rule| off.contains(*rule));
-        let of_rule = rules.find_map(Self::of_rule).filter(|_| !dice.once_in(8));
-        of_rule.or_else(|| dice.of(&Self::ALL)).unwrap_or(Self::Elections)
+        let of_rule = rules.find_map(Self::of_rule).filter(|_| !rng.once_in(8));
+        of_rule.or_else(|| rng.of(&Self::ALL)).unwrap_or(Self::Elections)
     }
 
     /// A theme for another program, which has elections and a log and nothing else.
-    pub(crate) fn of_program(dice: &mut Dice) -> Self {
-        dice.of(&[Self::Elections, Self::Disks, Self::Log]).unwrap_or(Self::Log)
+    pub(crate) fn of_program(rng: &mut Rng) -> Self {
+        rng.of(&[Self::Elections, Self::Disks, Self::Log]).unwrap_or(Self::Log)
     }
 
     fn of_rule(rule: Rule) -> Option<Self> {
@@ -76,22 +76,22 @@ impl Theme {
     }
 
     /// A kind of act that matters here, or that shall happen often.
-    pub(crate) fn deed(self, mix: Mix, dice: &mut Dice) -> Option<Deed> {
-        let matters = |deed: Deed| {
-            let mut faults = self.deeds().iter().map(|(deed, _)| deed.fault());
-            faults.any(|fault| fault == deed.fault())
+    pub(crate) fn action_kind(self, mix: Mix, rng: &mut Rng) -> Option<ActionKind> {
+        let matters = |kind: ActionKind| {
+            let mut faults = self.action_kinds().iter().map(|(kind, _)| kind.fault());
+            faults.any(|fault| fault == kind.fault())
         };
-        let is_often = |deed: Deed| deed.fault().is_some_and(|it| mix.share(it) == Share::Often);
-        let others = Self::ALL.iter().flat_map(|theme| theme.deeds());
-        let others = others.filter(|(deed, _)| is_often(*deed) && !matters(*deed));
-        let deeds = self.deeds().iter().chain(others).map(|(deed, usual)| {
-            (*deed, deed.fault().map_or(usize::from(*usual), |it| mix.share(it).of(*usual)))
+        let is_often = |kind: ActionKind| kind.fault().is_some_and(|it| mix.share(it) == Share::Often);
+        let others = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
+        let others = others.filter(|(kind, _)| is_often(*kind) && !matters(*kind));
+        let kinds = self.action_kinds().iter().chain(others).map(|(kind, usual)| {
+            (*kind, kind.fault().map_or(usize::from(*usual), |it| mix.share(it).of(*usual)))
         });
-        let mut place = dice.below(deeds.clone().map(|(_, weight)| weight).sum());
-        for (deed, weight) in deeds {
+        let mut place = rng.below(kinds.clone().map(|(_, weight)| weight).sum());
+        for (kind, weight) in kinds {
             match place.checked_sub(weight) {
                 Some(rest) => place = rest,
-                None => return Some(deed),
+                None => return Some(kind),
             }
         }
         None
@@ -103,120 +103,120 @@ impl Theme {
     }
 
     /// The acts that matter, with their weights.
-    const fn deeds(self) -> &'static [(Deed, u8)] {
+    const fn action_kinds(self) -> &'static [(ActionKind, u8)] {
         match self {
             Self::Elections => &[
-                (Deed::Timeout, 6),
-                (Deed::Divide, 3),
-                (Deed::Heal, 3),
-                (Deed::Put, 3),
-                (Deed::Message, 3),
+                (ActionKind::Timeout, 6),
+                (ActionKind::Divide, 3),
+                (ActionKind::Heal, 3),
+                (ActionKind::Put, 3),
+                (ActionKind::Message, 3),
             ],
             Self::Disks => &[
-                (Deed::Crash, 5),
-                (Deed::Restart, 6),
-                (Deed::Timeout, 4),
-                (Deed::Put, 3),
-                (Deed::Disk, 1),
+                (ActionKind::Crash, 5),
+                (ActionKind::Restart, 6),
+                (ActionKind::Timeout, 4),
+                (ActionKind::Put, 3),
+                (ActionKind::Disk, 1),
             ],
             Self::LostDisks => {
-                &[(Deed::Crash, 5), (Deed::Restart, 6), (Deed::Put, 2), (Deed::Wipe, 4)]
+                &[(ActionKind::Crash, 5), (ActionKind::Restart, 6), (ActionKind::Put, 2), (ActionKind::Wipe, 4)]
             }
             Self::Log => &[
-                (Deed::Timeout, 6),
-                (Deed::Divide, 5),
-                (Deed::Heal, 4),
-                (Deed::Put, 4),
-                (Deed::Message, 4),
+                (ActionKind::Timeout, 6),
+                (ActionKind::Divide, 5),
+                (ActionKind::Heal, 4),
+                (ActionKind::Put, 4),
+                (ActionKind::Message, 4),
             ],
             Self::Snapshots => &[
-                (Deed::Put, 6),
-                (Deed::Divide, 4),
-                (Deed::Heal, 4),
-                (Deed::Message, 5),
-                (Deed::Crash, 1),
-                (Deed::Restart, 2),
+                (ActionKind::Put, 6),
+                (ActionKind::Divide, 4),
+                (ActionKind::Heal, 4),
+                (ActionKind::Message, 5),
+                (ActionKind::Crash, 1),
+                (ActionKind::Restart, 2),
             ],
             Self::Sessions => &[
-                (Deed::Append, 6),
-                (Deed::Retry, 6),
-                (Deed::Put, 3),
-                (Deed::Timeout, 1),
-                (Deed::Crash, 1),
-                (Deed::Restart, 1),
+                (ActionKind::Append, 6),
+                (ActionKind::Retry, 6),
+                (ActionKind::Put, 3),
+                (ActionKind::Timeout, 1),
+                (ActionKind::Crash, 1),
+                (ActionKind::Restart, 1),
             ],
             Self::Reads => &[
-                (Deed::Read, 7),
-                (Deed::Put, 5),
-                (Deed::Divide, 4),
-                (Deed::Timeout, 3),
-                (Deed::SlowLink, 2),
-                (Deed::Heal, 1),
+                (ActionKind::Read, 7),
+                (ActionKind::Put, 5),
+                (ActionKind::Divide, 4),
+                (ActionKind::Timeout, 3),
+                (ActionKind::SlowLink, 2),
+                (ActionKind::Heal, 1),
             ],
             Self::Leases => &[
-                (Deed::Lease, 6),
-                (Deed::Put, 5),
-                (Deed::Isolate, 4),
-                (Deed::Transfer, 3),
-                (Deed::Clock, 3),
-                (Deed::Message, 2),
+                (ActionKind::Lease, 6),
+                (ActionKind::Put, 5),
+                (ActionKind::Isolate, 4),
+                (ActionKind::Transfer, 3),
+                (ActionKind::Clock, 3),
+                (ActionKind::Message, 2),
             ],
             Self::Members => &[
-                (Deed::Members, 7),
-                (Deed::Timeout, 6),
-                (Deed::Divide, 5),
-                (Deed::Heal, 3),
-                (Deed::Put, 1),
-                (Deed::Transfer, 1),
+                (ActionKind::Members, 7),
+                (ActionKind::Timeout, 6),
+                (ActionKind::Divide, 5),
+                (ActionKind::Heal, 3),
+                (ActionKind::Put, 1),
+                (ActionKind::Transfer, 1),
             ],
         }
     }
 
     /// Changes settings so that the rules of the theme have something to decide.
-    pub(crate) fn set(self, settings: &mut Settings, dice: &mut Dice) {
-        settings.servers = dice.of(&[2, 3, 3, 3, 4, 5, 5]).unwrap_or(3);
-        match dice.below(4) {
+    pub(crate) fn set(self, settings: &mut Settings, rng: &mut Rng) {
+        settings.servers = rng.of(&[2, 3, 3, 3, 4, 5, 5]).unwrap_or(3);
+        match rng.below(4) {
             0 => settings.link.latency = SpanRange::ms(1, 5),
             1 => settings.link.latency = SpanRange::ms(5, 60),
             _ => {}
         }
         match self {
             Self::Elections => {
-                settings.raft.pre_vote |= dice.once_in(2);
-                if dice.once_in(2) {
+                settings.raft.pre_vote |= rng.once_in(2);
+                if rng.once_in(2) {
                     // A candidate stays one for long, and may get votes late.
                     settings.election_timeout = SpanRange::ms(300, 2_000);
                 }
             }
             Self::Disks => {
                 settings.disk_sync = SpanRange::ms(20, 60);
-                settings.raft.parallel_disk = dice.once_in(2);
+                settings.raft.parallel_disk = rng.once_in(2);
             }
             Self::Log => {
-                settings.link.in_order = !dice.once_in(2);
-                settings.raft.eager_commit = dice.once_in(3);
-                if dice.once_in(3) {
+                settings.link.in_order = !rng.once_in(2);
+                settings.raft.eager_commit = rng.once_in(3);
+                if rng.once_in(3) {
                     settings.disk_sync = SpanRange::ms(10, 40);
                 }
-                if dice.once_in(2) {
+                if rng.once_in(2) {
                     settings.raft.batch = 1;
                 }
-                if dice.once_in(3) {
+                if rng.once_in(3) {
                     settings.raft.window = 1;
                 }
             }
             Self::Snapshots => {
-                settings.raft.snapshot_every = 1 + dice.below(4) as u32;
-                settings.raft.snapshot_tail = dice.below(2) as u32;
-                if dice.once_in(4) {
+                settings.raft.snapshot_every = 1 + rng.below(4) as u32;
+                settings.raft.snapshot_tail = rng.below(2) as u32;
+                if rng.once_in(4) {
                     settings.clients.sessions = 1;
                 }
             }
             Self::Sessions => {
-                settings.clients.sessions = dice.of(&[1, 1, 4]).unwrap_or(1);
-                settings.link.in_order = !dice.once_in(3);
-                if dice.once_in(2) {
-                    settings.raft.snapshot_every = 1 + dice.below(3) as u32;
+                settings.clients.sessions = rng.of(&[1, 1, 4]).unwrap_or(1);
+                settings.link.in_order = !rng.once_in(3);
+                if rng.once_in(2) {
+                    settings.raft.snapshot_every = 1 + rng.below(3) as u32;
                 }
             }
             Self::Reads | Self::LostDisks => {}
@@ -225,31 +225,31 @@ impl Theme {
                 settings.raft.lease_reads = true;
                 // As far apart as the clocks of its acts are; where a rule is off, what would fail
                 // with it too is left out anyway.
-                if settings.raft.off.is_empty() || dice.once_in(2) {
+                if settings.raft.off.is_empty() || rng.once_in(2) {
                     settings.raft.clock_drift_ppm = 1_000_000;
                 }
                 settings.link.latency = SpanRange::ms(1, 5);
             }
             Self::Members => {
-                settings.raft.eager_commit = dice.once_in(3);
-                settings.raft.stickiness = dice.once_in(3);
+                settings.raft.eager_commit = rng.once_in(3);
+                settings.raft.stickiness = rng.once_in(3);
             }
         }
     }
 }
 
 /// Turns on mechanisms that a cluster may have whatever the theme is.
-pub(crate) fn extend(settings: &mut Settings, dice: &mut Dice) {
+pub(crate) fn extend(settings: &mut Settings, rng: &mut Rng) {
     let raft = &mut settings.raft;
-    raft.pre_vote |= dice.once_in(4);
-    raft.check_quorum |= dice.once_in(4);
-    raft.stickiness |= dice.once_in(4);
-    raft.fast_backtracking &= !dice.once_in(4);
-    if dice.once_in(4) {
-        raft.catch_up_rounds = 1 + dice.below(10) as u32;
+    raft.pre_vote |= rng.once_in(4);
+    raft.check_quorum |= rng.once_in(4);
+    raft.stickiness |= rng.once_in(4);
+    raft.fast_backtracking &= !rng.once_in(4);
+    if rng.once_in(4) {
+        raft.catch_up_rounds = 1 + rng.below(10) as u32;
     }
-    if dice.once_in(4) {
-        raft.snapshot_chunk = 1 + dice.below(40) as u32;
+    if rng.once_in(4) {
+        raft.snapshot_chunk = 1 + rng.below(40) as u32;
     }
 }
 

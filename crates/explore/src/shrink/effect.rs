@@ -1,7 +1,7 @@
 //! The part that each act of a found run has in its failure: the first event on the way there that does
 //! not happen without the act.
 
-use crate::judge::{MOST_RECORDS, MOST_WAITING};
+use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use crate::shrink::influence::Influence;
 use crate::shrink::without;
 use alloc::vec::Vec;
@@ -29,7 +29,7 @@ pub enum Effect {
 }
 
 /// The most records that are played to judge the acts of a run. The last acts come first.
-const MOST_PLAYED: u64 = 600_000;
+const MAX_PLAYED: u64 = 600_000;
 
 /// The part of each act in the failure of this run at that time. None as its property means that the
 /// servers never agree.
@@ -37,15 +37,15 @@ const MOST_PLAYED: u64 = 600_000;
 pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Effect> {
     let whole = Played::of(script, at);
     let influence = Influence::of(script, at);
-    let way = property.and_then(|property| way_to(script, property, at));
+    let way = property.and_then(|property| path_to(script, property, at));
     let mut played = 0;
     let mut effect = |act: usize| {
-        if MOST_PLAYED < played {
+        if MAX_PLAYED < played {
             return Effect::Nothing;
         }
         let other = Played::of(&without(script, act, act + 1), at);
         played += other.records;
-        let begin = script.acts.get(act).map_or(Time::ZERO, |cue| cue.at);
+        let begin = script.acts.get(act).map_or(Time::ZERO, |timed| timed.at);
         let is_new = |made: &&Decision| begin <= made.at && !other.makes(made);
         let follows = |made: &&Decision| influence.may_cause(act, made.record);
         let missing = match &way {
@@ -94,7 +94,7 @@ impl Decision {
 }
 
 /// The decisions that explain why this property broke.
-fn way_to(script: &Script, property: Property, at: Time) -> Option<Vec<Decision>> {
+fn path_to(script: &Script, property: Property, at: Time) -> Option<Vec<Decision>> {
     let mut timeline = Timeline::new(script.clone());
     timeline.seek(at);
     let mut broken = timeline.world().broken().iter();
@@ -114,7 +114,7 @@ struct Played {
 impl Played {
     fn of(script: &Script, until: Time) -> Self {
         let (mut run, mut made) = (Run::new(script), Vec::new());
-        for _ in 0..MOST_RECORDS + MOST_WAITING {
+        for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
             if record.is_notable() {
                 let rules = record.followed.rules.iter();

@@ -1,7 +1,7 @@
 //! The influence of an act: on its own server from then on, and on every server that a message from there
 //! has reached.
 
-use crate::judge::{MOST_RECORDS, MOST_WAITING};
+use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{Act, Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
@@ -22,9 +22,9 @@ impl Influence {
     pub(crate) fn of(script: &Script, until: Time) -> Self {
         let (mut run, mut now) = (Run::new(script), Now::BEGIN);
         let mut all = Self { records: Vec::new(), decided: 0 };
-        for _ in 0..MOST_RECORDS + MOST_WAITING {
+        for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
-            let act = now.take_in(record);
+            let act = now.add_record(record);
             if record.followed.server.is_some() && !record.followed.rules.is_empty() {
                 all.decided |= act;
             }
@@ -74,7 +74,7 @@ impl Now {
     }
 
     /// Takes in a record, and returns its act.
-    fn take_in(&mut self, record: &Record) -> Acts {
+    fn add_record(&mut self, record: &Record) -> Acts {
         let (act, arrives) = match &record.action {
             Action::Act(act) => {
                 self.acts += 1;
@@ -98,13 +98,13 @@ impl Now {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use sim::{Cue, ServerAct, Settings};
+    use sim::{TimedAction, ServerAct, Settings};
 
     #[test]
     fn an_election_comes_from_its_own_act_and_reaches_others_with_its_messages() {
         let [one, three] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
         let elect =
-            |id| Cue { after: 0, at: Time::ms(10), act: ServerAct::ElectionTimeout(id).into() };
+            |id| TimedAction { after: 0, at: Time::ms(10), act: ServerAct::ElectionTimeout(id).into() };
         let acts = alloc::vec![elect(three), elect(one)];
         let script = Script { seed: 1, settings: Settings::default(), acts };
         let end = Time::ms(100);

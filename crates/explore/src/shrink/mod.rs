@@ -3,9 +3,9 @@
 pub(crate) mod effect;
 pub(crate) mod influence;
 
-use crate::judge::{Found, MOST_RECORDS, Played};
+use crate::judge::{Found, MAX_RECORDS, Played};
 use alloc::vec::Vec;
-use sim::{Amount, Cue, Script, Setting, Span, Time};
+use sim::{Amount, TimedAction, Script, Setting, Span, Time};
 
 /// The ways in which a run is made simpler, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,17 +104,17 @@ impl Shrinker {
                 Some(plain)
             }
             Pass::Round(unit) => {
-                let rounded = |cue: &Cue| Time((cue.at.0 + unit / 2) / unit * unit);
-                let is_rough = |(_, cue): &(usize, &Cue)| {
-                    let is_later = self.past.is_none_or(|(_, end)| end < rounded(cue));
-                    is_later && (cue.at != rounded(cue) || 0 < cue.after)
+                let rounded = |timed: &TimedAction| Time((timed.at.0 + unit / 2) / unit * unit);
+                let is_rough = |(_, timed): &(usize, &TimedAction)| {
+                    let is_later = self.past.is_none_or(|(_, end)| end < rounded(timed));
+                    is_later && (timed.at != rounded(timed) || 0 < timed.after)
                 };
                 let acts = script.acts.iter().enumerate().skip(first);
                 let (at, _) = acts.filter(is_rough).nth(place)?;
                 let mut round = script.clone();
-                let cue = &mut round.acts[at];
-                (cue.at, cue.after) = (rounded(cue), 0);
-                sim::ascend(&mut round.acts, |cue| (cue.at, cue.after));
+                let timed = &mut round.acts[at];
+                (timed.at, timed.after) = (rounded(timed), 0);
+                sim::ascend(&mut round.acts, |timed| (timed.at, timed.after));
                 Some(round)
             }
             Pass::Reseed => {
@@ -152,16 +152,16 @@ fn first_pass(script: &Script) -> Pass {
 /// The script without the acts from `begin` to `end`.
 pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
     let acts = script.acts.iter().enumerate();
-    let acts: Vec<Cue> = acts
+    let acts: Vec<TimedAction> = acts
         .filter(|(place, _)| !(begin..end).contains(place))
-        .map(|(_, cue)| cue.clone())
+        .map(|(_, timed)| timed.clone())
         .collect();
     Script { acts, ..script.clone() }
 }
 
 /// The script without the acts after the violation.
 fn without_later(mut script: Script, at: Time) -> Script {
-    script.acts.retain(|cue| cue.at <= at);
+    script.acts.retain(|timed| timed.at <= at);
     script
 }
 
@@ -170,7 +170,7 @@ fn without_later(mut script: Script, at: Time) -> Script {
 #[must_use]
 pub fn shrink(found: Found, records: u64) -> (Found, Vec<u32>) {
     let mut lengths = alloc::vec![found.script.acts.len() as u32];
-    let mut played = Played { worlds: 0, records: 0, most: MOST_RECORDS };
+    let mut played = Played { worlds: 0, records: 0, most: MAX_RECORDS };
     let mut shrinker = Shrinker::new(found, None);
     while played.records < records && shrinker.advance(&mut played) {
         lengths.push(shrinker.best.script.acts.len() as u32);

@@ -6,11 +6,11 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, NodeId, NodeSet};
-use sim::internal::table::{Flaw, Logs, Reign, common, history, impossible_start, limits, row};
+use sim::internal::table::{Flaw, Logs, Leadership, common, history, impossible_start, limits, row};
 use sim::internal::{acts_done, committed_term};
 use sim::{
     Act, Amount, DiskAct, Mark, MessageAct, Server, ServerAct, SettingAct, Settings, Several,
-    Standing, Timeline, World,
+    RoleKind, Timeline, World,
 };
 
 /// The answer to "can these logs occur?".
@@ -183,7 +183,7 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn is_disrupted(&self) -> bool {
         let world = self.timeline.world();
-        let is_out = |it: &Server| it.standing() == Standing::Down || it.is_frozen();
+        let is_out = |it: &Server| it.standing() == RoleKind::Down || it.is_frozen();
         1 < world.groups().len() || world.servers().iter().any(is_out)
     }
 
@@ -193,7 +193,7 @@ impl<'a> Question<'a> {
     pub fn is_at_rest(&self) -> bool {
         let world = self.timeline.world();
         let rests = |it: &Server| {
-            matches!(it.standing(), Standing::Follower | Standing::Down)
+            matches!(it.standing(), RoleKind::Follower | RoleKind::Down)
                 && it.disk().waiting() == 0
                 && !it.is_frozen()
         };
@@ -233,7 +233,7 @@ impl<'a> Question<'a> {
         let mut driver = self.driver()?;
         let is_same = logs_of(&driver.world).of(leader) == self.logs.of(leader);
         driver
-            .play(&[Reign { term: 0, leader, appends: 0, copies: Vec::new() }])
+            .play(&[Leadership { term: 0, leader, appends: 0, copies: Vec::new() }])
             .filter(|()| is_same)?;
         Some(driver.witness)
     }

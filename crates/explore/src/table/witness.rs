@@ -3,11 +3,11 @@
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
-use sim::internal::table::Reign;
+use sim::internal::table::Leadership;
 use sim::internal::{STEP, script_so_far, set, wait_until};
 use sim::{
-    Act, Amount, ClientAct, Cue, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Script,
-    Server, ServerAct, Settings, Several, Standing, Target, Time, Timeline, World,
+    Act, Amount, ClientAct, TimedAction, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Script,
+    Server, ServerAct, Settings, Several, RoleKind, Target, Time, Timeline, World,
 };
 
 /// A run on the real core that shows a claim.
@@ -18,7 +18,7 @@ pub struct Witness {
     /// The time at which the steps begin.
     pub begins: Time,
     /// The work of each leader, with its real term, and the time at which it is done.
-    pub reigns: Vec<(Time, Reign)>,
+    pub reigns: Vec<(Time, Leadership)>,
     /// True if the steps switch the leader's no-op off.
     pub skips_noop: bool,
     /// True if the steps limit each message to one entry.
@@ -37,9 +37,9 @@ pub struct Driver {
 }
 
 /// The most steps of a witness; a scenario can hold no more actions.
-const MOST_STEPS: usize = 10_000;
+const MAX_STEPS: usize = 10_000;
 /// The most timeouts that a candidate takes to reach its term.
-const MOST_TIMEOUTS: usize = 300;
+const MAX_TIMEOUTS: usize = 300;
 
 /// True if the server's disk begins no write.
 #[must_use]
@@ -84,10 +84,10 @@ impl Origin {
         for id in stalled.iter() {
             // A disk that is stalled already refuses the action.
             let act = DiskAct::Becomes(id, DiskState::Stalled).into();
-            driver.perform(Cue { at: begins, after, act });
+            driver.perform(TimedAction { at: begins, after, act });
         }
         if !is_manual {
-            driver.perform(Cue { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
+            driver.perform(TimedAction { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
         }
         driver.settle();
         Some(driver)
@@ -107,20 +107,20 @@ impl Driver {
         }
     }
 
-    fn perform(&mut self, cue: Cue) -> Option<()> {
+    fn perform(&mut self, timed: TimedAction) -> Option<()> {
         self.world
-            .allows(&cue.act)
+            .allows(&timed.act)
             .ok()
-            .filter(|()| self.witness.script.acts.len() < MOST_STEPS)?;
-        wait_until(&mut self.world, cue.at);
-        self.world.step(cue.act.clone());
-        self.witness.script.acts.push(cue);
+            .filter(|()| self.witness.script.acts.len() < MAX_STEPS)?;
+        wait_until(&mut self.world, timed.at);
+        self.world.step(timed.act.clone());
+        self.witness.script.acts.push(timed);
         Some(())
     }
 
     /// Takes a step; none, without a change, if it is not possible.
     pub fn step(&mut self, act: impl Into<Act>) -> Option<()> {
-        self.perform(Cue { at: self.world.now() + STEP, after: 0, act: act.into() })?;
+        self.perform(TimedAction { at: self.world.now() + STEP, after: 0, act: act.into() })?;
         self.settle();
         Some(())
     }
@@ -134,7 +134,7 @@ impl Driver {
     }
 
     fn leads(&self, id: NodeId) -> bool {
-        self.world.server(id).is_some_and(|it| it.standing() == Standing::Leader)
+        self.world.server(id).is_some_and(|it| it.standing() == RoleKind::Leader)
     }
 
     /// Heals the network, starts every server and repairs every disk.
@@ -165,24 +165,24 @@ impl Driver {
 
     /// Plays the work of these leaders, each in its term or else in the next unused one. None if the core does
     /// not follow.
-    pub(super) fn play(&mut self, reigns: &[Reign]) -> Option<()> {
-        for reign in reigns {
-            let length = self.log(reign.leader)?.last_index().0 as usize + reign.appends;
+    pub(super) fn play(&mut self, leaderships: &[Leadership]) -> Option<()> {
+        for leadership in leaderships {
+            let length = self.log(leadership.leader)?.last_index().0 as usize + leadership.appends;
             // With more entries per message, a follower would get more than its prefix.
             let is_partial =
-                reign.copies.iter().any(|(_, copied)| *copied < length || reign.appends == 0);
+                leadership.copies.iter().any(|(_, copied)| *copied < length || leadership.appends == 0);
             if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
                 self.witness.limits_batch = true;
             }
-            let term = self.elect(reign.leader, reign.term)?;
-            while (self.log(reign.leader)?.last_index().0 as usize) < length {
-                let value = self.log(reign.leader)?.last_index().next().0.to_string();
-                self.step(ClientAct::Put("x".into(), value, Target::Server(reign.leader)))?;
+            let term = self.elect(leadership.leader, leadership.term)?;
+            while (self.log(leadership.leader)?.last_index().0 as usize) < length {
+                let value = self.log(leadership.leader)?.last_index().next().0.to_string();
+                self.step(ClientAct::Put("x".into(), value, Target::Server(leadership.leader)))?;
             }
-            for (follower, copied) in &reign.copies {
-                self.copy(reign.leader, *follower, Index(*copied as u64))?;
+            for (follower, copied) in &leadership.copies {
+                self.copy(leadership.leader, *follower, Index(*copied as u64))?;
             }
-            self.witness.reigns.push((self.world.now(), Reign { term, ..reign.clone() }));
+            self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
         }
         Some(())
     }
@@ -195,7 +195,7 @@ impl Driver {
             self.step(ServerAct::Restart(id))?;
         }
         let has_pre_vote = self.world.settings().raft.pre_vote;
-        for _ in 0..MOST_TIMEOUTS {
+        for _ in 0..MAX_TIMEOUTS {
             if term <= self.term(id) + 1 || has_pre_vote {
                 break;
             }

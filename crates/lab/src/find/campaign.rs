@@ -51,7 +51,7 @@ fn length(found: &Found) -> (usize, u8, (u64, u64)) {
 
 impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
-    pub(crate) fn run(&self, mut tell: impl FnMut(&Found) -> Outcome) -> Outcome<Result> {
+    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Outcome) -> Outcome<Result> {
         let begin = Instant::now();
         let (stops, worlds, records) =
             (AtomicBool::new(false), AtomicU64::new(0), AtomicU64::new(0));
@@ -99,7 +99,7 @@ impl Campaign {
                 };
                 if shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
                     first.get_or_insert_with(|| begin.elapsed());
-                    told = tell(&found);
+                    told = notify(&found);
                     shortest = Some(found);
                 }
                 if told.is_err() {

@@ -85,7 +85,7 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
     };
     let added = off.iter().filter(|it| asked.off.iter().any(|id| it.id().eq_ignore_ascii_case(id)));
     let mut timeline = Timeline::new(script);
-    if !timeline.seek_within(at, u64::MAX, explore::MOST_RECORDS as usize * 50) {
+    if !timeline.seek_within(at, u64::MAX, explore::MAX_RECORDS as usize * 50) {
         return Err("--at: the run is too long up to there; choose an earlier moment".to_owned());
     }
     let now = timeline.world().settings().raft.off;

@@ -4,7 +4,7 @@ use crate::Outcome;
 use crate::own::{self, Server};
 use ::own::internal::{Blame, FailedRun, Judgement, Outcome as Judged, first_failure};
 use explore::internal::is_limit;
-use explore::{Failure, Found, MOST_RECORDS};
+use explore::{Failure, Found, MAX_RECORDS};
 use scenario::Language;
 use sim::Property;
 
@@ -26,7 +26,7 @@ impl Finding {
         wanted: Option<Property>,
     ) -> Outcome<Self> {
         let Some(server) = server else { return Ok(Self::unexplained(found)) };
-        let judgement = server.judge(&found.script, found.at, MOST_RECORDS)?;
+        let judgement = server.judge(&found.script, found.at, MAX_RECORDS)?;
         if matches!(judgement.outcome, Judged::Violation(first) if wanted.is_some_and(|it| it != first.property))
         {
             return Ok(Self::unexplained(found));
@@ -62,7 +62,7 @@ impl Finding {
 
     fn judged(mut found: Found, server: &Server, judgement: Judgement) -> Outcome<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
-        found.script.acts.retain(|cue| cue.at <= at);
+        found.script.acts.retain(|timed| timed.at <= at);
         (found.at, found.failure) = (at, Failure::Stuck);
         let (kind, says) = match outcome {
             Judged::Violation(violation) => {
@@ -77,7 +77,7 @@ impl Finding {
             Judged::TooLong => (
                 "no verdict",
                 format!(
-                    "the run has more than {MOST_RECORDS} records; check that not every reply causes a new request"
+                    "the run has more than {MAX_RECORDS} records; check that not every reply causes a new request"
                 ),
             ),
             Judged::Unsupported(feature) => {

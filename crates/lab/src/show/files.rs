@@ -20,7 +20,7 @@ pub(super) struct Found {
 }
 
 /// The most archives inside each other.
-const MOST_NESTED: usize = 3;
+const MAX_NESTED: usize = 3;
 
 /// Reads the files that these words of the command line name.
 pub(super) fn read_all(words: &[String], language: Language) -> Outcome<Found> {
@@ -141,7 +141,7 @@ impl Found {
 
     /// Adds a file, or the files in it if it is an archive.
     fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Outcome {
-        if depth == 2 * MOST_NESTED || !is_gzip(&bytes) && !is_tar(&bytes) {
+        if depth == 2 * MAX_NESTED || !is_gzip(&bytes) && !is_tar(&bytes) {
             self.chunks.push(Chunk::whole(path.to_owned(), bytes));
             return Ok(());
         }

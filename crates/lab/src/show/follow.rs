@@ -19,11 +19,11 @@ use trace::internal::{Details, Skipped, Status};
 /// The time between two looks at the files.
 const PAUSE: Duration = Duration::from_millis(200);
 /// The most leaders that are listed for the part of a log that was already there.
-const MOST_OLD: usize = 12;
+const MAX_OLD: usize = 12;
 
 /// Reads on until an interrupt, or until all pipes have ended and there is no file.
 pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
-    interrupt::hear()?;
+    interrupt::install()?;
     let (options, mut found) = (super::options(asked)?, Found::new(asked.language.of));
     let mut tails = Vec::new();
     for path in found.list(&asked.log)? {
@@ -36,7 +36,7 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
         }
     }
     let mut reading = Reading::new(found.chunks, &found.skipped, options);
-    let (mut told, mut has_grown) = (Told::default(), true);
+    let (mut told, mut has_grown) = (Reported::default(), true);
     loop {
         // Asked before reading, so that the last lines are not lost.
         let is_interrupted = interrupt::is_asked();
@@ -74,21 +74,21 @@ fn is_archive(path: &str) -> bool {
 
 /// Everything that was reported already.
 #[derive(Default)]
-struct Told {
+struct Reported {
     /// The keys of all reports. They name lines, which keep their numbers when the clusters are assembled again.
-    said: HashSet<String>,
+    keys: HashSet<String>,
     /// For each cluster: the number of records and of leaders at the last look, and the line of the last leader.
     seen: Vec<(u64, usize, Option<u32>)>,
 }
 
-impl Told {
+impl Reported {
     fn news(&mut self, log: &OpenLog, asked: &Show) -> String {
         let language = asked.language.of;
         // A file that has no events yet may get some.
         let skipped =
             log.trace.notes().into_iter().filter(|it| it.why != Skipped::NoEvents).collect();
-        let mut notes = skipped_files(skipped, text::MOST_FILES, language);
-        notes.retain(|note| self.said.insert(note.clone()));
+        let mut notes = skipped_files(skipped, text::MAX_FILES, language);
+        notes.retain(|note| self.keys.insert(note.clone()));
         self.seen.resize(log.clusters.len(), (0, 0, None));
         for (number, trace) in log.clusters.iter().enumerate() {
             if self.seen[number].0 != trace.records() {
@@ -117,9 +117,9 @@ impl Told {
         let first_of_run =
             trace.moment(1).filter(|_| trace.run().is_some_and(|run| 1 < run)).map(|it| it.line);
         let mut news = guesses(trace, language);
-        news.retain(|note| self.said.insert(note.clone()));
+        news.retain(|note| self.keys.insert(note.clone()));
         let omitted =
-            if records == 0 && !asked.verbose { all.len().saturating_sub(MOST_OLD) } else { 0 };
+            if records == 0 && !asked.verbose { all.len().saturating_sub(MAX_OLD) } else { 0 };
         news.extend((0 < omitted).then(|| say!(language, "log-leaders-earlier", count = omitted)));
         for (place, leads) in all.iter().enumerate().skip(first) {
             // A leader may first be named by a follower, and then by itself.
@@ -128,7 +128,7 @@ impl Told {
                 |term| format!("{term} {}", leads.server),
             );
             let name = trace.name().filter(|_| trace.run().is_none());
-            if self.said.insert(format!("{name:?} {first_of_run:?} {key}")) && omitted <= place {
+            if self.keys.insert(format!("{name:?} {first_of_run:?} {key}")) && omitted <= place {
                 news.push(text::leadership(trace, leads, language));
             }
         }
@@ -145,7 +145,7 @@ impl Told {
                 last.map(|it| it.line),
                 suspect.assumptions.is_empty(),
             );
-            if self.said.insert(format!("{key:?}")) {
+            if self.keys.insert(format!("{key:?}")) {
                 news.push(text::claim(trace, suspect, language));
             }
         }
@@ -153,11 +153,11 @@ impl Told {
         else {
             return news;
         };
-        if self.said.insert(format!("outage {}", open.start.line)) {
+        if self.keys.insert(format!("outage {}", open.start.line)) {
             news.push(Diagnosis::of(trace, language).status);
         }
         for it in playback::internal::findings(open) {
-            if self.said.insert(format!(
+            if self.keys.insert(format!(
                 "{} {:?}",
                 open.start.line,
                 (it.symptom, it.server, &it.peer)

@@ -31,7 +31,7 @@ struct Open {
 }
 
 /// The most bytes that are read from one source at a time.
-const MOST: usize = 8 << 20;
+const MAX: usize = 8 << 20;
 const COMPARED: usize = 256;
 
 impl Tail {
@@ -52,7 +52,7 @@ impl Tail {
         match &mut self.from {
             Source::Ended => {}
             Source::Pipe(pipe) => {
-                while chunk.bytes.len() < MOST && !chunk.is_last {
+                while chunk.bytes.len() < MAX && !chunk.is_last {
                     match pipe.try_recv() {
                         Ok(mut bytes) => chunk.bytes.append(&mut bytes),
                         Err(TryRecvError::Empty) => break,
@@ -61,8 +61,8 @@ impl Tail {
                 }
             }
             Source::File(current, next) => {
-                let told = |why: std::io::Error| format!("{}: {why}", self.path);
-                current.read(&mut chunk).map_err(told)?;
+                let describe_error = |why: std::io::Error| format!("{}: {why}", self.path);
+                current.read(&mut chunk).map_err(describe_error)?;
                 // Between two files there is none for a moment.
                 let known = next.as_ref().unwrap_or(current).identity;
                 if fs::metadata(&self.path).is_ok_and(|now| identity(&now) != known) {
@@ -71,10 +71,10 @@ impl Tail {
                 // The writer has moved on once the new file has contents.
                 let has_begun = |it: &mut Open| it.file.metadata().is_ok_and(|it| 0 < it.len());
                 if let Some(next) = next.take_if(|it| chunk.bytes.is_empty() && has_begun(it)) {
-                    current.read(&mut chunk).map_err(told)?;
+                    current.read(&mut chunk).map_err(describe_error)?;
                     if chunk.bytes.is_empty() {
                         (*current, chunk.is_restart) = (next, true);
-                        current.read(&mut chunk).map_err(told)?;
+                        current.read(&mut chunk).map_err(describe_error)?;
                     }
                 }
             }
@@ -100,7 +100,7 @@ impl Open {
             (self.offset, self.last, chunk.is_restart) = (0, Vec::new(), true);
             self.file.rewind()?;
         }
-        self.offset += (&self.file).take(MOST as u64).read_to_end(&mut chunk.bytes)? as u64;
+        self.offset += (&self.file).take(MAX as u64).read_to_end(&mut chunk.bytes)? as u64;
         self.last.extend_from_slice(&chunk.bytes[chunk.bytes.len().saturating_sub(COMPARED)..]);
         self.last.drain(..self.last.len().saturating_sub(COMPARED));
         Ok(())
@@ -121,7 +121,7 @@ const fn identity(_: &Metadata) -> u64 {
 fn pipe(path: &str) -> Source {
     const PIECE: usize = 1 << 16;
     // The bound makes a fast writer wait.
-    let (sender, receiver) = sync_channel(MOST / PIECE);
+    let (sender, receiver) = sync_channel(MAX / PIECE);
     let path = path.to_owned();
     thread::spawn(move || {
         // Opening a named pipe waits for its writer.

@@ -12,9 +12,9 @@ use trace::internal::{Details, Status, Suspect};
 use trace::{Leadership, Trace};
 
 /// The most clusters, the most leaders of each, and the most skipped files that are listed without `--verbose`.
-const MOST_CLUSTERS: usize = 12;
-const MOST_LEADERS: usize = 12;
-pub(super) const MOST_FILES: usize = 20;
+const MAX_CLUSTERS: usize = 12;
+const MAX_LEADERS: usize = 12;
+pub(super) const MAX_FILES: usize = 20;
 
 pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
     let (language, all) = (asked.language.of, &log.clusters);
@@ -38,7 +38,7 @@ pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
             (it.broken().is_empty(), it.suspects().is_empty(), it.status() != Status::NoLeader)
         };
         shown.sort_by_key(|place| rank(&all[*place]));
-        shown.truncate(MOST_CLUSTERS);
+        shown.truncate(MAX_CLUSTERS);
         shown.sort_unstable();
     }
     for trace in shown.iter().map(|place| &all[*place]) {
@@ -95,7 +95,7 @@ fn hint(trace: &Trace, asked: &Show) -> Vec<String> {
 fn footer(log: &OpenLog, asked: &Show) -> Vec<String> {
     let (language, counts) = (asked.language.of, log.trace.counts());
     let mut lines =
-        file_notes(&log.trace, if asked.verbose { usize::MAX } else { MOST_FILES }, language);
+        file_notes(&log.trace, if asked.verbose { usize::MAX } else { MAX_FILES }, language);
     if !asked.verbose {
         lines.push(say!(language, "log-statistics", count = counts.read, of = counts.lines));
         return lines;
@@ -141,20 +141,20 @@ fn cluster(trace: &Trace, asked: &Show) -> String {
 fn verdict(trace: &Trace, language: Language) -> String {
     let names =
         trace.broken().iter().map(|it| language.part("property", it.violation.property.id(), 0));
-    let mut said = Vec::new();
+    let mut lines = Vec::new();
     if !trace.broken().is_empty() {
-        said.push(say!(
+        lines.push(say!(
             language,
             "log-verdict-broken",
             properties = names.collect::<Vec<_>>().join(", ")
         ));
     } else if !trace.judged().is_empty() && trace.suspects().is_empty() {
-        said.push(say!(language, "log-verdict-clean").to_owned());
+        lines.push(say!(language, "log-verdict-clean").to_owned());
     }
     let count = warnings(trace).count();
-    said.extend((0 < count).then(|| say!(language, "log-warnings", count = count)));
-    said.push(checked(trace, language));
-    said.join(" ")
+    lines.extend((0 < count).then(|| say!(language, "log-warnings", count = count)));
+    lines.push(checked(trace, language));
+    lines.join(" ")
 }
 
 fn quoted(it: &Quoted) -> String {
@@ -194,15 +194,15 @@ fn leaders(trace: &Trace, asked: &Show) -> String {
     let (language, all) = (asked.language.of, trace.leaders());
     let mut lines = vec![say!(language, "log-leaders").to_owned()];
     let line = |it: &Leadership| format!("  {}", leadership(trace, it, language));
-    if asked.verbose || all.len() <= MOST_LEADERS {
+    if asked.verbose || all.len() <= MAX_LEADERS {
         lines.extend(all.iter().map(line));
         return lines.join("\n");
     }
-    let (first, last) = (MOST_LEADERS / 3, all.len() - MOST_LEADERS / 3);
+    let (first, last) = (MAX_LEADERS / 3, all.len() - MAX_LEADERS / 3);
     let mut counts: Sorted<&str, usize> = Sorted::new();
     all[first..last].iter().for_each(|it| *counts.entry(&it.server, || 0) += 1);
     let servers: Vec<String> =
-        counts.iter().take(MOST_LEADERS).map(|(name, count)| format!("{name} ×{count}")).collect();
+        counts.iter().take(MAX_LEADERS).map(|(name, count)| format!("{name} ×{count}")).collect();
     lines.extend(all[..first].iter().map(line));
     lines.push(format!(
         "  {}",
@@ -216,9 +216,9 @@ fn leaders(trace: &Trace, asked: &Show) -> String {
 pub(super) fn leadership(trace: &Trace, leads: &Leadership, language: Language) -> String {
     let Leadership { term, server, record } = leads;
     let server = noun(server, language);
-    let said = match term {
+    let text = match term {
         Some(term) => say!(language, "tells.leads", server = server, term = term),
         None => say!(language, "log-led", server = server),
     };
-    format!("{}  {said}", when(trace, trace.moment(*record).map_or(0, |it| it.line), language))
+    format!("{}  {text}", when(trace, trace.moment(*record).map_or(0, |it| it.line), language))
 }

@@ -3,7 +3,7 @@
 use super::spec::{Entry, Id, Server, State};
 use crate::Outcome;
 use raft::{Index, NodeId, Payload};
-use sim::{Standing, World};
+use sim::{RoleKind, World};
 
 /// The variables of a server in the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,29 +23,29 @@ impl Found {
 
     /// The first difference, as a sentence.
     pub(super) fn difference(&self, server: &Server) -> Option<String> {
-        let told = |what: &str, spec: String, run: String| {
+        let describe = |what: &str, spec: String, run: String| {
             Some(format!("there {what} is {spec}, in the run {run}"))
         };
         if self.term != server.term {
-            return told("the term", (server.term - 1).to_string(), (self.term - 1).to_string());
+            return describe("the term", (server.term - 1).to_string(), (self.term - 1).to_string());
         }
         if self.state != server.state {
-            return told("the state", format!("{:?}", server.state), format!("{:?}", self.state));
+            return describe("the state", format!("{:?}", server.state), format!("{:?}", self.state));
         }
         if self.voted_for != server.voted_for {
             let name =
                 |vote: Option<Id>| vote.map_or("none".to_owned(), |id| format!("S{}", id + 1));
-            return told("the vote", name(server.voted_for), name(self.voted_for));
+            return describe("the vote", name(server.voted_for), name(self.voted_for));
         }
         if self.log != server.log {
             let terms = |log: &[Entry]| {
                 let terms: Vec<String> = log.iter().map(|it| (it.term - 1).to_string()).collect();
                 format!("[{}]", terms.join(" "))
             };
-            return told("the log", terms(&server.log), terms(&self.log));
+            return describe("the log", terms(&server.log), terms(&self.log));
         }
         if self.commit != server.known {
-            return told("the commit index", server.known.to_string(), self.commit.to_string());
+            return describe("the commit index", server.known.to_string(), self.commit.to_string());
         }
         None
     }
@@ -70,14 +70,14 @@ impl Reader {
         for (_, entry) in node.log().iter_from(Index(1)) {
             log.push(Entry { term: entry.term.0 + 1, value: self.value(&entry.payload)? });
         }
-        let is_down = server.standing() == Standing::Down;
+        let is_down = server.standing() == RoleKind::Down;
         Ok(Found {
             term: node.current_term().0 + 1,
             state: match server.standing() {
-                Standing::Down | Standing::Follower => State::Follower,
-                Standing::Candidate => State::Candidate,
-                Standing::Leader => State::Leader,
-                Standing::Learner | Standing::PreCandidate => {
+                RoleKind::Down | RoleKind::Follower => State::Follower,
+                RoleKind::Candidate => State::Candidate,
+                RoleKind::Leader => State::Leader,
+                RoleKind::Learner | RoleKind::PreCandidate => {
                     return Err("it has no such role".to_owned());
                 }
             },

@@ -4,7 +4,7 @@ use super::found::{Found, Reader, index, place};
 use super::spec::{Body, Id, SERVERS, Spec, State, Step};
 use crate::Outcome;
 use scenario::{Language, Scenario};
-use sim::{Action, Event, MessageKind, Record, Run, Standing, World};
+use sim::{Action, Event, MessageKind, Record, Run, RoleKind, World};
 
 /// The steps, or the record that has none and why.
 pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
@@ -15,8 +15,8 @@ pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
         let world = run.world();
         let record = world.record();
         behaviour.follow(record, world).map_err(|why| {
-            let said = scenario::headline(record, Language::ENGLISH);
-            format!("record {} ({said}) is not a step of raft.tla: {why}", record.number)
+            let text = scenario::headline(record, Language::ENGLISH);
+            format!("record {} ({text}) is not a step of raft.tla: {why}", record.number)
         })?;
     }
     Ok(behaviour.spec.steps)
@@ -38,7 +38,7 @@ impl Behaviour {
         let mut acted: Vec<Id> = record.followed.server.map(place).into_iter().collect();
         // An act can stop several servers at once.
         for (i, server) in world.servers().iter().enumerate().take(SERVERS) {
-            let is_down = server.standing() == Standing::Down;
+            let is_down = server.standing() == RoleKind::Down;
             if is_down && !self.down[i] && !acted.contains(&i) {
                 acted.push(i);
             }
@@ -58,7 +58,7 @@ impl Behaviour {
 
     /// The steps of one server.
     fn server(&mut self, i: Id, found: &Found, record: &Record, world: &World) -> Outcome {
-        if world.servers().get(i).is_some_and(|it| it.standing() == Standing::Down) {
+        if world.servers().get(i).is_some_and(|it| it.standing() == RoleKind::Down) {
             if self.spec.servers[i].log.len() > found.log.len()
                 || self.spec.servers[i].term != found.term
                 || self.spec.servers[i].voted_for != found.voted_for

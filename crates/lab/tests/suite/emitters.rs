@@ -48,7 +48,7 @@ fn check(output: Option<Output>) {
     let leader = trace.moment(3).unwrap().state;
     assert_eq!(
         (leader.term.0, leader.last.0, leader.standing),
-        (2, 1, sim::Standing::Leader),
+        (2, 1, sim::RoleKind::Leader),
         "{log}"
     );
 }

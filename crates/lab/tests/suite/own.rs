@@ -8,7 +8,7 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use workshop::{Kept, Msg, Request, Sheet, Workshop};
+use workshop::{Kept, Msg, Request, ViewModel, Workshop};
 
 /// The exit code, the output and the errors of a command in this folder.
 fn lab(folder: &Path, words: &[&str]) -> (i32, String, String) {
@@ -158,7 +158,7 @@ fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
         page.update(Msg::Tick(1_000.0));
     }
     let (rule, _) =
-        Sheet::of(&page, scenario::Language::ENGLISH).proof.unwrap().rule.unwrap_or_default();
+        ViewModel::of(&page, scenario::Language::ENGLISH).proof.unwrap().rule.unwrap_or_default();
     let Some(Request::Lab(run)) = page.update(Msg::Lab).pop() else { panic!("no run") };
     let violation = run.0.timeline().world().record().followed.violations.first();
     (violation.map(|it| it.property.id()), page.blamed_line().unwrap(), rule)

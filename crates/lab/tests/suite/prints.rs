@@ -1,7 +1,7 @@
 //! Our own runs, printed as other programs print theirs, are judged as the engine judges them.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use sim::{Property, Standing};
+use sim::{Property, RoleKind};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -43,14 +43,14 @@ fn runs_in(folder: &Path, found: &mut Vec<PathBuf>) {
 type Print = fn(&Moment, Option<u8>) -> String;
 
 /// The word for a role; none for servers that are down.
-fn role(standing: Standing) -> Option<&'static str> {
+fn role(standing: RoleKind) -> Option<&'static str> {
     match standing {
-        Standing::Down => None,
-        Standing::Learner => Some("learner"),
-        Standing::Follower => Some("follower"),
-        Standing::PreCandidate => Some("pre-candidate"),
-        Standing::Candidate => Some("candidate"),
-        Standing::Leader => Some("leader"),
+        RoleKind::Down => None,
+        RoleKind::Learner => Some("learner"),
+        RoleKind::Follower => Some("follower"),
+        RoleKind::PreCandidate => Some("pre-candidate"),
+        RoleKind::Candidate => Some("candidate"),
+        RoleKind::Leader => Some("leader"),
     }
 }
 

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use view::choice::Theme;
 use view::frame::{Frame, Motion};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
@@ -140,7 +140,7 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         let (_, trace, _) = lab(&["trace", "--json", &format!("lesson/{lesson}")], "");
         let open = |run: &str| Store::open("", run, Language::ENGLISH, Theme::System);
         let (mut run, mut log) = (open(&format!("lesson/{lesson}")), open(""));
-        log.update(Msg::Drawer(Ask::OpenLog("run.jsonl".to_owned(), trace.into_bytes())));
+        log.update(Msg::Drawer(DrawerMsg::OpenLog("run.jsonl".to_owned(), trace.into_bytes())));
         for ms in (100..=1_000).step_by(100) {
             for store in [&mut run, &mut log] {
                 store.update(Msg::Seek(Time::ms(ms)));

@@ -108,7 +108,7 @@ impl Comparison<'_> {
         if let Input::Receive(message) = self.input { Some(message) } else { None }
     }
 
-    fn says_yes(&self) -> bool {
+    fn is_granted(&self) -> bool {
         self.report.reply.as_ref().is_some_and(|(is_yes, _)| *is_yes)
     }
 
@@ -148,7 +148,7 @@ impl Comparison<'_> {
         }
         if after < self.message()?.term {
             return Some(Difference {
-                is_unsafe: self.says_yes(),
+                is_unsafe: self.is_granted(),
                 ..self.omitted(Part::Term, Rule::NewerTerm)
             });
         }
@@ -159,7 +159,7 @@ impl Comparison<'_> {
             return Some(self.forbidden(Part::Role, Rule::RevertsToFollower));
         }
         let vote = self.report.voted_for;
-        let is_old = vote.is_some() && vote == self.before.voted_for() && !self.says_yes();
+        let is_old = vote.is_some() && vote == self.before.voted_for() && !self.is_granted();
         is_old.then(|| self.omitted(Part::Vote, Rule::NewerTerm))
     }
 
@@ -181,7 +181,7 @@ impl Comparison<'_> {
             ANSWERS.into_iter().find(|it| fired(*it).is_some()).unwrap_or(Rule::Acknowledges);
         let agrees = matches!(rule, Rule::GrantsVote | Rule::Acknowledges);
         let is_append = self.handler == "appendEntries";
-        let found = if self.says_yes() == agrees {
+        let found = if self.is_granted() == agrees {
             let restarts = said.effects.contains(&Effect::Reset(Timer::Election));
             let misses = is_append && restarts && !self.report.restarts_timer;
             let timer = misses.then(|| self.omitted(Part::Timer, Rule::FollowsLeader));
@@ -243,7 +243,7 @@ impl Comparison<'_> {
 
     fn vote(&self) -> Option<Difference> {
         let (expected, rule) = match self.handler {
-            "requestVote" if self.says_yes() => (self.message()?.from, Rule::GrantsVote),
+            "requestVote" if self.is_granted() => (self.message()?.from, Rule::GrantsVote),
             "electionTimeout" if self.report.role != report::Role::Follower => {
                 (self.after.id(), Rule::VotesForItself)
             }

@@ -41,7 +41,7 @@ pub(crate) struct Memory {
 
 impl Memory {
     /// Notes the leader whose request was accepted; a new term has none yet.
-    pub(crate) fn hear(&mut self, input: &Input, before: Term, now: Term) {
+    pub(crate) fn record_leader(&mut self, input: &Input, before: Term, now: Term) {
         if let Input::Receive(Message {
             from, body: Body::AppendEntriesRequest { .. }, term, ..
         }) = input

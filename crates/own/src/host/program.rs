@@ -237,7 +237,7 @@ impl OwnServer {
             Err((mistake, _)) => return self.stop(own, handler, mistake, out),
         };
         let is_first = own.last.replace(Arc::clone(&step)).is_none();
-        own.hear(input, node.current_term(), report.term);
+        own.record_leader(input, node.current_term(), report.term);
         let log = own.persist(report, on_disk, &self.commands, out);
         own.mirror(node, report, log, out);
         own.send_all(node, &event, report, out);

@@ -15,7 +15,7 @@ impl Commands {
         let text = match Asked::decode(bytes) {
             Some(Asked::Command(command)) => told(&command),
             Some(Asked::InSession(serial, command)) => format!("{} {serial:?}", told(&command)),
-            Some(Asked::Session(most)) => format!("session of {most}"),
+            Some(Asked::Session(max)) => format!("session of {max}"),
             None => format!("{bytes:?}"),
         };
         // A report has one value in each line.
@@ -55,7 +55,7 @@ impl Commands {
             return Some(note.to_owned());
         }
         let term = message.term.0;
-        let said = match &message.body {
+        let text = match &message.body {
             Body::RequestVoteRequest { last, .. } => {
                 let (index, of) = (last.index.0, last.term.0);
                 format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{of}}}"#)
@@ -90,7 +90,7 @@ impl Commands {
             | Body::PaxosVoteRequest { .. }
             | Body::PaxosVoteResponse { .. } => return None,
         };
-        Some(said)
+        Some(text)
     }
 }
 

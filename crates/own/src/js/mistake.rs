@@ -53,7 +53,7 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
     };
     if kind == "loop" {
         let name = if handler.is_empty() { OWN } else { handler };
-        let says = format!(
+        let text = format!(
             "`{name}` did not return within ten million steps or 1.5 s. Return from the handler; no message arrives while it runs."
         );
         // The stack of an interrupt does not name the loop: of several, none is blamed, only the function.
@@ -61,7 +61,7 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
             |line: &str| ["while", "for"].iter().any(|word| line_with(line, word).is_some());
         let mut loops = code.lines().zip(1..).filter(|(line, _)| is_loop(line)).map(|it| it.1);
         let line = loops.next().filter(|_| loops.next().is_none()).or(begin);
-        return Refused { line: line.unwrap_or(0), ..Refused::new("loop", says) };
+        return Refused { line: line.unwrap_or(0), ..Refused::new("loop", text) };
     }
     let near = Some(near).filter(|word| !word.is_empty());
     let of_near = near.and_then(|word| from(begin, &word).or_else(|| line_with(code, &word)));

@@ -19,12 +19,12 @@ pub(crate) struct QuickJs {
 
 impl Interpreter for QuickJs {
     fn new() -> Result<Self, Thrown> {
-        let told = |error: rquickjs::Error| Thrown {
+        let describe_error = |error: rquickjs::Error| Thrown {
             message: error.to_string(),
             kind: "engine".into(),
             ..Thrown::default()
         };
-        let runtime = Runtime::new().map_err(told)?;
+        let runtime = Runtime::new().map_err(describe_error)?;
         runtime.set_max_stack_size(STACK);
         runtime.set_memory_limit(MEMORY);
         let left = Rc::new(Cell::new(PATIENCE));
@@ -40,7 +40,7 @@ impl Interpreter for QuickJs {
         })));
         use intrinsic::{Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays};
         type Parts = (Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays);
-        Ok(Self { context: Context::custom::<Parts>(&runtime).map_err(told)?, left })
+        Ok(Self { context: Context::custom::<Parts>(&runtime).map_err(describe_error)?, left })
     }
 
     fn run(&self, name: &str, text: &str) -> Result<(), Thrown> {

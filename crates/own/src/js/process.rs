@@ -13,7 +13,7 @@ use sim::Note;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 /// The number of instances of one server that an engine keeps for branches and earlier moments.
-const MOST_INSTANCES: usize = 4;
+const MAX_INSTANCES: usize = 4;
 /// The number of recent steps among which a long journal looks for an equal one to share.
 const RECENT: usize = 32;
 
@@ -142,7 +142,7 @@ impl Machine {
         let same = || self.instances.iter().enumerate().filter(|(_, it)| it.server == server);
         let unused = same().find(|(_, it)| it.journal.strong_count() == 0);
         let oldest =
-            same().min_by_key(|(_, it)| it.used).filter(|_| MOST_INSTANCES <= same().count());
+            same().min_by_key(|(_, it)| it.used).filter(|_| MAX_INSTANCES <= same().count());
         let slot = unused.or(oldest).map_or(self.instances.len(), |(slot, _)| slot);
         self.engine.call(
             "__start",

@@ -5,7 +5,7 @@
 
 use crate::host::difference::{Difference, Part};
 use raft::{Body, Index, NodeId, Rule, Term, Timer};
-use sim::{Action, Event, MessageKind, Property, Record, Standing, Time, Violation};
+use sim::{Action, Event, MessageKind, Property, Record, RoleKind, Time, Violation};
 
 /// A difference, with its record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl Evidence {
             time,
             difference,
         }));
-        if let Some(change) = followed.change.filter(|it| it.to == Standing::Down) {
+        if let Some(change) = followed.change.filter(|it| it.to == RoleKind::Down) {
             self.crashes.push((record, change.server));
         }
         if let Some(asks) = followed.message.as_ref().filter(|_| followed.server.is_some())

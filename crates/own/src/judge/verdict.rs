@@ -56,7 +56,7 @@ pub struct Judgement {
 #[must_use]
 pub fn unsupported(script: &Script) -> Option<&'static str> {
     let raft = script.settings.raft;
-    let has = |is_it: fn(&Act) -> bool| script.acts.iter().any(|cue| is_it(&cue.act));
+    let has = |is_it: fn(&Act) -> bool| script.acts.iter().any(|timed| is_it(&timed.act));
     let features = [
         (has(|it| matches!(it, Act::Member(_))), "membership changes"),
         (has(|it| matches!(it, Act::Server(ServerAct::Wipe(_)))), "replaced disks"),
@@ -92,7 +92,7 @@ pub fn judge(
     let code = &normalized(code);
     let session = Session(OwnServer::read(code, Mode::Judged)?);
     let mut script = session.script(script);
-    script.acts.retain(|cue| cue.at <= end);
+    script.acts.retain(|timed| timed.at <= end);
     let mut trial = Trial {
         session: &session,
         script: &script,
@@ -111,7 +111,7 @@ pub fn judge(
             || has_failed && matches!(act, Act::Server(ServerAct::Wipe(_)))
     };
     let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
-    if !is_at_limit && script.acts.iter().any(|cue| cue.at <= at.0 && voids(&cue.act)) {
+    if !is_at_limit && script.acts.iter().any(|timed| timed.at <= at.0 && voids(&timed.act)) {
         outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
     }
     let cause = match &mut outcome {

@@ -1,11 +1,11 @@
 //! One column of the stage as SVG: a server, and its log below.
 
 use crate::pen::{Pen, cut};
-use sim::Standing;
+use sim::RoleKind;
 use view::geometry::{Point, Round, translate};
 use view::internal::{EntryMark, ServerMark};
 use view::shapes::CROWN;
-use view::stage::{Actor, Lane, Ring, Saved, Scene};
+use view::stage::{Actor, Lane, Ring, EntryView, Scene};
 
 /// The height of a row of the logs.
 pub(super) const ROW: f64 = 24.0;
@@ -39,7 +39,7 @@ pub(super) fn column(
                 let length = (f64::from(*share) * core::f64::consts::TAU * 24.0).px();
                 pen.raw(&format!("<circle r=\"24\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" stroke-dasharray=\"{length} 151\" transform=\"rotate(-90)\"/>", colours.line));
             }
-            ServerMark::Body(standing) => body(pen, actor, *standing),
+            ServerMark::Body(role) => body(pen, actor, *role),
             ServerMark::Crown => pen.raw(&format!(
                 "<path d=\"{CROWN}\" fill=\"{ink}\" transform=\"translate(0 -16)\"/>"
             )),
@@ -94,20 +94,20 @@ pub(super) fn column(
     pen.raw(&log.into_text());
 }
 
-fn body(pen: &mut Pen, actor: &Actor, standing: Standing) {
+fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
     let (palette, colours) = (pen.palette(), pen.palette().term(actor.term));
-    let (shape, fill, line, dashes) = match standing {
-        Standing::Leader => ("circle r=\"29\"", colours.solid, colours.line, "none"),
-        Standing::Candidate => ("circle r=\"21\"", colours.tint, colours.line, "5 3"),
-        Standing::PreCandidate => ("circle r=\"21\"", colours.tint, colours.line, "1.5 3"),
-        Standing::Follower => ("circle r=\"21\"", colours.tint, colours.line, "none"),
-        Standing::Learner => (
+    let (shape, fill, line, dashes) = match role {
+        RoleKind::Leader => ("circle r=\"29\"", colours.solid, colours.line, "none"),
+        RoleKind::Candidate => ("circle r=\"21\"", colours.tint, colours.line, "5 3"),
+        RoleKind::PreCandidate => ("circle r=\"21\"", colours.tint, colours.line, "1.5 3"),
+        RoleKind::Follower => ("circle r=\"21\"", colours.tint, colours.line, "none"),
+        RoleKind::Learner => (
             "rect x=\"-19\" y=\"-19\" width=\"38\" height=\"38\" rx=\"6\"",
             colours.tint,
             colours.line,
             "none",
         ),
-        Standing::Down => ("circle r=\"10\"", palette.panel, palette.muted, "5 3"),
+        RoleKind::Down => ("circle r=\"10\"", palette.panel, palette.muted, "5 3"),
     };
     pen.raw(&format!(
         "<{shape} fill=\"{fill}\" stroke=\"{line}\" stroke-width=\"1.5\" stroke-dasharray=\"{dashes}\"/>"
@@ -140,7 +140,7 @@ fn cell(pen: &mut Pen, at: Point, (width, height): (f64, f64), look: &str) {
 fn entry(
     pen: &mut Pen,
     scene: &Scene,
-    (saved, details): (&Saved, &[EntryMark]),
+    (saved, details): (&EntryView, &[EntryMark]),
     at: Point,
     width: f64,
 ) -> f64 {

@@ -1,10 +1,10 @@
 use super::*;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
-use sim::{Edge, MessageId, MessageKind, Standing};
+use sim::{Edge, MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
 use view::frame::Moving;
-use view::stage::{Button, Kind, Members, Place, Plan, Ring, Saved};
+use view::stage::{Button, Kind, Members, Place, Plan, Ring, EntryView};
 use view::store::Store;
 
 /// A leader, a candidate and a follower with one entry each, and one message.
@@ -12,13 +12,13 @@ fn scene() -> Scene {
     let store = Store::open("", "servers=3", Language::ENGLISH, Theme::Light);
     let mut scene = Scene::of(store.playback(), Plan::small(3), Language::ENGLISH);
     let roles = [
-        (Standing::Leader, Lane::Leader),
-        (Standing::Candidate, Lane::Candidate),
-        (Standing::Follower, Lane::Follower),
+        (RoleKind::Leader, Lane::Leader),
+        (RoleKind::Candidate, Lane::Candidate),
+        (RoleKind::Follower, Lane::Follower),
     ];
     for (actor, role) in scene.stage.servers.iter_mut().zip(roles) {
         (actor.standing, actor.lane) = role;
-        actor.log = vec![Saved { text: "x = 1".into(), is_safe: true, ..Saved::default() }];
+        actor.log = vec![EntryView { text: "x = 1".into(), is_safe: true, ..EntryView::default() }];
     }
     let [from, to] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
     let id = MessageId { from, to, number: 0 };
@@ -52,8 +52,8 @@ const CHANGES: &[Change] = &[
     ("hint", |it| it.hint = "choose".into()),
     ("members", |it| it.members = vec![Members { name: "Old", all: Vec::new(), sum: "1".into() }]),
     ("timer", |it| it.stage.servers[2].waited = Some(0.77)),
-    ("learner", |it| it.stage.servers[2].standing = Standing::Learner),
-    ("pre-candidate", |it| it.stage.servers[1].standing = Standing::PreCandidate),
+    ("learner", |it| it.stage.servers[2].standing = RoleKind::Learner),
+    ("pre-candidate", |it| it.stage.servers[1].standing = RoleKind::PreCandidate),
     ("down", |it| it.stage.servers[2].lane = Lane::Down),
     ("votes", |it| it.stage.servers[1].votes = 1),
     ("asked", |it| it.stage.servers[2].ring = Some(Ring::Asked)),

@@ -7,7 +7,7 @@ use crate::playback::Playback;
 use raft::{Index, NodeId};
 use scenario::{Language, say};
 use sim::internal::table::impossible_start;
-use sim::{Account, Step};
+use sim::{CausalChain, Step};
 
 impl BrokenView {
     /// The explanation of the property that broke here, if it is open.
@@ -51,7 +51,7 @@ impl BrokenView {
 
 fn view(
     playback: &Playback,
-    account: &Account,
+    account: &CausalChain,
     number: usize,
     step: &Step,
     language: Language,
@@ -84,7 +84,7 @@ fn view(
     }
 }
 
-fn kind(account: &Account, step: &Step) -> StepKind {
+fn kind(account: &CausalChain, step: &Step) -> StepKind {
     if step.record.number == account.broke {
         StepKind::Break
     } else if step.is_fault() {
@@ -97,7 +97,7 @@ fn kind(account: &Account, step: &Step) -> StepKind {
 /// The entries that the affected servers hold at this index.
 fn entries(
     playback: &Playback,
-    account: &Account,
+    account: &CausalChain,
     index: Index,
     language: Language,
 ) -> Vec<String> {

@@ -5,7 +5,7 @@ use sim::ascend;
 use trace::{State, Trace};
 
 /// The most letters of a command in a cell.
-const MOST_LETTERS: usize = 14;
+const MAX_LETTERS: usize = 14;
 /// The most applied entries from which keys and values are computed.
 const MAX_APPLIED: u64 = 2_000;
 /// The most keys that are written out.
@@ -32,8 +32,8 @@ pub fn short(command: &str) -> String {
     let command = &*unescaped(command);
     match written(command) {
         Some((key, value)) => format!("{key}={value}"),
-        None if MOST_LETTERS < command.chars().count() => {
-            command.chars().take(MOST_LETTERS - 1).chain(['…']).collect()
+        None if MAX_LETTERS < command.chars().count() => {
+            command.chars().take(MAX_LETTERS - 1).chain(['…']).collect()
         }
         None => command.to_owned(),
     }

@@ -150,7 +150,7 @@ fn are_alike(one: &Outage, other: &Outage) -> bool {
 fn status(trace: &Trace, language: Language) -> String {
     let open = trace.outages().last().filter(|it| it.end.is_none());
     let status = trace.status();
-    let mut said = Vec::from([match (status, open) {
+    let mut lines = Vec::from([match (status, open) {
         (Status::Leader(place), _) => {
             let leader = &trace.leaders()[place];
             let (server, line) = (
@@ -177,18 +177,18 @@ fn status(trace: &Trace, language: Language) -> String {
         if open.is_partial {
             let (server, time) =
                 (named(trace, open.server, language), when(trace, open.start.line, language));
-            said.push(say!(language, "log-status-partial", server = server, time = time));
+            lines.push(say!(language, "log-status-partial", server = server, time = time));
         }
         let cause = cause(trace, open, language);
         if cause.is_none() && status == Status::NoLeader && open.elections == 1 {
-            said.push(say!(language, "log-status-electing").to_owned());
+            lines.push(say!(language, "log-status-electing").to_owned());
         }
-        said.extend(cause);
+        lines.extend(cause);
         if let ([(_, server)], Status::NoLeader) = (trace.servers(), status) {
-            said.push(say!(language, "log-status-one-server", server = noun(server, language)));
+            lines.push(say!(language, "log-status-one-server", server = noun(server, language)));
         }
     }
-    said.join(" ")
+    lines.join(" ")
 }
 
 /// The most telling sentence about a period.
@@ -248,11 +248,11 @@ pub fn sentence(trace: &Trace, finding: &Finding, language: Language) -> String 
 
 impl Period {
     /// Describes one period with its `most` most important symptoms.
-    fn of(trace: &Trace, outage: &Outage, most: usize, language: Language) -> Self {
+    fn of(trace: &Trace, outage: &Outage, max: usize, language: Language) -> Self {
         let mut all: Vec<&Finding> = findings(outage).collect();
         sim::ascend(&mut all, |it| it.symptom);
-        let omitted = all.len().saturating_sub(most);
-        all.truncate(most);
+        let omitted = all.len().saturating_sub(max);
+        all.truncate(max);
         sim::ascend(&mut all, |it| (it.quote.time, it.quote.line));
         let quoted = |it: &&Finding| {
             let mut text = sentence(trace, it, language);
@@ -295,7 +295,7 @@ impl Period {
 
 fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     let from = when(trace, outage.start.line, language);
-    let mut said = Vec::from([match outage.end {
+    let mut lines = Vec::from([match outage.end {
         Some((end, _)) if outage.has_gap => {
             say!(
                 language,
@@ -311,18 +311,18 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     }]);
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
     if !trace.is_unit_guessed() && !trace.is_timeless() && outage.start.time < end {
-        said.push(span(end.since(outage.start.time)));
+        lines.push(span(end.since(outage.start.time)));
     }
     match outage.elections {
         0 => {}
-        1 => said.push(say!(language, "outage-elections.one").to_owned()),
-        count => said.push(say!(language, "outage-elections", count = count)),
+        1 => lines.push(say!(language, "outage-elections.one").to_owned()),
+        count => lines.push(say!(language, "outage-elections", count = count)),
     }
     if outage.is_partial || trace.servers().len() == 1 {
-        said.push(say!(language, "outage-partial", server = named(trace, outage.server, language)));
+        lines.push(say!(language, "outage-partial", server = named(trace, outage.server, language)));
     }
-    let first = said.remove(0);
-    if said.is_empty() { first } else { format!("{first} ({})", said.join(", ")) }
+    let first = lines.remove(0);
+    if lines.is_empty() { first } else { format!("{first} ({})", lines.join(", ")) }
 }
 
 /// The name of the lesson that comes closest to the symptoms.

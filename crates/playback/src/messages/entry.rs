@@ -5,12 +5,12 @@ use sim::{Asked, Command};
 
 /// The content of the entry at this index; `said` formats commands.
 #[must_use]
-pub fn label(node: &Node, index: Index, payload: &Payload, said: fn(&Command) -> String) -> String {
+pub fn label(node: &Node, index: Index, payload: &Payload, describe: fn(&Command) -> String) -> String {
     match payload {
         Payload::Noop => "noop".to_owned(),
         Payload::Configuration(new) => configuration(new, node.configuration_before(index)),
         Payload::Command(bytes) => match Asked::decode(bytes) {
-            Some(Asked::Command(command) | Asked::InSession(_, command)) => said(&command),
+            Some(Asked::Command(command) | Asked::InSession(_, command)) => describe(&command),
             Some(Asked::Session(_)) => "open".to_owned(),
             None => String::new(),
         },
@@ -94,15 +94,15 @@ mod tests {
             numbers.iter().filter_map(|number| raft::NodeId::new(*number)).collect()
         };
         let of = |numbers: &[u8]| Configuration::of(set(numbers));
-        let told = |new: Configuration, before| configuration(&new, Some(before));
-        assert_eq!(told(of(&[1, 2, 3, 4]), of(&[1, 2, 3])), "+S4");
-        assert_eq!(told(of(&[1, 2]), of(&[1, 2, 3])), "−S3");
+        let describe = |new: Configuration, before| configuration(&new, Some(before));
+        assert_eq!(describe(of(&[1, 2, 3, 4]), of(&[1, 2, 3])), "+S4");
+        assert_eq!(describe(of(&[1, 2]), of(&[1, 2, 3])), "−S3");
         let listens = Configuration { learners: set(&[4]), ..of(&[1, 2, 3]) };
-        assert_eq!(told(listens, of(&[1, 2, 3])), "(S4)");
-        assert_eq!(told(of(&[1, 2, 3, 4]), listens), "+S4");
+        assert_eq!(describe(listens, of(&[1, 2, 3])), "(S4)");
+        assert_eq!(describe(of(&[1, 2, 3, 4]), listens), "+S4");
         let joint = Configuration { outgoing: set(&[1, 2, 3]), ..of(&[1, 4]) };
-        assert_eq!(told(joint, of(&[1, 2, 3])), "joint");
-        assert_eq!(told(of(&[1, 4]), joint), "new");
+        assert_eq!(describe(joint, of(&[1, 2, 3])), "joint");
+        assert_eq!(describe(of(&[1, 4]), joint), "new");
         assert_eq!(configuration(&of(&[1]), None), "conf");
     }
 }

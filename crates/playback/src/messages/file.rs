@@ -46,7 +46,7 @@ pub struct LeftOutView {
 }
 
 /// The longest example of a line that was left out.
-const MOST_LETTERS: usize = 120;
+const MAX_LETTERS: usize = 120;
 
 impl LogFile {
     /// Summarizes the file of a log.
@@ -120,7 +120,7 @@ fn left_out(log: &OpenLog, it: &LeftOut, language: Language) -> LeftOutView {
         count: it.count,
         why: language.part("unread", id, 0),
         from: say!(language, "log-from-line", line = log.trace.origin(first).1),
-        example: log.trace.line(first).chars().take(MOST_LETTERS).collect(),
+        example: log.trace.line(first).chars().take(MAX_LETTERS).collect(),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::clock;
 use crate::state::log::OpenLog;
 use raft::NodeId;
 use scenario::{Language, say};
-use sim::Standing;
+use sim::RoleKind;
 use trace::{Evidence, Fact, Moment, Trace};
 
 /// The explanation of the broken property that the log stands at.
@@ -109,10 +109,10 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     let (old, new) = (before.as_ref(), &now.state);
     let was = |same: &dyn Fn(&trace::State) -> bool| old.is_some_and(same);
     let role = || match new.standing {
-        Standing::Leader => Fact::Leads,
-        Standing::Candidate => Fact::Stands,
-        Standing::Down => Fact::Stops,
-        Standing::Follower | Standing::Learner | Standing::PreCandidate => Fact::Follows,
+        RoleKind::Leader => Fact::Leads,
+        RoleKind::Candidate => Fact::Stands,
+        RoleKind::Down => Fact::Stops,
+        RoleKind::Follower | RoleKind::Learner | RoleKind::PreCandidate => Fact::Follows,
     };
     let fact = if now.starts && old.is_some() {
         Fact::Starts

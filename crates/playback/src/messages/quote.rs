@@ -20,12 +20,12 @@ pub struct Quoted {
 }
 
 /// The most characters of a line that are quoted.
-const MOST_LETTERS: usize = 260;
+const MAX_LETTERS: usize = 260;
 
 impl Quoted {
     pub(super) fn of(trace: &Trace, sentence: String, quote: Quote, language: Language) -> Self {
         let mut letters = trace.line(quote.line).trim().chars();
-        let mut text: String = letters.by_ref().take(MOST_LETTERS).collect();
+        let mut text: String = letters.by_ref().take(MAX_LETTERS).collect();
         text.extend(letters.next().map(|_| '…'));
         Self { sentence, place: place(trace, quote.line, language), text, time: quote.time }
     }

@@ -3,7 +3,7 @@
 use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{NodeId, NodeSet};
 use scenario::{Language, Moment, Scenario, Text, key, say};
-use sim::internal::table::{Flaw, Logs, Reign, Vote};
+use sim::internal::table::{Flaw, Logs, Leadership, Vote};
 use sim::{Script, Time};
 
 /// The reason why a table cannot occur.
@@ -233,22 +233,22 @@ pub fn fate(
 
 /// The work of one leader.
 #[must_use]
-pub fn reign(reign: &Reign, language: Language) -> String {
-    let mut said = vec![say!(language, "witness-wins", server = reign.leader, term = reign.term)];
-    match reign.appends {
+pub fn reign(leadership: &Leadership, language: Language) -> String {
+    let mut lines = vec![say!(language, "witness-wins", server = leadership.leader, term = leadership.term)];
+    match leadership.appends {
         0 => {}
-        1 => said.push(say!(language, "witness-appends.one").to_owned()),
-        count => said.push(say!(language, "witness-appends", count = count)),
+        1 => lines.push(say!(language, "witness-appends.one").to_owned()),
+        count => lines.push(say!(language, "witness-appends", count = count)),
     }
-    let copies: Vec<String> = reign
+    let copies: Vec<String> = leadership
         .copies
         .iter()
         .map(|it| say!(language, "witness-copy", server = it.0, index = it.1))
         .collect();
-    said.extend(
+    lines.extend(
         (!copies.is_empty()).then(|| say!(language, "witness-copies", copies = copies.join(", "))),
     );
-    said.join(" ")
+    lines.join(" ")
 }
 
 /// A witness as a scenario with a note for each leader, between a first note and a last sentence.

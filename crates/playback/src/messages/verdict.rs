@@ -169,7 +169,7 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
 
 /// The guesses about the whole log, and the files that were skipped. At most `most` are named for each reason.
 #[must_use]
-pub fn file_notes(trace: &Trace, most: usize, language: Language) -> Vec<String> {
+pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
     if let Some(unit) = trace.unit().filter(|_| trace.is_unit_guessed()) {
         notes.push(say!(language, "log-unit-guessed", unit = unit.id()));
@@ -177,20 +177,20 @@ pub fn file_notes(trace: &Trace, most: usize, language: Language) -> Vec<String>
     if trace.is_date_guessed() {
         notes.push(say!(language, "log-date-guessed").to_owned());
     }
-    notes.extend(skipped_files(trace.notes(), most, language));
+    notes.extend(skipped_files(trace.notes(), max, language));
     notes
 }
 
 /// One sentence for each reason, which names at most `most` files.
 #[must_use]
-pub fn skipped_files(mut all: Vec<Note>, most: usize, language: Language) -> Vec<String> {
+pub fn skipped_files(mut all: Vec<Note>, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
     while let Some(why) = all.first().map(|note| note.why) {
         let paths: Vec<&str> =
             all.iter().filter(|it| it.why == why).map(|it| it.path.as_str()).collect();
-        let mut files = paths[..paths.len().min(most)].join(", ");
-        if most < paths.len() {
-            files = say!(language, "log-and-more", files = files, count = paths.len() - most);
+        let mut files = paths[..paths.len().min(max)].join(", ");
+        if max < paths.len() {
+            files = say!(language, "log-and-more", files = files, count = paths.len() - max);
         }
         notes.push(scenario::fill(
             language.part("skipped", skipped_id(why), 0),
@@ -219,13 +219,13 @@ pub const fn skipped_id(why: Skipped) -> &'static str {
 /// The refusal of a log that exceeds a limit.
 #[must_use]
 pub fn refusal(limit: Limit, language: Language) -> String {
-    let most = limit.most();
+    let max = limit.most();
     match limit {
-        Limit::Bytes => say!(language, "log-limit-bytes", most = most >> 20),
-        Limit::Events => say!(language, "log-limit-events", most = most),
+        Limit::Bytes => say!(language, "log-limit-bytes", most = max >> 20),
+        Limit::Events => say!(language, "log-limit-events", most = max),
         Limit::Servers => {
-            say!(language, "log-limit-servers", most = most, example = "around: [{group}]")
+            say!(language, "log-limit-servers", most = max, example = "around: [{group}]")
         }
-        Limit::Clusters => say!(language, "log-limit-clusters", most = most),
+        Limit::Clusters => say!(language, "log-limit-clusters", most = max),
     }
 }

@@ -1,12 +1,12 @@
 //! The explanation of a broken property.
 
-use sim::{Account, Timeline};
+use sim::{CausalChain, Timeline};
 
 /// The explanation of a broken property, which is shown where the property broke, until the run
 /// moves on.
 #[derive(Clone, Debug, Default)]
 pub struct Explanation {
-    pub(crate) account: Option<Account>,
+    pub(crate) account: Option<CausalChain>,
     /// The record whose explanation the reader closed.
     pub(crate) closed: Option<u64>,
 }

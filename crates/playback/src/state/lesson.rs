@@ -83,7 +83,7 @@ impl Lesson {
     /// for a built-in lesson, and for one with goals, whose readers are meant to act differently.
     pub(crate) fn differs_from(&self, script: &Script) -> Option<Time> {
         let mut acts = script.acts.iter();
-        let missing = self.scenario.script.acts.iter().find(|cue| !acts.any(|it| it == *cue))?;
+        let missing = self.scenario.script.acts.iter().find(|timed| !acts.any(|it| it == *timed))?;
         (self.name.is_none() && self.scenario.teaching.goals.is_empty()).then_some(missing.at)
     }
 
@@ -113,7 +113,7 @@ impl Lesson {
     pub fn words(&self) -> String {
         // The texts may name servers that join by an act.
         let Script { settings: Settings { servers, .. }, acts, .. } = &self.scenario.script;
-        let joined = acts.iter().filter_map(|cue| cue.act.joins()).map(|id| id.number()).max();
+        let joined = acts.iter().filter_map(|timed| timed.act.joins()).map(|id| id.number()).max();
         let servers = joined.unwrap_or_default().max(*servers);
         let settings = Settings { servers, ..Settings::default() };
         let script = Script { settings, ..Script::default() };

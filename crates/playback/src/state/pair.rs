@@ -2,7 +2,7 @@
 
 use scenario::Comparison;
 use serde::{Deserialize, Serialize};
-use sim::{Baseline, BranchId, Parting, Settings, Timeline};
+use sim::{Baseline, BranchId, DivergenceSearch, Settings, Timeline};
 
 /// The comparison of the run that is shown with the one beside it.
 #[derive(Clone, Debug)]
@@ -16,7 +16,7 @@ pub struct Pair {
     /// True if the run with the difference is shown.
     pub is_changed: bool,
     /// The search for the first difference.
-    pub parting: Parting,
+    pub parting: DivergenceSearch,
     /// True if the other run, or that search, is behind.
     pub lags: bool,
 }
@@ -33,7 +33,7 @@ impl Pair {
 
 /// Two runs that are compared.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct KeptPair {
+pub(crate) struct SavedPair {
     /// The difference, as a scenario says it.
     pub(crate) comparison: String,
     /// The branch beside the current one.

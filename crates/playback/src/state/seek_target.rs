@@ -5,7 +5,7 @@ use sim::Time;
 
 /// The destination of a run that is on its way.
 #[derive(Clone, Debug)]
-pub(crate) struct Heading {
+pub(crate) struct SeekTarget {
     pub(crate) time: Time,
     /// The record after which it is, if that is known.
     pub(crate) record: u64,

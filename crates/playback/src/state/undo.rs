@@ -19,16 +19,16 @@ pub(crate) type Question = (usize, usize, u64, u64);
 
 impl Deeds {
     /// For the browser's history.
-    pub(crate) fn keep(&self) -> KeptActions {
+    pub(crate) fn keep(&self) -> SavedActions {
         let written = |acts: &Vec<(u64, Act)>| {
             acts.iter().map(|(record, act)| (*record, scenario::written(act))).collect()
         };
         let together = self.together.iter().map(written).collect();
-        KeptActions { count: self.count, together, questions: self.questions.clone() }
+        SavedActions { count: self.count, together, questions: self.questions.clone() }
     }
 
     /// The acts that a visit kept, for a cluster with these servers.
-    pub(crate) fn kept(kept: &KeptActions, servers: NodeSet) -> Self {
+    pub(crate) fn kept(kept: &SavedActions, servers: NodeSet) -> Self {
         let read = |acts: &Vec<(u64, String)>| -> Option<Vec<(u64, Act)>> {
             let act = |text: &str| scenario::act(text, servers).ok();
             acts.iter().map(|(record, text)| Some((*record, act(text)?))).collect()
@@ -83,7 +83,7 @@ impl Deeds {
 /// The acts of a person: their number, and those done together, each with its record and as
 /// scenario text. They do not affect what a visit shows, so any two values are equal.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct KeptActions {
+pub(crate) struct SavedActions {
     pub(crate) count: usize,
     pub(crate) together: Vec<Vec<(u64, String)>>,
     /// Older visits have none.
@@ -91,10 +91,10 @@ pub(crate) struct KeptActions {
     pub(crate) questions: Vec<Question>,
 }
 
-impl PartialEq for KeptActions {
+impl PartialEq for SavedActions {
     fn eq(&self, _other: &Self) -> bool {
         true
     }
 }
 
-impl Eq for KeptActions {}
+impl Eq for SavedActions {}

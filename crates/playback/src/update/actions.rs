@@ -66,7 +66,7 @@ impl Playback {
             self.timeline.seek_moment(time, record);
         } else if let Some((from, acts)) = self.own.last(&self.timeline) {
             self.timeline.take_back(from)?;
-            self.take_back_in_both(acts.len());
+            self.undo_in_both(acts.len());
         } else {
             return Ok(false);
         }

@@ -31,7 +31,7 @@ impl Playback {
             self.end_comparison();
             self.timeline.switch(self.home);
         }
-        self.head_for(at)
+        self.start_seek(at)
     }
 
     /// Begins to play to the next note. Asked again while playing there, jumps to it.
@@ -220,8 +220,8 @@ impl Playback {
         let lesson = self.lesson.as_ref().filter(|lesson| lesson.name.is_some());
         let own = lesson.map_or(&[][..], |lesson| &lesson.scenario.script.acts);
         let acts = self.timeline.branch().script().acts.iter();
-        let acts = acts.filter(|cue| goal.moment <= Moment::from(*cue) && !own.contains(cue));
-        acts.filter(|cue| does_harm(&cue.act)).count()
+        let acts = acts.filter(|timed| goal.moment <= Moment::from(*timed) && !own.contains(timed));
+        acts.filter(|timed| does_harm(&timed.act)).count()
     }
 
     /// The run at the moment of the goal, without the acts that came after it.
@@ -232,7 +232,7 @@ impl Playback {
         let (place, script) = (lesson.place, &mut lesson.scenario.script);
         if lesson.name.is_none() {
             // A link to a run in the middle of the task has the reader's acts too.
-            script.acts.retain(|cue| Moment::from(cue) <= moment);
+            script.acts.retain(|timed| Moment::from(timed) <= moment);
         }
         lesson.reached = None;
         Some(Opening::of_lesson(lesson, place))

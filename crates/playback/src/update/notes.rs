@@ -2,7 +2,7 @@
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
-use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
+use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
 use sim::BranchId;
 use sim::internal::branch_to;
@@ -120,7 +120,7 @@ impl Playback {
         let place = scenario.notes.partition_point(|it| it.moment < moment);
         let note = &mut scenario.notes[place];
         note.text = core::mem::take(&mut note.text).with(language, text);
-        if LONGEST_TEXT < note.text.read(language).len() || MOST_NOTES < scenario.notes.len() {
+        if LONGEST_TEXT < note.text.read(language).len() || MAX_NOTES < scenario.notes.len() {
             return false;
         }
         let Scenario { notes, teaching, .. } = &mut scenario;

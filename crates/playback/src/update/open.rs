@@ -15,13 +15,13 @@ pub const GREETING_SEED: u64 = 7;
 pub struct Opening {
     timeline: Timeline,
     lesson: Option<Lesson>,
-    stands: Stands,
+    stands: StartAt,
     remark: Option<Remark>,
 }
 
 /// The moment at which an opened run is shown.
 #[derive(Debug)]
-enum Stands {
+enum StartAt {
     /// The run plays from the position of its timeline.
     Plays,
     /// At a time.
@@ -50,7 +50,7 @@ impl From<Run> for Opening {
             Run::Lesson(lesson) => {
                 Self::lesson(lesson.name, 0).unwrap_or_else(|| Self::greeting(GREETING_SEED))
             }
-            Run::Fresh(fresh) => Self::standing(Timeline::new(fresh.script), Stands::At(fresh.at)),
+            Run::Fresh(fresh) => Self::starting_at(Timeline::new(fresh.script), StartAt::At(fresh.at)),
             Run::Link(link) => Self::link(*link),
             Run::Scenario(scenario) => Self::scenario(*scenario),
         }
@@ -65,7 +65,7 @@ impl Opening {
         while timeline.world().messages().next().is_none() && timeline.record() < 1_000 {
             timeline.step_forward();
         }
-        Self::standing(timeline, Stands::Plays)
+        Self::starting_at(timeline, StartAt::Plays)
     }
 
     /// The lesson of this name at one of its notes; none if there is no such lesson.
@@ -76,7 +76,7 @@ impl Opening {
 
     pub(crate) fn of_lesson(lesson: Lesson, note: usize) -> Self {
         let timeline = Timeline::new(lesson.scenario.script.clone());
-        Self { lesson: Some(lesson), ..Self::standing(timeline, Stands::AtNote(note)) }
+        Self { lesson: Some(lesson), ..Self::starting_at(timeline, StartAt::AtNote(note)) }
     }
 
     /// A scenario of the reader's own, at its first note, or playing from its beginning.
@@ -90,8 +90,8 @@ impl Opening {
     pub fn scenario_at(scenario: Scenario, note: usize) -> Self {
         let timeline = Timeline::new(scenario.script.clone());
         let remark = (!scenario.program.is_empty()).then_some(Remark::HoldsProgram);
-        let stands = if scenario.notes.is_empty() { Stands::Plays } else { Stands::AtNote(note) };
-        Self { lesson: Lesson::of(scenario, 0), remark, ..Self::standing(timeline, stands) }
+        let stands = if scenario.notes.is_empty() { StartAt::Plays } else { StartAt::AtNote(note) };
+        Self { lesson: Lesson::of(scenario, 0), remark, ..Self::starting_at(timeline, stands) }
     }
 
     fn link(link: ShareLink) -> Self {
@@ -106,10 +106,10 @@ impl Opening {
             Some(lesson) => lesson.with(&link.script, link.moment),
             None => Timeline::new(link.script.clone()),
         };
-        Self { lesson, remark, ..Self::standing(timeline, Stands::AtLink(Box::new(link))) }
+        Self { lesson, remark, ..Self::starting_at(timeline, StartAt::AtLink(Box::new(link))) }
     }
 
-    const fn standing(timeline: Timeline, stands: Stands) -> Self {
+    const fn starting_at(timeline: Timeline, stands: StartAt) -> Self {
         Self { timeline, lesson: None, stands, remark: None }
     }
 }
@@ -121,12 +121,12 @@ impl Playback {
         let Opening { timeline, lesson, stands, remark } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
         let compared = playback.begin_comparison();
-        let plays = matches!(stands, Stands::Plays);
+        let plays = matches!(stands, StartAt::Plays);
         let arrived = match stands {
-            Stands::Plays => None,
-            Stands::At(time) => playback.head_for(time),
-            Stands::AtLink(link) => playback.head_for_link(*link),
-            Stands::AtNote(note) => playback.go_to_note(note),
+            StartAt::Plays => None,
+            StartAt::At(time) => playback.start_seek(time),
+            StartAt::AtLink(link) => playback.start_seek_to_link(*link),
+            StartAt::AtNote(note) => playback.go_to_note(note),
         };
         Opened { playback, plays, remark: remark.or(arrived).or(compared) }
     }

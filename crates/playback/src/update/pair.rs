@@ -2,9 +2,9 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::pair::{KeptPair, Pair};
+use crate::state::pair::{SavedPair, Pair};
 use scenario::Comparison;
-use sim::{Baseline, BranchId, NotActed, Parting, Time};
+use sim::{Baseline, BranchId, NotActed, DivergenceSearch, Time};
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.
@@ -37,15 +37,15 @@ impl Playback {
     }
 
     /// The pair as a visit keeps it.
-    pub(crate) fn kept_pair(&self) -> Option<KeptPair> {
+    pub(crate) fn kept_pair(&self) -> Option<SavedPair> {
         let Pair { comparison, is_changed, .. } = self.pair.as_ref()?;
         let (beside, _) = self.timeline.beside()?;
         let comparison = comparison.to_string();
-        Some(KeptPair { comparison, beside: beside.0, is_changed: *is_changed })
+        Some(SavedPair { comparison, beside: beside.0, is_changed: *is_changed })
     }
 
     /// Compares again what a visit compared. Both branches are there already.
-    pub(crate) fn resume_pair(&mut self, kept: &KeptPair) {
+    pub(crate) fn resume_pair(&mut self, kept: &SavedPair) {
         let Ok(comparison) = Comparison::read(&kept.comparison) else { return };
         self.timeline.put_beside(BranchId(kept.beside));
         if kept.is_changed {
@@ -64,7 +64,7 @@ impl Playback {
     /// The comparison of the current run with the one beside it.
     fn pair_of(&self, comparison: Comparison, since: Baseline) -> Option<Pair> {
         let (beside, _) = self.timeline.beside()?;
-        let parting = Parting::new(&self.timeline, [self.timeline.current(), beside])?;
+        let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), beside])?;
         let settings = match comparison.from {
             Some(_) => *self.timeline.world().settings(),
             None => self.timeline.branch().script().settings,
@@ -110,9 +110,9 @@ impl Playback {
             return;
         };
         if pair.parting.branches() != branches
-            && let Some(parting) = Parting::new(&self.timeline, branches)
+            && let Some(divergence) = DivergenceSearch::new(&self.timeline, branches)
         {
-            pair.parting = parting;
+            pair.parting = divergence;
         }
         // A moment that is far away is reached first.
         let is_there = self.heading.is_none() && self.timeline.follow(Self::MAX_BESIDE);
@@ -140,15 +140,15 @@ impl Playback {
         if let Some(pair) = &mut self.pair
             && pair.parting.found().is_none_or(|found| now <= found.at)
             && let Some(branches) = pair.branches(&self.timeline)
-            && let Some(parting) = Parting::new(&self.timeline, branches)
+            && let Some(divergence) = DivergenceSearch::new(&self.timeline, branches)
         {
-            pair.parting = parting;
+            pair.parting = divergence;
         }
         done
     }
 
     /// After `count` acts were undone: undoes them in the other run too, unless it was not there yet.
-    pub(crate) fn take_back_in_both(&mut self, count: usize) {
+    pub(crate) fn undo_in_both(&mut self, count: usize) {
         let Some(pair) = &self.pair else { return };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
         if self.timeline.now() < begins || self.timeline.take_back_beside(count).is_err() {

@@ -3,8 +3,8 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::seek_target::Heading;
-use scenario::limits::MOST_RECORDS;
+use crate::state::seek_target::SeekTarget;
+use scenario::limits::MAX_RECORDS;
 use scenario::link::{Replay, ShareLink};
 use sim::{Edge, MarkKind, Span, Time};
 
@@ -37,7 +37,7 @@ impl Playback {
     /// Goes to a moment: at once if it is near, otherwise [`Playback::go_on`] continues.
     pub fn go(&mut self, to: Destination) -> Option<Remark> {
         if self.log.is_some() {
-            return self.go_in_log(to);
+            return self.seek_in_log(to);
         }
         if let Destination::Change(edge) = to {
             let Some(record) = self.changed(edge) else { return Some(Remark::Nowhere) };
@@ -48,7 +48,7 @@ impl Playback {
         self.leave_passage();
         match to {
             Destination::Time(time) => {
-                return self.head_for(self.step_before(time).unwrap_or(time));
+                return self.start_seek(self.step_before(time).unwrap_or(time));
             }
             Destination::Record(record) => {
                 self.explanation.reopen();
@@ -74,16 +74,16 @@ impl Playback {
         self.timeline.seek(time);
     }
 
-    pub(crate) fn head_for(&mut self, time: Time) -> Option<Remark> {
-        self.heading = Some(Heading { time, record: u64::MAX, link: None });
-        self.hurry(Self::MAX_AT_ONCE)
+    pub(crate) fn start_seek(&mut self, time: Time) -> Option<Remark> {
+        self.heading = Some(SeekTarget { time, record: u64::MAX, link: None });
+        self.advance_seek(Self::MAX_AT_ONCE)
     }
 
     /// Goes to the moment of a link, and reports if its run differs.
-    pub(crate) fn head_for_link(&mut self, link: ShareLink) -> Option<Remark> {
+    pub(crate) fn start_seek_to_link(&mut self, link: ShareLink) -> Option<Remark> {
         let (time, record) = (link.moment.time, link.moment.record);
-        self.heading = Some(Heading { time, record, link: Some(Box::new(link)) });
-        self.hurry(Self::MAX_AT_ONCE)
+        self.heading = Some(SeekTarget { time, record, link: Some(Box::new(link)) });
+        self.advance_seek(Self::MAX_AT_ONCE)
     }
 
     /// True if it is on its way to a distant moment.
@@ -94,13 +94,13 @@ impl Playback {
 
     /// Continues to a distant moment, for as long as a frame of the screen has time.
     pub fn go_on(&mut self) -> Option<Remark> {
-        self.hurry(Self::MAX_PER_FRAME)
+        self.advance_seek(Self::MAX_PER_FRAME)
     }
 
     /// Continues until the moment is reached.
     pub fn arrive(&mut self) -> Option<Remark> {
         while self.heading.is_some() {
-            if let Some(remark) = self.hurry(Self::MAX_AT_ONCE) {
+            if let Some(remark) = self.advance_seek(Self::MAX_AT_ONCE) {
                 return Some(remark);
             }
         }
@@ -112,10 +112,10 @@ impl Playback {
         self.heading.take().is_some()
     }
 
-    fn hurry(&mut self, most: usize) -> Option<Remark> {
+    fn advance_seek(&mut self, max: usize) -> Option<Remark> {
         let heading = self.heading.as_ref()?;
-        if !self.timeline.seek_within(heading.time, heading.record, most) {
-            let is_too_far = MOST_RECORDS <= self.timeline.record();
+        if !self.timeline.seek_within(heading.time, heading.record, max) {
+            let is_too_far = MAX_RECORDS <= self.timeline.record();
             return is_too_far.then(|| {
                 self.heading = None;
                 Remark::TooFar
@@ -130,13 +130,13 @@ impl Playback {
 
     /// Plays on to a time, over so many records at most. True if it stops there: a property broke, a
     /// passage of the lesson has ended, or the log has.
-    pub fn play_to(&mut self, time: Time, most: usize) -> bool {
+    pub fn play_to(&mut self, time: Time, max: usize) -> bool {
         if let Some(log) = &mut self.log {
             return log.play_to(time);
         }
         // After the last manual step nothing happens any more.
         let end = self.step_before(Time::NEVER).filter(|end| *end <= time);
-        let done = self.timeline.play_to(end.unwrap_or(time), most);
+        let done = self.timeline.play_to(end.unwrap_or(time), max);
         // Playing on from where a property broke is not stopped by the same again.
         let breaks = 0 < done && !self.timeline.world().record().followed.violations.is_empty();
         self.end_passage() || breaks || end.is_some_and(|end| end <= self.timeline.now())
@@ -170,7 +170,7 @@ impl Playback {
         before.or_else(|| taken.next()).map(|change| change.record)
     }
 
-    fn go_in_log(&mut self, to: Destination) -> Option<Remark> {
+    fn seek_in_log(&mut self, to: Destination) -> Option<Remark> {
         let changed = if let Destination::Change(edge) = to { self.changed(edge) } else { None };
         let log = self.log.as_mut()?;
         let record = match to {

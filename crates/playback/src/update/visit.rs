@@ -3,8 +3,8 @@
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
-use crate::state::pair::KeptPair;
-use crate::state::undo::{Deeds, KeptActions};
+use crate::state::pair::SavedPair;
+use crate::state::undo::{Deeds, SavedActions};
 use scenario::Pin;
 use scenario::link::{self, Reached, ShareLink};
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,7 @@ pub struct Visit {
     pub fragment: String,
     /// The engine that made it; another would play other runs.
     pub(crate) engine: u32,
-    pub(crate) branches: Vec<KeptBranch>,
+    pub(crate) branches: Vec<SavedBranch>,
     pub(crate) current: usize,
     pub(crate) time: u64,
     pub(crate) record: u64,
@@ -31,10 +31,10 @@ pub struct Visit {
     pub is_on_stage: bool,
     /// The acts that can be undone. Older visits have none.
     #[serde(default)]
-    pub(crate) own: KeptActions,
+    pub(crate) own: SavedActions,
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
-    pub(crate) pair: Option<KeptPair>,
+    pub(crate) pair: Option<SavedPair>,
     /// True if its servers ran somebody's own code, without which it is another run.
     #[serde(default)]
     pub(crate) is_foreign: bool,
@@ -72,7 +72,7 @@ pub struct Visit {
 
 /// A branch, as a link to its end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct KeptBranch {
+pub(crate) struct SavedBranch {
     pub(crate) link: String,
     pub(crate) parent: Option<(usize, usize)>,
     pub(crate) name: Option<String>,
@@ -81,7 +81,7 @@ pub(crate) struct KeptBranch {
     pub(crate) notes: Option<String>,
 }
 
-impl KeptBranch {
+impl SavedBranch {
     pub(crate) fn kept(&self) -> Option<Kept> {
         let ShareLink { script, moment: Reached { time, record }, .. } =
             link::decode(&self.link).ok()?;
@@ -96,7 +96,7 @@ impl Playback {
     #[must_use]
     pub fn visit(&self) -> Visit {
         let branches = self.timeline.branches().iter().enumerate();
-        let branches: Option<Vec<KeptBranch>> =
+        let branches: Option<Vec<SavedBranch>> =
             branches.map(|(place, branch)| self.keep(BranchId(place), branch)).collect();
         let lesson = self.lesson.as_ref();
         let written = lesson.filter(|lesson| lesson.name.is_none());
@@ -139,7 +139,7 @@ impl Playback {
     }
 
     fn restored(visit: &Visit, own: Option<sim::Own>) -> Option<Self> {
-        let kept = visit.branches.iter().map(KeptBranch::kept).collect::<Option<Vec<Kept>>>();
+        let kept = visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<Kept>>>();
         let mut kept =
             kept.filter(|_| visit.engine == ENGINE_VERSION && visit.is_foreign == own.is_some())?;
         kept.iter_mut().for_each(|it| it.script.settings.own = own);
@@ -147,8 +147,8 @@ impl Playback {
         if let Some(pair) = &visit.pair {
             playback.resume_pair(pair);
         }
-        let most = Timeline::MOST_RESTORED as usize;
-        playback.timeline.seek_within(Time(visit.time), visit.record, most);
+        let max = Timeline::MAX_RESTORED as usize;
+        playback.timeline.seek_within(Time(visit.time), visit.record, max);
         let names = visit.branches.iter().zip(0..);
         playback.names = names
             .filter_map(|(branch, place)| Some((BranchId(place), branch.name.clone()?)))
@@ -185,12 +185,12 @@ impl Playback {
         Some(playback)
     }
 
-    fn keep(&self, id: BranchId, branch: &Branch) -> Option<KeptBranch> {
+    fn keep(&self, id: BranchId, branch: &Branch) -> Option<SavedBranch> {
         let Kept { mut script, parent, end: (time, record) } = branch.keep_for_later();
         script.settings.own = None;
         let moment = Reached { time, record };
         let link = ShareLink { script, moment, engine: ENGINE_VERSION, digest: 0, lesson: None };
-        Some(KeptBranch {
+        Some(SavedBranch {
             link: link::encode(&link).ok()?,
             parent: parent.map(|(id, shared)| (id.0, shared)),
             name: self.names.get(&id).cloned(),

@@ -6,9 +6,9 @@ use crate::log::{Entries, Entry, Payload};
 use crate::quorum::configuration::{ChangeError, Configuration};
 use crate::storage::{Snapshot, Write, WriteId};
 use crate::types::Round;
-use crate::types::hash::Words;
+use crate::types::hash::StableHash;
 
-impl Words for ChangeError {
+impl StableHash for ChangeError {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         sink(match self {
             Self::Joint => 0,
@@ -19,7 +19,7 @@ impl Words for ChangeError {
     }
 }
 
-impl Words for Entry {
+impl StableHash for Entry {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         self.term.words(sink);
         match &self.payload {
@@ -36,7 +36,7 @@ impl Words for Entry {
     }
 }
 
-impl Words for Configuration {
+impl StableHash for Configuration {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let Self { voters, outgoing, learners, learners_next, auto_leave } = self;
         [voters, outgoing, learners, learners_next].iter().for_each(|set| set.words(sink));
@@ -44,14 +44,14 @@ impl Words for Configuration {
     }
 }
 
-impl Words for Entries {
+impl StableHash for Entries {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         sink(self.len() as u64);
         self.as_slice().iter().for_each(|entry| entry.words(sink));
     }
 }
 
-impl Words for Message {
+impl StableHash for Message {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let (kind, way) = (self.body.kind(), u64::from(self.from.number()) << 8);
         sink(kind << 16 | way | u64::from(self.to.number()));
@@ -143,7 +143,7 @@ impl Body {
     }
 }
 
-impl Words for WriteId {
+impl StableHash for WriteId {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Vote { term, voted_for } => {
@@ -164,7 +164,7 @@ impl Words for WriteId {
     }
 }
 
-impl Words for Snapshot {
+impl StableHash for Snapshot {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         self.last.words(sink);
         self.configuration.words(sink);
@@ -173,7 +173,7 @@ impl Words for Snapshot {
     }
 }
 
-impl Words for Write {
+impl StableHash for Write {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Vote { term, voted_for } => {
@@ -201,7 +201,7 @@ impl Words for Write {
     }
 }
 
-impl Words for Timer {
+impl StableHash for Timer {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         sink(match self {
             Self::Election => 0,
@@ -210,14 +210,14 @@ impl Words for Timer {
     }
 }
 
-impl Words for Request {
+impl StableHash for Request {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         self.id.words(sink);
         self.command.words(sink);
     }
 }
 
-impl Words for Answer {
+impl StableHash for Answer {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Applied { index } => {
@@ -238,7 +238,7 @@ impl Words for Answer {
     }
 }
 
-impl Words for Effect {
+impl StableHash for Effect {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Send(message) => {

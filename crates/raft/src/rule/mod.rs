@@ -91,13 +91,13 @@ macro_rules! rules {
             const EXAMPLE: Self = Self::ALL[0];
         }
 
-        impl Words for Rule {
+        impl StableHash for Rule {
             fn words(&self, sink: &mut impl FnMut(u64)) {
                 sink(*self as u64);
             }
         }
 
-        impl Words for Fired {
+        impl StableHash for Fired {
             fn words(&self, sink: &mut impl FnMut(u64)) {
                 sink(self.rule() as u64);
                 match self { $(Self::$name { $($field),* } => { $($field.words(sink);)* }),* }

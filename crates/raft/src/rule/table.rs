@@ -3,7 +3,7 @@
 use super::operand::{Example, Operand};
 use super::property::Guarantee;
 use crate::quorum::configuration::ChangeError;
-use crate::types::hash::Words;
+use crate::types::hash::StableHash;
 use crate::types::{Index, LogPosition, NodeId, Round, Term};
 
 /// An upper bound for the numbers of rules, which is the size of a set of rules.

@@ -7,14 +7,14 @@ use crate::types::{Index, LocalTime, LogPosition, NodeId, RequestId, Round, Term
 use alloc::sync::Arc;
 
 /// A value as a sequence of numbers; different values give different sequences.
-pub trait Words {
+pub trait StableHash {
     /// Passes the value's numbers to `sink`, in a fixed order.
     fn words(&self, sink: &mut impl FnMut(u64));
 }
 
 macro_rules! words_of_numbers {
     ($($type:ty: $value:ident => $word:expr),* $(,)?) => {$(
-        impl Words for $type {
+        impl StableHash for $type {
             fn words(&self, sink: &mut impl FnMut(u64)) {
                 let $value = *self;
                 sink($word);
@@ -37,14 +37,14 @@ words_of_numbers! {
     LocalTime: value => value.0,
 }
 
-impl Words for LogPosition {
+impl StableHash for LogPosition {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         self.term.words(sink);
         self.index.words(sink);
     }
 }
 
-impl<T: Words> Words for Option<T> {
+impl<T: StableHash> StableHash for Option<T> {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             None => sink(0),
@@ -56,7 +56,7 @@ impl<T: Words> Words for Option<T> {
     }
 }
 
-impl Words for [u8] {
+impl StableHash for [u8] {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         sink(self.len() as u64);
         for chunk in self.chunks(8) {
@@ -67,13 +67,13 @@ impl Words for [u8] {
     }
 }
 
-impl Words for Arc<[u8]> {
+impl StableHash for Arc<[u8]> {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         (**self).words(sink);
     }
 }
 
-impl<A: Words, B: Words> Words for (A, B) {
+impl<A: StableHash, B: StableHash> StableHash for (A, B) {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         self.0.words(sink);
         self.1.words(sink);

@@ -1,6 +1,6 @@
 //! Differences of a run from the default.
 
-use crate::syntax::setting::Said;
+use crate::syntax::setting::AmountText;
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -27,7 +27,7 @@ pub fn departures(settings: &Settings) -> Vec<Departure> {
 /// A setting and its value, as a line of a scenario says it.
 #[must_use]
 pub fn setting(setting: &Setting, amount: Amount) -> String {
-    format!("{} {}", setting.name, Said(amount))
+    format!("{} {}", setting.name, AmountText(amount))
 }
 
 fn of(setting: &Setting, amount: Amount) -> Vec<Departure> {
@@ -36,7 +36,7 @@ fn of(setting: &Setting, amount: Amount) -> Vec<Departure> {
         return rules.iter().map(off).collect();
     }
     let name = setting.name.strip_prefix("raft ").unwrap_or(setting.name);
-    vec![Departure { is_of_raft: false, what: format!("{name} {}", Said(amount)) }]
+    vec![Departure { is_of_raft: false, what: format!("{name} {}", AmountText(amount)) }]
 }
 
 #[cfg(test)]

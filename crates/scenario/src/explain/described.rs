@@ -11,17 +11,17 @@ use report::{
     RequestState, RunRecord, ServerState, ServerSummary, Told,
 };
 use sim::{
-    Action, Asked, Event, Fate, Flight, InFlight, Life, MessageId, MessageKind, Outcome, Record,
-    RequestLife, Running, Server, Time, Violation, Wish, World,
+    Action, Asked, Event, Fate, Flight, InFlight, RequestStatus, MessageId, MessageKind, Outcome, Record,
+    RequestLife, Running, Server, Time, Violation, ClientOperation, World,
 };
 
 /// The number of ended requests that are included, from the newest back.
-const MOST_REQUESTS: usize = 100;
+const MAX_REQUESTS: usize = 100;
 
 /// The state of the cluster at this moment.
 #[must_use]
 pub fn state(world: &World, language: Language) -> ClusterState {
-    let ended = world.ended_from(world.ended().saturating_sub(MOST_REQUESTS));
+    let ended = world.ended_from(world.ended().saturating_sub(MAX_REQUESTS));
     let names = |group: &raft::NodeSet| group.iter().map(|id| id.to_string()).collect();
     ClusterState {
         time: ms(world.now()),
@@ -84,8 +84,8 @@ pub fn broken(violation: &Violation, language: Language) -> Broken {
 pub fn standing(server: &Server) -> &'static str {
     let members = server.node().configuration().0.members();
     let is_out = !members.is_empty() && !members.contains(server.node().id());
-    let standing = server.standing();
-    if standing == sim::Standing::Learner && is_out { "no-member" } else { standing.id() }
+    let role = server.standing();
+    if role == sim::RoleKind::Learner && is_out { "no-member" } else { role.id() }
 }
 
 /// The summary of a server.
@@ -194,21 +194,21 @@ fn message(flight: &InFlight) -> MessageState {
 
 /// The content of a request, in the words of a scenario: `put x 1`.
 #[must_use]
-pub fn asks(wish: &Wish) -> String {
-    match wish {
-        Wish::Command(command) => command.to_string(),
-        Wish::Read(key, by) => alloc::format!("read {key} {}", by.id()),
-        Wish::Watch(key) => alloc::format!("watch {key}"),
-        Wish::Session => "session".to_owned(),
-        Wish::Change(_) => "members".to_owned(),
+pub fn asks(operation: &ClientOperation) -> String {
+    match operation {
+        ClientOperation::Command(command) => command.to_string(),
+        ClientOperation::Read(key, by) => alloc::format!("read {key} {}", by.id()),
+        ClientOperation::Watch(key) => alloc::format!("watch {key}"),
+        ClientOperation::Session => "session".to_owned(),
+        ClientOperation::Change(_) => "members".to_owned(),
     }
 }
 
 fn request(request: &RequestLife) -> RequestState {
     let (outcome, ended_at) = match &request.life {
-        Life::Pending => ("pending", None),
-        Life::Watching(_) => ("watching", None),
-        Life::Settled { at, outcome } => (ended(outcome), Some(ms(*at))),
+        RequestStatus::Pending => ("pending", None),
+        RequestStatus::Watching(_) => ("watching", None),
+        RequestStatus::Settled { at, outcome } => (ended(outcome), Some(ms(*at))),
     };
     RequestState {
         number: request.id.0,

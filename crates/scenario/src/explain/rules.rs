@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, NodeId, Operand, Rule, Sum, Sums};
-use sim::{ReadBy, Record, Wish};
+use sim::{ReadBy, Record, ClientOperation};
 
 /// The reason why a rule fired, and its consequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,10 +50,10 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
     let explained = explain_with(Some(record), &with_count(*fired, new.agree), language);
     let reason = match old {
         Some(old) => {
-            let said = |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
+            let describe = |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
             let (line, values) =
                 (language.part("both", rule.id(), 0), template(None, fired, language).1);
-            values.with("old", said(old)).with("new", said(new)).fill(line)
+            values.with("old", describe(old)).with("new", describe(new)).fill(line)
         }
         None => {
             let server = record.followed.server.map(|server| server.to_string());
@@ -125,8 +125,8 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
 
 /// The line that replaces a rule's usual one in this record.
 fn special_line(record: &Record, rule: Rule, language: Language) -> Option<&'static str> {
-    let wish = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
-    if rule == Rule::ConfirmsLeadership && matches!(wish(), Some(Wish::Read(_, ReadBy::Lease))) {
+    let operation = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
+    if rule == Rule::ConfirmsLeadership && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease))) {
         return Some(crate::say!(language, "no-lease"));
     }
     let skipped = record.followed.rules.iter().filter_map(|it| {

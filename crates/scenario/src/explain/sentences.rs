@@ -4,14 +4,14 @@ use super::rules::{did_in, one};
 use super::values::Values;
 use crate::language::{Language, fill, nth};
 use crate::link::{LINK_VERSION, LinkError};
-use crate::syntax::setting::Said;
+use crate::syntax::setting::AmountText;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
     Act, Action, Amount, Bounds, Consequences, Event, Kind, MessageKind, Outcome, ReadBy, Record,
-    Refusal, Several, Target, Value, Verb, Violation, Ways, Wish,
+    Refusal, Several, Target, Value, Verb, Violation, LinkSelector, ClientOperation,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -37,30 +37,30 @@ pub fn headline(record: &Record, language: Language) -> String {
         return values.fill(language.part("event", "corrupt", 0));
     }
     let told = rules.iter().min_by_key(|fired| rank(fired));
-    let said = match &record.action {
+    let text = match &record.action {
         Action::Act(act) if act.asks().is_some() => act.asks().and_then(|(_, asks)| {
             let command = asks.command();
             let waits = record.followed.session.is_some() && record.followed.settled.is_empty();
             server.and_then(|server| match asks.wish() {
-                Wish::Command(_) if waits => {
+                ClientOperation::Command(_) if waits => {
                     let line = language.part("event", "registers", 0);
                     let values = Values::default().with("server", server);
                     Some(values.with("command", &command).fill(line))
                 }
-                Wish::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
+                ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
                     if !record.followed.settled.is_empty() =>
                 {
                     read_at_once(server, &key, record, language)
                 }
-                Wish::Read(_, ReadBy::Local) => {
+                ClientOperation::Read(_, ReadBy::Local) => {
                     let line = language.part("event", "read-locally", 0);
                     Some(Values::default().with("server", server).fill(line))
                 }
-                Wish::Watch(key) => {
+                ClientOperation::Watch(key) => {
                     let line = language.part("event", "watches", 0);
                     Some(Values::default().with("server", server).with("key", key).fill(line))
                 }
-                Wish::Command(_) | Wish::Read(..) | Wish::Session | Wish::Change(_) => {
+                ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Session | ClientOperation::Change(_) => {
                     served(server, &command.to_string(), rules, language)
                 }
             })
@@ -87,7 +87,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             Event::Deliver(_) | Event::Sync(_) | Event::Batch(_) | Event::Timeout(..),
         ) => None,
     };
-    said.filter(|said| !said.is_empty()).unwrap_or_else(|| match (server.zip(told), message) {
+    text.filter(|text| !text.is_empty()).unwrap_or_else(|| match (server.zip(told), message) {
         (Some((server, fired)), _) => did_in(record, server, fired, language),
         (None, Some(message)) if server.is_none() => passed("unheard", message, language),
         (None, Some(message)) => passed("heard", message, language),
@@ -106,13 +106,13 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
         Action::Act(act) if act.asks().is_some() => Some("asked"),
         Action::Event(_) | Action::Act(_) => None,
     };
-    let said = id.zip(record.followed.server).map_or_else(
+    let text = id.zip(record.followed.server).map_or_else(
         || headline(record, language),
         |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
     );
     match &record.followed.fault {
-        Some(fault) => [said.as_str(), &fault.says].join(" "),
-        None => said,
+        Some(fault) => [text.as_str(), &fault.says].join(" "),
+        None => text,
     }
 }
 
@@ -121,10 +121,10 @@ fn read_at_once(server: NodeId, key: &str, record: &Record, language: Language) 
     let values = Values::default().with("server", server).with("key", key);
     record.followed.settled.iter().find_map(|(_, outcome)| {
         let Outcome::Read { response, .. } = outcome else { return None };
-        let said = response.said();
-        let form = if said.is_none() { "none" } else { "" };
+        let text = response.said();
+        let form = if text.is_none() { "none" } else { "" };
         let line = language.find("event", "read-answered", form)?;
-        Some(values.fill_with("value", said.unwrap_or_default(), line))
+        Some(values.fill_with("value", text.unwrap_or_default(), line))
     })
 }
 
@@ -160,19 +160,19 @@ fn named(message: &Message, language: Language) -> &'static str {
 /// The text of a button that performs this act.
 #[must_use]
 pub fn verb(act: &Act, language: Language) -> String {
-    told_of(act, language, 0, None)
+    describe_act(act, language, 0, None)
 }
 
 /// An act in a word or two, for a mark on the timeline.
 #[must_use]
 pub fn mark(act: &Act, language: Language) -> String {
-    let mark = told_of(act, language, 1, None);
+    let mark = describe_act(act, language, 1, None);
     if act.names_role() { crate::syntax::value::with_roles(mark) } else { mark }
 }
 
 /// The effect of an act as a sentence; empty if the rules that fired say more.
 fn done(act: &Act, message: Option<&Message>, language: Language) -> String {
-    told_of(act, language, 2, message)
+    describe_act(act, language, 2, message)
 }
 
 /// Several messages in flight, in words.
@@ -190,7 +190,7 @@ fn messages(several: Several, language: Language) -> String {
     }
 }
 
-fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>) -> String {
+fn describe_act(act: &Act, language: Language, part: usize, message: Option<&Message>) -> String {
     let Some((verb, given)) = act.said() else { return String::new() };
     let mut values = Values::default();
     let mut is_one = false;
@@ -221,12 +221,12 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
                     is_one = off.iter().count() == 1;
                 }
                 values.add("setting", setting.name);
-                values.add("amount", Said(*amount));
+                values.add("amount", AmountText(*amount));
             }
             Value::Several(several) => values.add("several", messages(*several, language)),
             Value::Ways(ways) => values.add("ways", shown(*ways, language)),
             Value::Span(span) => values.add("span", span),
-            Value::Share(ppm) => values.add("share", Said(Amount::Share(*ppm))),
+            Value::Share(ppm) => values.add("share", AmountText(Amount::Share(*ppm))),
             Value::Index(index) => {
                 values.add(if values.has("index") { "last" } else { "index" }, index);
             }
@@ -240,7 +240,7 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
             Value::Request(request) => values.add("request", request.0),
             Value::Asks(number, given) => {
                 let act = Act::numbered(*number).and_then(|verb| Act::of(verb, given));
-                let asks = act.map(|act| told_of(&act, language, part, None));
+                let asks = act.map(|act| describe_act(&act, language, part, None));
                 values.add("asks", asks.unwrap_or_default());
             }
         }
@@ -254,9 +254,9 @@ fn told_of(act: &Act, language: Language, part: usize, message: Option<&Message>
 
 /// Links in a sentence: `S1 → S3`, `S1 ↔ S3`, `S1 → all`.
 #[must_use]
-pub fn shown(ways: Ways, language: Language) -> String {
+pub fn shown(ways: LinkSelector, language: Language) -> String {
     let all = language.part("several", "ways", 0);
-    if ways == Ways::ALL {
+    if ways == LinkSelector::ALL {
         return all.into();
     }
     let end = |end: Option<NodeId>| end.map_or(all.to_string(), |server| server.to_string());
@@ -339,10 +339,10 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
 pub fn bounds(bounds: Bounds, in_full: bool, language: Language) -> String {
     let values = Values::default();
     let (id, values) = match bounds {
-        Bounds::Number(least, most) => ("number", values.with("least", least).with("most", most)),
+        Bounds::Number(least, max) => ("number", values.with("least", least).with("most", max)),
         Bounds::Share => ("share", values),
-        Bounds::Span(least, most) => ("span", values.with("least", least).with("most", most)),
-        Bounds::Range(least, most) => ("range", values.with("least", least).with("most", most)),
+        Bounds::Span(least, max) => ("span", values.with("least", least).with("most", max)),
+        Bounds::Range(least, max) => ("range", values.with("least", least).with("most", max)),
         Bounds::Switch => ("switch", values),
         Bounds::Rules => ("rules", values),
     };
@@ -400,7 +400,7 @@ pub fn explain_link_error(error: &LinkError, language: Language) -> String {
 
 /// The rules for headlines, in descending importance for the cluster. Then come all others, and
 /// last [`TOLD_LAST`].
-const TOLD_FIRST: &[&[Rule]] = &[
+const HIGH_PRIORITY: &[&[Rule]] = &[
     &[Rule::WinsElection],
     &[Rule::Commits],
     &[Rule::DeletesConflict],
@@ -414,7 +414,7 @@ const TOLD_FIRST: &[&[Rule]] = &[
 ];
 
 /// The rules that make a headline only if no other fired, in descending importance.
-const TOLD_LAST: &[&[Rule]] = &[
+const LOW_PRIORITY: &[&[Rule]] = &[
     &[Rule::StepsBack, Rule::OldTermNotCounted],
     &[Rule::CountsVote, Rule::VoteDenied],
     &[Rule::LearnsCommit],
@@ -429,6 +429,6 @@ const TOLD_LAST: &[&[Rule]] = &[
 
 fn rank(fired: &Fired) -> usize {
     let place = |tiers: &[&[Rule]]| tiers.iter().position(|tier| tier.contains(&fired.rule()));
-    let last = || place(TOLD_LAST).map_or(0, |place| place + 1);
-    place(TOLD_FIRST).unwrap_or_else(|| TOLD_FIRST.len() + last())
+    let last = || place(LOW_PRIORITY).map_or(0, |place| place + 1);
+    place(HIGH_PRIORITY).unwrap_or_else(|| HIGH_PRIORITY.len() + last())
 }

@@ -27,7 +27,7 @@ impl InitialReader {
         start: &mut InitialLogs,
     ) -> Result<(), ParseError> {
         let word = words.item();
-        let servers = NodeSet::first(InitialLogs::MOST_SERVERS as u8);
+        let servers = NodeSet::first(InitialLogs::MAX_SERVERS as u8);
         let error = words.error(word, verb::a_server(servers));
         let id = word
             .and_then(|it| value::server(it.text.trim_end_matches(':')))
@@ -46,9 +46,9 @@ impl InitialReader {
         }
         let mut terms = Vec::new();
         while let Some(word) = words.item() {
-            if terms.len() == InitialLogs::MOST_ENTRIES {
+            if terms.len() == InitialLogs::MAX_ENTRIES {
                 let error = words
-                    .error(Some(word), phrase!("wants-entries", most = InitialLogs::MOST_ENTRIES));
+                    .error(Some(word), phrase!("wants-entries", most = InitialLogs::MAX_ENTRIES));
                 return Err(error.with_found(phrase!("found-more")));
             }
             terms.push(term(word.text).ok_or_else(|| words.error(Some(word), expected.clone()))?);

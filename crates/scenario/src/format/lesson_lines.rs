@@ -10,7 +10,7 @@ use crate::model::moment::Moment;
 use crate::model::pin::Pin;
 use crate::model::teaching::{Answer, Choice, Goal, Question, Teaching};
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::{MOST_ANSWERS, MOST_MINUTES};
+use crate::syntax::limits::{MAX_ANSWERS, MAX_MINUTES};
 use crate::syntax::value;
 use crate::syntax::verb;
 use crate::syntax::words::Words;
@@ -156,8 +156,8 @@ impl LessonReader {
             },
             LessonLine::When => {
                 let goal = begun(self.teaching.goals.last_mut(), moment, &words)?;
-                if goal.aims.len() == MOST_ANSWERS {
-                    return Err(one_more(&words, phrase!("wants-aims", most = MOST_ANSWERS)));
+                if goal.aims.len() == MAX_ANSWERS {
+                    return Err(one_more(&words, phrase!("wants-aims", most = MAX_ANSWERS)));
                 }
                 goal.aims.push(aim::parse(&mut words, servers)?);
                 words.end()
@@ -174,9 +174,9 @@ impl LessonReader {
         if 0 < self.teaching.minutes {
             return Err(twice(&words, "minutes"));
         }
-        let expected = phrase!("wants-number-within", least = 1, most = MOST_MINUTES);
+        let expected = phrase!("wants-number-within", least = 1, most = MAX_MINUTES);
         self.teaching.minutes = words.value(&expected, |word| {
-            value::number(word).filter(|minutes| (1..=MOST_MINUTES).contains(minutes))
+            value::number(word).filter(|minutes| (1..=MAX_MINUTES).contains(minutes))
         })?;
         words.end()
     }
@@ -229,8 +229,8 @@ impl LessonReader {
             }
             answers.push(Answer { choice, is_right });
         }
-        if MOST_ANSWERS < answers.len() {
-            return Err(one_more(words, phrase!("wants-few-answers", most = MOST_ANSWERS)));
+        if MAX_ANSWERS < answers.len() {
+            return Err(one_more(words, phrase!("wants-few-answers", most = MAX_ANSWERS)));
         }
         // Servers and numbers have an order of their own; phrases have the author's.
         sim::ascend(answers, |answer| rank(&answer.choice));

@@ -10,7 +10,7 @@ use crate::model::moment::Moment;
 use crate::model::require::{self, Requirement};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::{Correction, ParseError};
-use crate::syntax::limits::{MOST_ACTS, MOST_BYTES, MOST_EXPECTS, MOST_LINES, MOST_NOTES};
+use crate::syntax::limits::{MAX_ACTS, MAX_BYTES, MAX_EXPECTS, MAX_LINES, MAX_NOTES};
 use crate::syntax::profile::Profile;
 use crate::syntax::setting;
 use crate::syntax::value;
@@ -20,7 +20,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
 use sim::internal::{STEP, switches_manual};
-use sim::{Act, Cue, Setting, Settings, Time, Value};
+use sim::{Act, TimedAction, Setting, Settings, Time, Value};
 
 /// The version of the text format, in its first line.
 pub const TEXT_VERSION: u32 = 1;
@@ -47,7 +47,7 @@ pub struct Mistakes {
 
 impl Mistakes {
     /// The maximum number of mistakes that are reported for one text.
-    pub const MOST: usize = 50;
+    pub const MAX: usize = 50;
 
     /// All mistakes.
     pub fn iter(&self) -> impl Iterator<Item = &ParseError> {
@@ -64,7 +64,7 @@ impl From<ParseError> for Mistakes {
 /// Reads a scenario.
 ///
 /// # Errors
-/// Every mistake, [`Mistakes::MOST`] at most.
+/// Every mistake, [`Mistakes::MAX`] at most.
 pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
     read(text)?.finish()
 }
@@ -77,8 +77,8 @@ pub fn requirements(text: &str) -> Vec<Requirement> {
 
 fn read(text: &str) -> Result<Reader, Mistakes> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    if MOST_BYTES < text.len() {
-        let error = Words::new(1, "").error(None, phrase!("wants-text", most = MOST_BYTES));
+    if MAX_BYTES < text.len() {
+        let error = Words::new(1, "").error(None, phrase!("wants-text", most = MAX_BYTES));
         return Err(error.with_found(phrase!("found-bytes", count = text.len())).into());
     }
     let (text, program) = apart(text);
@@ -103,8 +103,8 @@ fn read(text: &str) -> Result<Reader, Mistakes> {
         }
     }
     for words in lines {
-        if MOST_LINES < words.line() {
-            reader.mistakes.push(one_more(&words, phrase!("wants-lines", most = MOST_LINES)));
+        if MAX_LINES < words.line() {
+            reader.mistakes.push(one_more(&words, phrase!("wants-lines", most = MAX_LINES)));
             break;
         }
         reader.read(words);
@@ -237,7 +237,7 @@ impl Default for Reader {
 impl Reader {
     /// Reads a line, or notes its mistake.
     fn read(&mut self, words: Words<'_>) {
-        if self.mistakes.len() < Mistakes::MOST
+        if self.mistakes.len() < Mistakes::MAX
             && let Err(error) = self.line(words)
         {
             self.mistakes.push(error);
@@ -332,7 +332,7 @@ impl Reader {
     /// The servers at the beginning, and those that have joined by acts.
     fn servers(&self) -> NodeSet {
         if self.servers_unknown {
-            return Settings { servers: Setting::MOST_SERVERS, ..Settings::default() }.all();
+            return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all();
         }
         self.scenario.script.settings.all().or(self.joined)
     }
@@ -377,11 +377,11 @@ impl Reader {
         }
         self.switched = switches_manual(&act).or(self.switched);
         self.joined = self.joined.or(act.joins().into_iter().collect());
-        if self.scenario.script.acts.len() == MOST_ACTS {
-            return Err(one_more(&start, phrase!("wants-acts", most = MOST_ACTS)));
+        if self.scenario.script.acts.len() == MAX_ACTS {
+            return Err(one_more(&start, phrase!("wants-acts", most = MAX_ACTS)));
         }
         let Moment { at, after } = moment;
-        self.scenario.script.acts.push(Cue { at, after, act });
+        self.scenario.script.acts.push(TimedAction { at, after, act });
         Ok(())
     }
 
@@ -398,8 +398,8 @@ impl Reader {
     fn stop(&mut self, words: &Words<'_>) -> Result<Moment, ParseError> {
         let moment = *self.moment.get_or_insert_default();
         let known = self.scenario.notes.last().is_some_and(|note| note.moment == moment);
-        if !known && self.scenario.notes.len() == MOST_NOTES {
-            return Err(one_more(words, phrase!("wants-notes", most = MOST_NOTES)));
+        if !known && self.scenario.notes.len() == MAX_NOTES {
+            return Err(one_more(words, phrase!("wants-notes", most = MAX_NOTES)));
         }
         self.scenario.say(moment, Language::ENGLISH, "");
         Ok(moment)
@@ -423,8 +423,8 @@ impl Reader {
         let start = words.clone();
         self.moment.get_or_insert_default();
         let claim = expect::parse(&mut words, self.servers())?;
-        if self.scenario.expects.len() == MOST_EXPECTS {
-            return Err(one_more(&start, phrase!("wants-expects", most = MOST_EXPECTS)));
+        if self.scenario.expects.len() == MAX_EXPECTS {
+            return Err(one_more(&start, phrase!("wants-expects", most = MAX_EXPECTS)));
         }
         self.scenario.expects.push(Expect { line: SourceLine(words.line()), claim });
         Ok(())

@@ -7,7 +7,7 @@ use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
 use crate::model::teaching::{Choice, Question, Teaching};
-use crate::syntax::setting::Said;
+use crate::syntax::setting::AmountText;
 use crate::syntax::value;
 use crate::syntax::verb::Written;
 use alloc::format;
@@ -72,7 +72,7 @@ fn head(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     writeln!(f, "seed {}", scenario.script.seed)?;
     let said = |row: &&Setting| row.name != "servers" && !row.is_usual(settings);
     for setting in Setting::ALL.iter().filter(said) {
-        writeln!(f, "{} {}", setting.name, Said(setting.get(settings)))?;
+        writeln!(f, "{} {}", setting.name, AmountText(setting.get(settings)))?;
     }
     crate::format::initial::print(settings, f)?;
     if let Some(comparison) = scenario.teaching.comparison {
@@ -92,13 +92,13 @@ fn course(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     loop {
         let next_note = notes.peek().map(|note| note.moment);
         let before_note = |moment| next_note.is_none_or(|note| moment <= note);
-        if let Some(cue) = acts.next_if(|cue| before_note(Moment::from(*cue))) {
-            let is_step = is_manual && Moment::from(cue) == Moment::new(reached.at + STEP);
-            reached = Moment::from(cue);
-            is_manual = switches_manual(&cue.act).unwrap_or(is_manual);
+        if let Some(timed) = acts.next_if(|timed| before_note(Moment::from(*timed))) {
+            let is_step = is_manual && Moment::from(timed) == Moment::new(reached.at + STEP);
+            reached = Moment::from(timed);
+            is_manual = switches_manual(&timed.act).unwrap_or(is_manual);
             let gap = if after_note { "\n" } else { "" };
             let head = if is_step { "step".into() } else { format!("at {reached}") };
-            writeln!(f, "{gap}{head} {}", Written(&cue.act))?;
+            writeln!(f, "{gap}{head} {}", Written(&timed.act))?;
             after_note = false;
         } else if let Some(note) = notes.next() {
             if reached < note.moment {

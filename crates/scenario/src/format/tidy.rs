@@ -43,27 +43,27 @@ fn spelled(line: &str) -> String {
         return format!("{} {rest}", head.to_ascii_lowercase());
     }
     let start = comment(line).unwrap_or(line.len());
-    let (said, remark) = (line[..start].trim_end(), &line[start..]);
-    let said = if said.is_empty() { String::new() } else { canonical(head, said) };
-    match (said.is_empty(), remark.is_empty()) {
+    let (text, remark) = (line[..start].trim_end(), &line[start..]);
+    let text = if text.is_empty() { String::new() } else { canonical(head, text) };
+    match (text.is_empty(), remark.is_empty()) {
         (true, _) => remark.to_owned(),
-        (false, true) => said,
-        (false, false) => format!("{said}  {remark}"),
+        (false, true) => text,
+        (false, false) => format!("{text}  {remark}"),
     }
 }
 
 /// A line without a comment, as the printer writes it in a scenario of its own.
-fn canonical(head: &str, said: &str) -> String {
-    let plain = || said.split_whitespace().collect::<alloc::vec::Vec<_>>().join(" ");
+fn canonical(head: &str, text: &str) -> String {
+    let plain = || text.split_whitespace().collect::<alloc::vec::Vec<_>>().join(" ");
     let is = |word: &str| head.eq_ignore_ascii_case(word);
     if is("raft-scenario") || is("profile") || is("seed") || is("servers") || is("end") {
         return plain().replace('=', " ").split_whitespace().fold(String::new(), |all, word| {
             if all.is_empty() { word.to_ascii_lowercase() } else { format!("{all} {word}") }
         });
     }
-    let servers = Setting::MOST_SERVERS;
+    let servers = Setting::MAX_SERVERS;
     let mode = if is("step") { "manual on\n" } else { "" };
-    let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{mode}{said}\n");
+    let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{mode}{text}\n");
     let Ok(scenario) = parse(&alone) else { return plain() };
     let printed = print(&scenario);
     let frame = |line: &&str| {

@@ -4,14 +4,14 @@ use crate::model::expect::{Claim, Expect, Fact, RequestFate, standing};
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::MOST_RECORDS;
+use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::words::Words;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, Payload};
-use sim::{Life, Outcome, Property, RequestLife, Server, Time, World};
+use sim::{RequestStatus, Outcome, Property, RequestLife, Server, Time, World};
 
 /// An expectation that did not come true.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ pub fn check(scenario: &Scenario) -> Vec<Failure> {
 /// lines.
 #[must_use]
 pub fn verdicts(scenario: &Scenario) -> Vec<Verdict> {
-    verdicts_within(scenario, MOST_RECORDS).0
+    verdicts_within(scenario, MAX_RECORDS).0
 }
 
 /// A scenario played to its end.
@@ -70,20 +70,20 @@ pub struct Played {
     pub verdicts: Vec<Verdict>,
     /// The cluster at the end.
     pub world: World,
-    /// True if the end was reached within the [limit](crate::limits::MOST_RECORDS) of records.
+    /// True if the end was reached within the [limit](crate::limits::MAX_RECORDS) of records.
     pub is_whole: bool,
 }
 
 /// Plays the scenario to its end, and judges its expectations.
 #[must_use]
 pub fn play(scenario: &Scenario) -> Played {
-    let (verdicts, mut play) = verdicts_within(scenario, MOST_RECORDS);
+    let (verdicts, mut play) = verdicts_within(scenario, MAX_RECORDS);
     while play.step(scenario.end).is_some() {}
     Played { verdicts, is_whole: !play.is_exhausted(), world: play.world().clone() }
 }
 
-fn verdicts_within(scenario: &Scenario, most: u64) -> (Vec<Verdict>, Play<'_>) {
-    let mut play = Play::new(&scenario.script, most);
+fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
+    let mut play = Play::new(&scenario.script, max);
     // The record at which each property broke first.
     let mut broke: Vec<(Time, Property)> = Vec::new();
     let verdict = |expect: &Expect| Verdict {
@@ -105,7 +105,7 @@ fn verdicts_within(scenario: &Scenario, most: u64) -> (Vec<Verdict>, Play<'_>) {
             broke.extend(record.followed.violations.iter().map(|broken| (time, broken.property)));
         }
         if play.is_exhausted() {
-            verdict.found = Some(format!("no end after {most} records"));
+            verdict.found = Some(format!("no end after {max} records"));
             continue;
         }
         verdict.found = judge(claim, scenario, play.world(), &broke);
@@ -144,8 +144,8 @@ fn not_broken(broke: &[(Time, Property)], time: Time, property: Property) -> Opt
 fn broken(property: Option<Property>, world: &World) -> Option<String> {
     let of_it = |broken: Property| property.is_none_or(|property| property == broken);
     let (record, first) = world.broken().iter().find(|(_, broken)| of_it(broken.property))?;
-    let told = crate::explain_violation(first, crate::Language::ENGLISH);
-    Some(format!("{} violated in record {record}: {told}", first.property.id()))
+    let text = crate::explain_violation(first, crate::Language::ENGLISH);
+    Some(format!("{} violated in record {record}: {text}", first.property.id()))
 }
 
 /// True if a fact holds now: `S1 is leader`, as an expectation states it.
@@ -174,9 +174,9 @@ fn against(fact: &Fact, world: &World) -> Result<(), String> {
             let found = known(*server)?;
             let current = found.node().current_term();
             let is = found.standing() == *role && term.is_none_or(|term| term == current);
-            let told = standing(found.standing());
+            let text = standing(found.standing());
             let server = found.node().id();
-            is.then_some(()).ok_or(format!("{server} is {told} in term {current}"))
+            is.then_some(()).ok_or(format!("{server} is {text} in term {current}"))
         }
         Fact::Has { server, key, value } => {
             let found = stored(known(*server)?, key)?;
@@ -221,16 +221,16 @@ fn has(server: raft::NodeId, key: &str, value: Option<&str>) -> String {
 
 fn fate_of(request: &RequestLife) -> RequestFate {
     match &request.life {
-        Life::Pending => RequestFate::Pending,
-        Life::Watching(_)
-        | Life::Settled {
+        RequestStatus::Pending => RequestFate::Pending,
+        RequestStatus::Watching(_)
+        | RequestStatus::Settled {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Closed(_),
             ..
         } => RequestFate::Acknowledged,
-        Life::Settled { outcome: Outcome::Failed { .. } | Outcome::Refused, .. } => {
+        RequestStatus::Settled { outcome: Outcome::Failed { .. } | Outcome::Refused, .. } => {
             RequestFate::Failed
         }
-        Life::Settled { outcome: Outcome::Unknown, .. } => RequestFate::Unknown,
+        RequestStatus::Settled { outcome: Outcome::Unknown, .. } => RequestFate::Unknown,
     }
 }
 
@@ -271,20 +271,20 @@ mod tests {
 
     #[test]
     fn a_property_breaks_at_the_time_that_is_named_and_not_before() {
-        let told = |expect: &str| {
+        let describe = |expect: &str| {
             let text = "raft-scenario 1\nservers 1\nrules off keeps-vote\nat 1s crash S1\n";
             let scenario = crate::parse(&format!("{text}{expect}\n")).expect("a scenario");
             verdicts(&scenario).remove(0).found
         };
-        assert_eq!(told("expect at 2s no leader"), None);
-        assert_eq!(told("expect at 900ms no leader").as_deref(), Some("S1 leads"));
-        let found = told("expect at 2s election-safety breaks");
+        assert_eq!(describe("expect at 2s no leader"), None);
+        assert_eq!(describe("expect at 900ms no leader").as_deref(), Some("S1 leads"));
+        let found = describe("expect at 2s election-safety breaks");
         assert_eq!(found.as_deref(), Some("no violation"));
         let breaks =
             crate::library::corpus::run_without(raft::Rule::KeepsVote).expect("it can be off");
         let later = breaks.replace("expect at 631.185ms", "expect at 640ms");
-        let told = verdicts(&crate::parse(&later).expect("a scenario")).remove(0).found;
-        assert_eq!(told.as_deref(), Some("a violation at 631.185ms"));
+        let sentence = verdicts(&crate::parse(&later).expect("a scenario")).remove(0).found;
+        assert_eq!(sentence.as_deref(), Some("a violation at 631.185ms"));
     }
 
     #[test]

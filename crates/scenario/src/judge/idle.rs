@@ -4,7 +4,7 @@ use crate::language::Language;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
 use crate::play::Play;
-use crate::syntax::limits::MOST_RECORDS;
+use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::verb::written;
 use crate::{say, why_not};
 use alloc::string::String;
@@ -26,7 +26,7 @@ pub struct Idle {
 /// The acts of a scenario that did nothing, in their order.
 #[must_use]
 pub fn idle(scenario: &Scenario, language: Language) -> Vec<Idle> {
-    let mut play = Play::new(&scenario.script, MOST_RECORDS);
+    let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut idle = Vec::new();
     while let Some(record) = play.step(scenario.end) {
         let Action::Act(act) = &record.action else { continue };

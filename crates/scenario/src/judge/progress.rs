@@ -7,7 +7,7 @@ use crate::say;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::Payload;
-use sim::{Asked, Command, Server, Standing, World};
+use sim::{Asked, Command, Server, RoleKind, World};
 
 /// The state of one aim.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub fn progress(aim: &Aim, world: &World, language: Language) -> Progress {
     let is = |is_reached| Progress { is_reached, stands: String::new() };
     match aim {
         Aim::Down(count) => {
-            let down = world.servers().iter().filter(|it| it.standing() == Standing::Down);
+            let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
             let names: Vec<String> = down.map(|it| it.node().id().to_string()).collect();
             Progress { is_reached: *count as usize <= names.len(), stands: names.join(", ") }
         }

@@ -5,7 +5,7 @@ use crate::language::Language;
 use crate::model::moment::Moment;
 use crate::model::scenario::{Note, Scenario};
 use crate::play::Play;
-use crate::syntax::limits::MOST_RECORDS;
+use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::verb::Written;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -15,7 +15,7 @@ use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
 };
-use sim::{ServerAct, Time, Told, Wish};
+use sim::{ServerAct, Time, Told, ClientOperation};
 
 /// The width of the column of times, including brackets.
 const TIMES: usize = 14;
@@ -29,7 +29,7 @@ const CONSEQUENCE: usize = 35;
 #[must_use]
 pub fn trace(scenario: &Scenario) -> String {
     let mut text = String::new();
-    let mut play = Play::new(&scenario.script, MOST_RECORDS);
+    let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut notes = scenario.notes.iter().peekable();
     let mut quiet = 0;
     while play.step(scenario.end).is_some() {
@@ -37,15 +37,15 @@ pub fn trace(scenario: &Scenario) -> String {
         let (time, printed) = (record.time, sim::internal::printed_in(play.world(), record.number));
         // A reader who goes to a note sees all that happens at its time done, so that comes first.
         while let Some(note) = notes.next_if(|note| note.moment.at < time) {
-            tell_quiet(&mut text, &mut quiet);
-            tell_note(&mut text, note);
+            write_skipped(&mut text, &mut quiet);
+            write_note(&mut text, note);
         }
         if is_quiet(record) && printed.is_empty() {
             quiet += 1;
         } else {
-            tell_quiet(&mut text, &mut quiet);
+            write_skipped(&mut text, &mut quiet);
             // Writing into a String cannot fail.
-            let _ = tell(&mut text, record);
+            let _ = write_record(&mut text, record);
             for line in printed {
                 let _ =
                     writeln!(text, "{} {}console: {}", clock(time), who(line.server), line.value);
@@ -56,8 +56,8 @@ pub fn trace(scenario: &Scenario) -> String {
             }
         }
     }
-    tell_quiet(&mut text, &mut quiet);
-    notes.for_each(|note| tell_note(&mut text, note));
+    write_skipped(&mut text, &mut quiet);
+    notes.for_each(|note| write_note(&mut text, note));
     if play.is_exhausted() {
         let _ = writeln!(text, "stopped at the record limit, before {}", scenario.end);
     }
@@ -66,12 +66,12 @@ pub fn trace(scenario: &Scenario) -> String {
     text
 }
 
-fn tell_note(text: &mut String, note: &Note) {
+fn write_note(text: &mut String, note: &Note) {
     let Moment { at, .. } = note.moment;
     let _ = writeln!(text, "{} # {}", clock(at), note.text.read(Language::ENGLISH));
 }
 
-fn tell_quiet(text: &mut String, quiet: &mut u64) {
+fn write_skipped(text: &mut String, quiet: &mut u64) {
     if 0 < *quiet {
         let records = if *quiet == 1 { "record" } else { "records" };
         let _ = writeln!(text, "{:TIMES$} … {quiet} quiet {records}", "");
@@ -91,16 +91,16 @@ fn clock(time: Time) -> String {
     alloc::format!("[{clock:>width$}]", width = TIMES - 2)
 }
 
-fn tell(f: &mut String, record: &Record) -> fmt::Result {
+fn write_record(f: &mut String, record: &Record) -> fmt::Result {
     write!(f, "{} ", clock(record.time))?;
-    tell_action(f, record)?;
+    write_action(f, record)?;
     if record.refused.is_some() {
-        let told = crate::headline(record, Language::ENGLISH);
-        writeln!(f, "{:REASONS$} {told}", "")?;
+        let text = crate::headline(record, Language::ENGLISH);
+        writeln!(f, "{:REASONS$} {text}", "")?;
     }
     if record.followed.corrupt.is_some() {
-        let told = crate::headline(record, Language::ENGLISH);
-        writeln!(f, "{:REASONS$} {told}", "")?;
+        let text = crate::headline(record, Language::ENGLISH);
+        writeln!(f, "{:REASONS$} {text}", "")?;
     }
     for fired in &record.followed.rules {
         let told = explain_in(record, fired, Language::ENGLISH);
@@ -113,7 +113,7 @@ fn tell(f: &mut String, record: &Record) -> fmt::Result {
     }
     for (request, outcome) in &record.followed.settled {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
-        tell_outcome(f, outcome)?;
+        write_outcome(f, outcome)?;
     }
     for (request, Told { index, key, value }) in &record.followed.told {
         write!(f, "{:REASONS$}reply to request {}: ", "", request.0)?;
@@ -128,8 +128,8 @@ fn tell(f: &mut String, record: &Record) -> fmt::Result {
         writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
     }
     for broken in &record.followed.violations {
-        let told = crate::explain_violation(broken, Language::ENGLISH);
-        writeln!(f, "{:REASONS$}VIOLATED {}: {told}", "", broken.property.id())?;
+        let text = crate::explain_violation(broken, Language::ENGLISH);
+        writeln!(f, "{:REASONS$}VIOLATED {}: {text}", "", broken.property.id())?;
     }
     Ok(())
 }
@@ -140,7 +140,7 @@ fn who(server: NodeId) -> String {
 }
 
 /// The line of the record: a server's begins with its name.
-fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
+fn write_action(f: &mut String, record: &Record) -> fmt::Result {
     let message = record.followed.message.as_ref();
     let lost = |f: &mut String, id: &MessageId, how: &str, lost: &Message| {
         writeln!(f, "{:4}{how}: {} {id}, term {}", "", lost.body.name(), lost.term)
@@ -149,10 +149,10 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
         Action::Event(event) => match (event, message) {
             (Event::Deliver(_), Some(message)) => {
                 let hears = record.followed.server.is_some();
-                let heard = if hears { "receives" } else { "is down and misses" };
+                let text = if hears { "receives" } else { "is down and misses" };
                 let name = message.body.name();
-                write!(f, "{}{heard} {name} from {}", who(message.to), message.from)?;
-                tell_message(f, message)
+                write!(f, "{}{text} {name} from {}", who(message.to), message.from)?;
+                write_message(f, message)
             }
             (Event::Hold(_), Some(message)) => {
                 let (to, name) = (who(message.to), message.body.name());
@@ -170,11 +170,11 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
             (Event::Batch(server), _) => {
                 writeln!(f, "{}handles a batch of client requests", who(*server))
             }
-            (Event::Patience(request), _) => tell_patience(f, *request, &record.followed),
-            (Event::Timeout(server, timer), _) => tell_timeout(f, *server, *timer),
+            (Event::Patience(request), _) => write_client_timeout(f, *request, &record.followed),
+            (Event::Timeout(server, timer), _) => write_timeout(f, *server, *timer),
         },
         Action::Act(act) => match (act, message) {
-            (Act::Server(to), _) => tell_server_act(f, act, to),
+            (Act::Server(to), _) => write_server_act(f, act, to),
             (Act::Message(MessageAct::Drop(id)), Some(message)) => lost(f, id, "dropped", message),
             (Act::Link(LinkAct::Partition(groups)), _) => {
                 let groups: alloc::vec::Vec<_> = groups.iter().map(ToString::to_string).collect();
@@ -191,22 +191,22 @@ fn tell_action(f: &mut String, record: &Record) -> fmt::Result {
                 | Act::Link(_),
                 _,
             ) => writeln!(f, "{:4}{}", "", Written(act)),
-            (Act::Client(asks), _) => tell_asked(f, None, asks, &record.followed),
+            (Act::Client(asks), _) => write_request(f, None, asks, &record.followed),
             (Act::Caller(CallerAct::As(client, asks)), _) => {
-                tell_asked(f, Some(*client), asks, &record.followed)
+                write_request(f, Some(*client), asks, &record.followed)
             }
             (Act::Caller(CallerAct::Retry(request, _)), _) => {
-                tell_again(f, *request, &record.followed)
+                write_retry(f, *request, &record.followed)
             }
             (Act::Caller(CallerAct::Unwatch(request)), _) => {
                 writeln!(f, "{:4}the client of request {} stops watching", "", request.0)
             }
-            (Act::Member(_), _) => tell_change(f, act, &record.followed),
+            (Act::Member(_), _) => write_change(f, act, &record.followed),
         },
     }
 }
 
-fn tell_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
+fn write_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
     match to {
         ServerAct::Crash(server) => writeln!(f, "{}crashes", who(*server)),
         ServerAct::Restart(server) => writeln!(f, "{}restarts", who(*server)),
@@ -216,12 +216,12 @@ fn tell_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
         | ServerAct::CrashTorn(_)
         | ServerAct::Compact(_)
         | ServerAct::Transfer(_) => writeln!(f, "{:4}{}", "", Written(act)),
-        ServerAct::ElectionTimeout(server) => tell_timeout(f, *server, Timer::Election),
-        ServerAct::HeartbeatTimeout(server) => tell_timeout(f, *server, Timer::Heartbeat),
+        ServerAct::ElectionTimeout(server) => write_timeout(f, *server, Timer::Election),
+        ServerAct::HeartbeatTimeout(server) => write_timeout(f, *server, Timer::Heartbeat),
     }
 }
 
-fn tell_patience(f: &mut String, request: RequestId, followed: &Consequences) -> fmt::Result {
+fn write_client_timeout(f: &mut String, request: RequestId, followed: &Consequences) -> fmt::Result {
     write!(f, "{:4}the client of request {} times out", "", request.0)?;
     match followed.request {
         Some(again) => writeln!(f, ", and retries as request {}", again.0),
@@ -229,7 +229,7 @@ fn tell_patience(f: &mut String, request: RequestId, followed: &Consequences) ->
     }
 }
 
-fn tell_asked(
+fn write_request(
     f: &mut String,
     client: Option<ClientId>,
     asks: &ClientAct,
@@ -240,25 +240,25 @@ fn tell_asked(
     let client = client.map_or("a client".to_string(), |client| client.to_string());
     write!(f, "{server:<3} receives request {number} from {client}: ")?;
     match asks.wish() {
-        Wish::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
-        Wish::Watch(key) => writeln!(f, "watch {key}"),
-        Wish::Command(_) | Wish::Session | Wish::Change(_) => writeln!(f, "{}", asks.command()),
+        ClientOperation::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
+        ClientOperation::Watch(key) => writeln!(f, "watch {key}"),
+        ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Change(_) => writeln!(f, "{}", asks.command()),
     }
 }
 
-fn tell_again(f: &mut String, again: RequestId, followed: &Consequences) -> fmt::Result {
+fn write_retry(f: &mut String, again: RequestId, followed: &Consequences) -> fmt::Result {
     let server = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
     writeln!(f, "{server:<3} receives request {number}, a retry of request {}", again.0)
 }
 
-fn tell_change(f: &mut String, act: &Act, followed: &Consequences) -> fmt::Result {
+fn write_change(f: &mut String, act: &Act, followed: &Consequences) -> fmt::Result {
     let leader = followed.server.map_or("nobody".to_string(), |server| server.to_string());
     let number = followed.request.map_or(0, |request| request.0);
     writeln!(f, "{leader:<3} receives request {number}, a membership change: {}", Written(act))
 }
 
-fn tell_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {
+fn write_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {
     let timer = match timer {
         Timer::Election => "election",
         Timer::Heartbeat => "heartbeat",
@@ -266,7 +266,7 @@ fn tell_timeout(f: &mut String, server: NodeId, timer: Timer) -> fmt::Result {
     writeln!(f, "{:4}{timer} timeout", server.to_string())
 }
 
-fn tell_message(f: &mut String, message: &Message) -> fmt::Result {
+fn write_message(f: &mut String, message: &Message) -> fmt::Result {
     write!(f, ", term {}: ", message.term)?;
     match &message.body {
         Body::RequestVoteRequest { last, .. } | Body::PreVoteRequest { last } => {
@@ -315,13 +315,13 @@ fn tell_message(f: &mut String, message: &Message) -> fmt::Result {
     }
 }
 
-fn tell_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
+fn write_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
     match outcome {
         Outcome::Acknowledged { index, response } => {
-            writeln!(f, "{}, index {index}", told_response(response))
+            writeln!(f, "{}, index {index}", response_text(response))
         }
         Outcome::Read { as_of, response, is_stale } => {
-            let value = told_response(response);
+            let value = response_text(response);
             writeln!(f, "{value}, as of index {as_of}{}", if *is_stale { ", stale" } else { "" })
         }
         Outcome::Failed { leader: Some(leader) } => writeln!(f, "redirected to {leader}"),
@@ -332,8 +332,8 @@ fn tell_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
     }
 }
 
-fn told_response(response: &Response) -> String {
-    let said = match response {
+fn response_text(response: &Response) -> String {
+    let text = match response {
         Response::Found { .. } => return response.listed(),
         Response::Line(line) => return format!("line {line}"),
         Response::Done => "done",
@@ -345,5 +345,5 @@ fn told_response(response: &Response) -> String {
         Response::NoSession => "not executed, the session is not known",
         Response::TooLong => "too long, not added",
     };
-    said.into()
+    text.into()
 }

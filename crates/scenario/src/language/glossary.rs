@@ -134,9 +134,9 @@ mod tests {
     fn every_word_has_its_sentence_in_every_language() {
         for word in Word::ALL {
             for language in Language::ALL.iter().copied() {
-                let says = word.says(language);
+                let text = word.says(language);
                 assert!(
-                    says.ends_with('.') && word.forms(language).all(|it| !it.is_empty()),
+                    text.ends_with('.') && word.forms(language).all(|it| !it.is_empty()),
                     "{word:?}"
                 );
             }

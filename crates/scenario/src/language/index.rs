@@ -3,7 +3,7 @@
 //! The compiler interprets this code, which is slow, so each text is scanned only once.
 
 /// The most lines of a language.
-pub(super) const MOST: usize = 2_048;
+pub(super) const MAX: usize = 2_048;
 /// The interval of lines whose start is kept for the running program.
 pub(super) const STRIDE: usize = 8;
 
@@ -19,14 +19,14 @@ pub(super) enum Side {
 pub(super) struct Index {
     text: &'static [u8],
     /// The start of each line, its colon, and its end.
-    lines: [(usize, usize, usize); MOST],
+    lines: [(usize, usize, usize); MAX],
     pub(super) count: usize,
 }
 
 impl Index {
     pub(super) const fn of(text: &'static str) -> Self {
         let text = text.as_bytes();
-        let (mut lines, mut count, mut at) = ([(0, 0, 0); MOST], 0, 0);
+        let (mut lines, mut count, mut at) = ([(0, 0, 0); MAX], 0, 0);
         assert!(matches!(text, [.., b'\n']), "the files of a language end with a line break");
         while at < text.len() {
             let start = at;
@@ -38,7 +38,7 @@ impl Index {
                 at += 1;
             }
             if text[start] != b'#' && start < colon && colon < at {
-                assert!(count < MOST, "a language has more lines than index::MOST");
+                assert!(count < MAX, "a language has more lines than index::MAX");
                 (lines[count], count) = ((start, colon, at), count + 1);
             }
             at += 1;

@@ -3,7 +3,7 @@
 //! The program keeps the texts in the order of the English keys, with the start of every [`STRIDE`]-th. Of the
 //! keys it keeps only the ids of rows, which are looked up at run time.
 
-use super::index::{Index, MOST, STRIDE, Side, is_same};
+use super::index::{Index, MAX, STRIDE, Side, is_same};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -115,7 +115,7 @@ static ROWS: &[u16] = &{
 };
 
 /// The number of slots in [`TABLE`].
-const SLOTS: usize = 2 * MOST;
+const SLOTS: usize = 2 * MAX;
 
 /// A hash table of the English keys, for the compiler alone: each slot has a line's position plus 1, or 0.
 static TABLE: &[u16; SLOTS] = &{

@@ -41,12 +41,12 @@ macro_rules! languages {
                 // A static is evaluated once. A constant is evaluated again in each crate that uses it, which
                 // takes seconds.
                 static FILE: Index = Index::of(lines::files!($code));
-                static SHEET: Sheet = {
+                static TEXTS: Sheet = {
                     let is_fetched = cfg!(feature = "fetched-texts") && !index::is_same($code.as_bytes(), b"en");
                     let lines = if is_fetched { None } else { Some(lines::side!(FILE, Side::Value)) };
                     Sheet { code: $code, name: $name, lines }
                 };
-                Self(&SHEET)
+                Self(&TEXTS)
             };)+
 
             /// All languages, English first.

@@ -11,8 +11,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, ClientId, Command, Cue, Kind, Leaves, MessageId, MessageKind, Mutability, Section,
-    Setting, Several, Span, Target, Time, Usual, Value, Verb, Ways, Which, roles,
+    Act, Amount, ClientId, Command, TimedAction, Kind, Leaves, MessageId, MessageKind, Mutability, Section,
+    Setting, Several, Span, Target, Time, Prior, Value, Verb, LinkSelector, Which, roles,
 };
 
 /// The number of bits of a verb's number.
@@ -64,7 +64,7 @@ pub(super) struct Acts<'a> {
 /// The initial weight of a verb, while a server is down or the network is partitioned.
 fn likely(number: u64, down: bool, divided: bool) -> u32 {
     numbered(number).map_or(1, |verb| {
-        let Usual { weight, while_down, while_divided, .. } = verb.usual;
+        let Prior { weight, while_down, while_divided, .. } = verb.usual;
         let while_down = while_down.filter(|_| down);
         while_down.or(while_divided.filter(|_| divided)).unwrap_or(weight)
     })
@@ -104,19 +104,19 @@ impl<'a> Acts<'a> {
     }
 
     /// The next act; `last` is the moment of the one before.
-    pub(super) fn act(&mut self, last: (Time, u32), known: Option<&Cue>) -> Result<Cue, LinkError> {
-        let delta = known.map_or(0, |cue| cue.at.since(last.0).0 / self.unit);
+    pub(super) fn act(&mut self, last: (Time, u32), known: Option<&TimedAction>) -> Result<TimedAction, LinkError> {
+        let delta = known.map_or(0, |timed| timed.at.since(last.0).0 / self.unit);
         let delta = self.delta.code(self.coder, delta)?.checked_mul(self.unit);
         let at = delta.and_then(|delta| last.0.0.checked_add(delta)).map(Time);
         let at = at.filter(|at| *at <= LATEST).ok_or(bad("a time later than a day"))?;
-        let after = self.after.code(self.coder, known.map_or(0, |cue| u64::from(cue.after)))?;
+        let after = self.after.code(self.coder, known.map_or(0, |timed| u64::from(timed.after)))?;
         let after = u32::try_from(after).map_err(|_| bad("too many events at the same time"))?;
-        let given = known.map_or((at, after), |cue| (cue.at, cue.after));
+        let given = known.map_or((at, after), |timed| (timed.at, timed.after));
         if given.min((at, after)) < last {
             return Err(bad("actions that are out of order"));
         }
-        let act = self.said(known.map(|cue| &cue.act))?;
-        Ok(Cue { at, after, act })
+        let act = self.said(known.map(|timed| &timed.act))?;
+        Ok(TimedAction { at, after, act })
     }
 
     /// The number of the verb and its operands: first the target, which came before the key in the
@@ -190,7 +190,7 @@ impl<'a> Acts<'a> {
             Kind::Several => Value::Several(self.several(known!(Several, known))?),
             Kind::Ways => Value::Ways(self.ways(known!(Ways, known))?),
             Kind::Span => Value::Span(self.span(figure(known))?),
-            Kind::Share(least, most) => Value::Share(self.share(least, most, figure(known))?),
+            Kind::Share(least, max) => Value::Share(self.share(least, max, figure(known))?),
             Kind::Index => {
                 let index = Index(self.amount.code(self.coder, figure(known))?);
                 Value::Index(Some(index).filter(|it| Index::ZERO < *it).ok_or(bad("index 0"))?)
@@ -248,9 +248,9 @@ impl<'a> Acts<'a> {
         fits.then_some(span).ok_or(bad("a duration that is zero or too long"))
     }
 
-    fn share(&mut self, least: u32, most: u32, known: u64) -> Result<u32, LinkError> {
+    fn share(&mut self, least: u32, max: u32, known: u64) -> Result<u32, LinkError> {
         let share = u32::try_from(self.amount.code(self.coder, known)?).ok();
-        let share = share.filter(|share| (least..=most).contains(share));
+        let share = share.filter(|share| (least..=max).contains(share));
         share.ok_or(bad("a percentage that is out of range"))
     }
 
@@ -311,9 +311,9 @@ impl<'a> Acts<'a> {
         if !is_there {
             return Err(bad("a server that is in no cluster, or in two groups"));
         }
-        let most = self.servers.len() as u64;
+        let max = self.servers.len() as u64;
         let count = self.group_count.code(self.coder, known.len() as u64)?;
-        if count == 0 || most < count {
+        if count == 0 || max < count {
             return Err(bad("a partition without a group, or with more groups than servers"));
         }
         let mut groups = alloc::vec![NodeSet::EMPTY; count as usize];
@@ -357,10 +357,10 @@ impl<'a> Acts<'a> {
         self.server(up, known).map(Some)
     }
 
-    fn ways(&mut self, known: Option<Ways>) -> Result<Ways, LinkError> {
-        let known = known.unwrap_or(Ways::ALL);
+    fn ways(&mut self, known: Option<LinkSelector>) -> Result<LinkSelector, LinkError> {
+        let known = known.unwrap_or(LinkSelector::ALL);
         let (from, to) = (self.end(known.from)?, self.end(known.to)?);
-        let ways = Ways { from, to, both: self.coder.even_bit(known.both)? };
+        let ways = LinkSelector { from, to, both: self.coder.even_bit(known.both)? };
         ways.is_proper().then_some(ways).ok_or(bad("an empty set of links"))
     }
 

@@ -10,8 +10,8 @@ pub const LINK_VERSION: u8 = 4;
 /// The reason why a text is no link, or why a link cannot be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// The run has more than [`MOST_RECORDS`] records, or the link more than [`LONGEST_LINK`]
-    /// characters, [`MOST_ACTS`] acts or [`limits::MOST_LETTERS`](crate::limits::MOST_LETTERS)
+    /// The run has more than [`MAX_RECORDS`] records, or the link more than [`LONGEST_LINK`]
+    /// characters, [`MAX_ACTS`] acts or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
     /// bytes of keys and values.
     TooLong,
     /// A character is not one of base64url, or cannot be the last one.

@@ -21,7 +21,7 @@ pub(super) fn initial(
         let value = number.code(coder, value as u64)?;
         u16::try_from(value).map(usize::from).map_err(|_| bad)
     };
-    for id in servers.iter().take(InitialLogs::MOST_SERVERS) {
+    for id in servers.iter().take(InitialLogs::MAX_SERVERS) {
         let term = code(known.and_then(|it| it.term(id)).map_or(0, |it| usize::from(it) + 1))?;
         let term = term.checked_sub(1).map(u8::try_from).transpose().map_err(|_| bad)?;
         start.set_term(id, term);

@@ -18,13 +18,13 @@ pub use crate::compat::Link;
 pub use error::{LINK_VERSION, LinkError};
 
 use crate::play::Play;
-use crate::syntax::limits::{LATEST, LONGEST_LINK, MOST_ACTS, MOST_RECORDS};
+use crate::syntax::limits::{LATEST, LONGEST_LINK, MAX_ACTS, MAX_RECORDS};
 use acts::Acts;
 use alloc::string::String;
 use alloc::vec::Vec;
 use coder::{Coder, Number, Reader, Tree, Writer, fold, unfold};
 use raft::NodeSet;
-use sim::{Cue, Digest, ENGINE_VERSION, Script, Setting, Settings, Time, World, roles};
+use sim::{TimedAction, Digest, ENGINE_VERSION, Script, Setting, Settings, Time, World, roles};
 
 /// The version without a lesson.
 const WITHOUT_LESSON: u8 = 1;
@@ -104,7 +104,7 @@ impl ShareLink {
     /// Runs the script to the link's moment, and compares the run.
     #[must_use]
     pub fn replay(&self) -> Replay {
-        let mut play = Play::new(&self.script, MOST_RECORDS);
+        let mut play = Play::new(&self.script, MAX_RECORDS);
         while play.world().record().number < self.moment.record
             && play.step(self.moment.time).is_some()
         {}
@@ -122,7 +122,7 @@ const fn half(digest: Digest) -> u32 {
 /// # Errors
 /// What of it no link can hold.
 pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
-    let version = if link.script.acts.iter().any(|cue| cue.act.names_role()) {
+    let version = if link.script.acts.iter().any(|timed| timed.act.names_role()) {
         LINK_VERSION
     } else {
         says(link.lesson.as_ref())
@@ -189,7 +189,7 @@ fn walk(
     if LATEST < time {
         return Err(bad("a moment later than a day"));
     }
-    if MOST_RECORDS < record {
+    if MAX_RECORDS < record {
         return Err(LinkError::TooLong);
     }
     let digest = coder.even_bits(32, known.map_or(0, |link| u64::from(link.digest)))? as u32;
@@ -297,10 +297,10 @@ fn acts(
     coder: &mut dyn Coder,
     number: &mut Number,
     servers: NodeSet,
-    known: Option<&[Cue]>,
-) -> Result<Vec<Cue>, LinkError> {
+    known: Option<&[TimedAction]>,
+) -> Result<Vec<TimedAction>, LinkError> {
     let count = number.code(coder, known.map_or(0, |acts| acts.len() as u64))?;
-    let count = usize::try_from(count).ok().filter(|count| *count <= MOST_ACTS);
+    let count = usize::try_from(count).ok().filter(|count| *count <= MAX_ACTS);
     let count = count.ok_or(LinkError::TooLong)?;
     let is_unit = |exponent: &u32| {
         let unit = 10_u64.pow(*exponent);
@@ -309,7 +309,7 @@ fn acts(
     let exponent = (0..1 << UNIT_BITS).rev().find(is_unit).unwrap_or(0);
     let exponent = coder.even_bits(UNIT_BITS, u64::from(exponent))? as u32;
     let mut walk = Acts::new(coder, 10_u64.pow(exponent), servers);
-    let mut acts: Vec<Cue> = Vec::new();
+    let mut acts: Vec<TimedAction> = Vec::new();
     for place in 0..count {
         let last = acts.last().map_or((Time::ZERO, 0), |act| (act.at, act.after));
         let act = walk.act(last, known.and_then(|acts| acts.get(place)));

@@ -2,7 +2,7 @@
 
 use super::coder::{Coder, Number, Tree};
 use super::error::{LinkError, bad};
-use crate::syntax::limits::MOST_LETTERS;
+use crate::syntax::limits::MAX_LETTERS;
 use alloc::string::String;
 use alloc::vec::Vec;
 use sim::Command;
@@ -16,7 +16,7 @@ pub(super) struct Strings {
 
 impl Strings {
     /// The number of remembered strings. The one not used for longest is forgotten.
-    const MOST: usize = 256;
+    const MAX: usize = 256;
 
     pub(super) fn new() -> Self {
         Self { known: Vec::new(), rank: Number::small() }
@@ -38,7 +38,7 @@ impl Strings {
             let place = usize::try_from(rank).ok().and_then(|r| self.known.len().checked_sub(r));
             self.known.remove(place.ok_or(bad("a string that did not come before"))?)
         };
-        if self.known.len() == Self::MOST {
+        if self.known.len() == Self::MAX {
             self.known.remove(0);
         }
         self.known.push(text.clone());
@@ -53,7 +53,7 @@ pub(super) fn name(coder: &mut dyn Coder, known: &str) -> Result<String, LinkErr
 
 /// A text, coded without knowledge of earlier letters, as long as a link allows.
 pub(super) fn text(coder: &mut dyn Coder, known: &str) -> Result<String, LinkError> {
-    Letters { longest: MOST_LETTERS, ..Letters::new() }.code(coder, known)
+    Letters { longest: MAX_LETTERS, ..Letters::new() }.code(coder, known)
 }
 
 /// The bytes of new strings: one of [`Letters::USUAL`] by its place, or any other after
@@ -77,7 +77,7 @@ impl Letters {
         Self {
             letter: Tree::new(5, weight),
             other: Tree::new(8, |_| 1),
-            left: MOST_LETTERS,
+            left: MAX_LETTERS,
             longest: Command::LONGEST,
         }
     }

@@ -96,10 +96,10 @@ fn said(fact: &Fact, language: Language) -> String {
     match fact {
         Fact::Stands { server, standing, term } => {
             let role = language.part("standing", standing.id(), 0);
-            let said = say!(language, "aim-stands", server = name(server), role = role);
+            let text = say!(language, "aim-stands", server = name(server), role = role);
             match term {
-                Some(term) => [said, say!(language, "term", term = term)].join(", "),
-                None => said,
+                Some(term) => [text, say!(language, "term", term = term)].join(", "),
+                None => text,
             }
         }
         Fact::Has { server, key, value } => {

@@ -7,7 +7,7 @@ use crate::language::phrase::phrase;
 use crate::model::expect;
 use crate::syntax::error::ParseError;
 use crate::syntax::profile::Profile;
-use crate::syntax::setting::{self, Said};
+use crate::syntax::setting::{self, AmountText};
 use crate::syntax::words::Words;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -162,15 +162,15 @@ pub fn told_apart(parted: &Difference, language: Language) -> [Option<String>; 2
     }
     let [here, there] = headlines;
     let [only_here, only_there] = parted.decisive();
-    let said = |fired: &raft::Fired| did(parted.server, fired, language);
-    [only_here.map(said).or(here), only_there.map(said).or(there)]
+    let describe = |fired: &raft::Fired| did(parted.server, fired, language);
+    [only_here.map(describe).or(here), only_there.map(describe).or(there)]
 }
 
 /// `raft pre-vote on`, as a line of a scenario says it.
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Setting(setting, amount) => write!(f, "{} {}", setting.name, Said(*amount)),
+            Self::Setting(setting, amount) => write!(f, "{} {}", setting.name, AmountText(*amount)),
             Self::Profile(profile) => write!(f, "profile {}", profile.id),
         }
     }

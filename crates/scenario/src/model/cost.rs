@@ -2,8 +2,8 @@
 
 use crate::play::Play;
 use crate::syntax::error::ParseError;
-use crate::syntax::limits::MOST_RECORDS;
-use crate::syntax::setting::{self, Said};
+use crate::syntax::limits::MAX_RECORDS;
+use crate::syntax::setting::{self, AmountText};
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::format;
@@ -11,7 +11,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use raft::Index;
-use sim::{Amount, Life, Outcome, Script, Server, Setting, Time, Wish, World};
+use sim::{Amount, RequestStatus, Outcome, Script, Server, Setting, Time, ClientOperation, World};
 
 /// A measured quantity of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +64,7 @@ impl Metric {
 
 fn latency(world: &World) -> Option<u64> {
     let took = world.ended_from(0).filter_map(|request| match (&request.wish, &request.life) {
-        (Wish::Command(_), Life::Settled { at, outcome: Outcome::Acknowledged { .. } }) => {
+        (ClientOperation::Command(_), RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } }) => {
             Some(at.since(request.asked_at).0)
         }
         _ => None,
@@ -114,10 +114,10 @@ impl Cost {
     pub(crate) fn against(&self, script: &Script, end: Time, world: &World) -> Option<String> {
         let mut script = script.clone();
         self.setting.set(&mut script.settings, self.amount);
-        let mut other = Play::new(&script, MOST_RECORDS);
+        let mut other = Play::new(&script, MAX_RECORDS);
         while other.step(end).is_some() {}
         if other.is_exhausted() {
-            return Some(format!("no end after {MOST_RECORDS} records"));
+            return Some(format!("no end after {MAX_RECORDS} records"));
         }
         let none = || Some(String::from("that nothing was acknowledged"));
         let Some(own) = self.metric.of(world) else { return none() };
@@ -144,6 +144,6 @@ impl fmt::Display for Factor {
 impl fmt::Display for Cost {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { tenths, metric, setting, amount } = self;
-        write!(f, "{} {} with {} {}", Factor(*tenths), metric.id(), setting.name, Said(*amount))
+        write!(f, "{} {} with {} {}", Factor(*tenths), metric.id(), setting.name, AmountText(*amount))
     }
 }

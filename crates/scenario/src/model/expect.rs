@@ -10,7 +10,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, Term};
-use sim::{Property, Standing, Time};
+use sim::{Property, RoleKind, Time};
 
 /// An expectation, and where it is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub enum Fact {
         /// The server.
         server: NodeId,
         /// The role, or that the server is down.
-        standing: Standing,
+        standing: RoleKind,
         /// The current term, if it matters.
         term: Option<Term>,
     },
@@ -104,7 +104,7 @@ impl Fact {
         let server = NodeId::new(1).into_iter();
         let of = |server: NodeId| {
             let (key, value) = (String::from("x"), String::from("1"));
-            let standing = Standing::Leader;
+            let standing = RoleKind::Leader;
             [
                 Self::Stands { server, standing, term: None },
                 Self::Stands { server, standing, term: Some(Term(1)) },
@@ -165,13 +165,13 @@ enum When {
     Always,
 }
 
-const STANDINGS: [(&str, Standing); 6] = [
-    ("learner", Standing::Learner),
-    ("follower", Standing::Follower),
-    ("pre-candidate", Standing::PreCandidate),
-    ("candidate", Standing::Candidate),
-    ("leader", Standing::Leader),
-    ("down", Standing::Down),
+const STANDINGS: [(&str, RoleKind); 6] = [
+    ("learner", RoleKind::Learner),
+    ("follower", RoleKind::Follower),
+    ("pre-candidate", RoleKind::PreCandidate),
+    ("candidate", RoleKind::Candidate),
+    ("leader", RoleKind::Leader),
+    ("down", RoleKind::Down),
 ];
 
 const FATES: [(&str, RequestFate); 4] = [
@@ -304,8 +304,8 @@ fn name<T: Copy + PartialEq>(names: &[(&'static str, T)], value: T) -> &'static 
 }
 
 /// `follower`, `candidate`, `leader`, `down` and the like.
-pub(crate) fn standing(standing: Standing) -> &'static str {
-    name(&STANDINGS, standing)
+pub(crate) fn standing(role: RoleKind) -> &'static str {
+    name(&STANDINGS, role)
 }
 
 /// `pending`, `acknowledged`, `failed`, `unknown`.

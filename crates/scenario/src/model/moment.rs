@@ -1,10 +1,10 @@
 //! The moments of a scenario.
 
 use core::fmt;
-use sim::{Cue, Time};
+use sim::{TimedAction, Time};
 
 /// A point in a run that a person can act at: a time, and after how many of the things that happen
-/// by themselves at that very microsecond (see [`Cue::after`]).
+/// by themselves at that very microsecond (see [`TimedAction::after`]).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
     /// The time.
@@ -21,9 +21,9 @@ impl Moment {
     }
 }
 
-impl From<&Cue> for Moment {
-    fn from(cue: &Cue) -> Self {
-        Self { at: cue.at, after: cue.after }
+impl From<&TimedAction> for Moment {
+    fn from(timed: &TimedAction) -> Self {
+        Self { at: timed.at, after: timed.after }
     }
 }
 

@@ -79,7 +79,7 @@ impl Group {
         match Joint::of(before)? {
             Joint::Range if last < next => {
                 // A longer range is too large as well.
-                self.names.extend((last + 1..=next).take(InitialLogs::MOST_SERVERS).map(of));
+                self.names.extend((last + 1..=next).take(InitialLogs::MAX_SERVERS).map(of));
             }
             Joint::Space if !is_bare => self.names.push(name),
             Joint::List => self.names.push(name),

@@ -127,8 +127,8 @@ fn rows(lines: &[Line<'_>]) -> Result<Rows, NoTable> {
 fn fitting(rows: Rows) -> Result<Rows, NoTable> {
     if rows.iter().all(|it| it.0.is_empty()) {
         Err(NoTable::Empty)
-    } else if InitialLogs::MOST_SERVERS < rows.len()
-        || rows.iter().any(|it| InitialLogs::MOST_ENTRIES < it.0.len())
+    } else if InitialLogs::MAX_SERVERS < rows.len()
+        || rows.iter().any(|it| InitialLogs::MAX_ENTRIES < it.0.len())
     {
         Err(NoTable::TooLarge)
     } else {

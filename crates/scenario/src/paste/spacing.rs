@@ -25,7 +25,7 @@ impl Spacing {
             line,
             column: before.chars().count(),
             padding: before.len() - before.trim_end_matches(' ').len(),
-            gaps: widths.fold((usize::MAX, 0), |(least, most), it| (least.min(it), most.max(it))),
+            gaps: widths.fold((usize::MAX, 0), |(least, max), it| (least.min(it), max.max(it))),
         })
     }
 }

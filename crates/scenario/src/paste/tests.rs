@@ -195,10 +195,10 @@ fn no_text_panics() {
         "S1", "server", "term", "log", "1", "2", "é", "임기", " ", ",", "|", ":", "\n", "(", "]",
         "-",
     ];
-    for mut dice in 0..30_000_usize {
+    for mut rng in 0..30_000_usize {
         let mut part = |_| {
-            dice = dice.wrapping_mul(1_103_515_245).wrapping_add(12_345);
-            parts[(dice >> 16) % parts.len()]
+            rng = rng.wrapping_mul(1_103_515_245).wrapping_add(12_345);
+            parts[(rng >> 16) % parts.len()]
         };
         if let Pasted::Certain(rows) = read(&(0..14).map(&mut part).collect::<String>()) {
             assert_eq!(fitting(rows.clone()), Ok(rows));

@@ -176,11 +176,11 @@ mod tests {
                     Amount::Range(range) => {
                         let least = range.least.0 * u64::from(profile.slower);
                         assert_eq!(least, real * 1_000, "{figure:?}");
-                        let most = figure.real.split("..").nth(1).and_then(number);
-                        let most = most.map(|most| most * 1_000);
+                        let max = figure.real.split("..").nth(1).and_then(number);
+                        let max = max.map(|max| max * 1_000);
                         assert_eq!(
                             Some(range.most.0 * u64::from(profile.slower)),
-                            most,
+                            max,
                             "{figure:?}"
                         );
                     }

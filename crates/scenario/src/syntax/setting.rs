@@ -98,10 +98,10 @@ fn single(bounds: Bounds) -> (Phrase, fn(&str) -> Option<Amount>) {
 /// The limits of a setting, as the expectation in an error.
 fn within(bounds: Bounds) -> Phrase {
     match bounds {
-        Bounds::Number(least, most) => phrase!("wants-number-within", least = least, most = most),
+        Bounds::Number(least, max) => phrase!("wants-number-within", least = least, most = max),
         Bounds::Share => phrase!("wants-share-within", least = "0%", most = "100%"),
-        Bounds::Span(least, most) => phrase!("wants-time-within", least = least, most = most),
-        Bounds::Range(least, most) => phrase!("wants-range-within", least = least, most = most),
+        Bounds::Span(least, max) => phrase!("wants-time-within", least = least, most = max),
+        Bounds::Range(least, max) => phrase!("wants-range-within", least = least, most = max),
         Bounds::Switch | Bounds::Rules => phrase!("wants-switch"),
     }
 }
@@ -117,7 +117,7 @@ pub fn read(setting: &Setting, text: &str) -> Result<Amount, ParseError> {
 /// A value as a scenario's line says it.
 #[must_use]
 pub fn say(amount: Amount) -> String {
-    Said(amount).to_string()
+    AmountText(amount).to_string()
 }
 
 /// The names of rules that can be off, or `none`.
@@ -150,9 +150,9 @@ fn rules(words: &mut Words<'_>) -> Result<RuleSet, ParseError> {
 const NONE: &str = "none";
 
 /// A value as text: `50ms`, `10ms..20ms`, `1%`, `on`, `64`.
-pub(crate) struct Said(pub(crate) Amount);
+pub(crate) struct AmountText(pub(crate) Amount);
 
-impl fmt::Display for Said {
+impl fmt::Display for AmountText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             Amount::Number(number) => number.fmt(f),

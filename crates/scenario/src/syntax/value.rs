@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::NodeId;
-use sim::{ClientId, FOLLOWER, LEADER, MessageId, Span, SpanRange, Ways};
+use sim::{ClientId, FOLLOWER, LEADER, MessageId, Span, SpanRange, LinkSelector};
 
 /// The units of time and how many microseconds each has, the longest first.
 const UNITS: [(&str, u64); 7] = [
@@ -40,12 +40,12 @@ const fn is_of_number(sign: char) -> bool {
 /// `10ms..20ms`, or `10ms` for always the same. In `10-20ms` the unit belongs to both.
 pub(crate) fn span_range(word: &str) -> Option<SpanRange> {
     let between = ["..", "-", "–", "~"];
-    let Some((least, most)) = between.iter().find_map(|sign| word.split_once(sign)) else {
+    let Some((least, max)) = between.iter().find_map(|sign| word.split_once(sign)) else {
         return span(word).map(SpanRange::always);
     };
-    let unit = most.trim_start_matches(is_of_number);
+    let unit = max.trim_start_matches(is_of_number);
     let least = span(least).or_else(|| span(&format!("{least}{unit}")))?;
-    Some(SpanRange { least, most: span(most)? })
+    Some(SpanRange { least, most: span(max)? })
 }
 
 /// The parts per million in one per cent.
@@ -103,10 +103,10 @@ pub(crate) fn way(word: &str) -> Option<(NodeId, NodeId)> {
 }
 
 /// `S1->S3`, `S1<->S3`, `S1->all`, `all->S3`, `S1<->all`, `all`.
-pub(crate) fn ways(word: &str) -> Option<Ways> {
+pub(crate) fn ways(word: &str) -> Option<LinkSelector> {
     let is_all = |word: &str| word.eq_ignore_ascii_case("all");
     if is_all(word) {
-        return Some(Ways::ALL);
+        return Some(LinkSelector::ALL);
     }
     let (both, (from, to)) = match word.split_once("<->").or_else(|| word.split_once('↔')) {
         Some(ends) => (true, ends),
@@ -116,8 +116,8 @@ pub(crate) fn ways(word: &str) -> Option<Ways> {
     let (from, to) = (end(from)?, end(to)?);
     // In both directions `all<->S1` is `S1<->all`.
     let (from, to) = if both && from.is_none() { (to, from) } else { (from, to) };
-    let ways = Ways { from, to, both };
-    (ways.is_proper() && ways != Ways::ALL).then_some(ways)
+    let ways = LinkSelector { from, to, both };
+    (ways.is_proper() && ways != LinkSelector::ALL).then_some(ways)
 }
 
 /// `#12` or `copy#3` on the link `S1->S3`.

@@ -3,7 +3,7 @@
 
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
-use crate::syntax::setting::{self, Said};
+use crate::syntax::setting::{self, AmountText};
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::format;
@@ -15,7 +15,7 @@ use sim::{
     Act, Amount, ClientId, Command, Kind, MessageId, MessageKind, Mutability, Section, Setting,
     Several, Span,
 };
-use sim::{LEADER, Target, Value, Verb, Ways, Which, roles};
+use sim::{LEADER, Target, Value, Verb, LinkSelector, Which, roles};
 
 /// Reads an act as in a scenario after the time: `crash S1`.
 ///
@@ -131,9 +131,9 @@ fn read(kind: Kind, words: &mut Words<'_>, servers: NodeSet) -> Result<Value, Pa
             let expected = phrase!("wants-span");
             Value::Span(words.value(&expected, |word| value::span(word).filter(fits))?)
         }
-        Kind::Share(least, most) => {
-            let expected = phrase!("wants-share-within", least = share(least), most = share(most));
-            let fits = |ppm: &u32| (least..=most).contains(ppm);
+        Kind::Share(least, max) => {
+            let expected = phrase!("wants-share-within", least = share(least), most = share(max));
+            let fits = |ppm: &u32| (least..=max).contains(ppm);
             Value::Share(words.value(&expected, |word| value::share(word).filter(fits))?)
         }
         Kind::Index => {
@@ -226,11 +226,11 @@ fn message(words: &mut Words<'_>, servers: NodeSet) -> Result<MessageId, ParseEr
 }
 
 /// `S1->S3` and the like.
-fn ways(words: &mut Words<'_>, servers: NodeSet) -> Result<Ways, ParseError> {
+fn ways(words: &mut Words<'_>, servers: NodeSet) -> Result<LinkSelector, ParseError> {
     let expected = phrase!("wants-links");
     let known = servers.or(roles());
     let within = |end: Option<NodeId>| end.is_none_or(|server| known.contains(server));
-    let fits = |ways: &Ways| within(ways.from) && within(ways.to);
+    let fits = |ways: &LinkSelector| within(ways.from) && within(ways.to);
     words.value(&expected, |word| value::ways(word).filter(fits))
 }
 
@@ -333,8 +333,8 @@ fn write_verb(f: &mut fmt::Formatter<'_>, verb: &Verb, values: &[Value]) -> fmt:
     verb.ending.map_or(Ok(()), |ending| write!(f, " {ending}"))
 }
 
-fn share(ppm: u32) -> Said {
-    Said(Amount::Share(ppm))
+fn share(ppm: u32) -> AmountText {
+    AmountText(Amount::Share(ppm))
 }
 
 /// A value with the space before it, if it takes a word.
@@ -364,7 +364,7 @@ fn write(f: &mut fmt::Formatter<'_>, value: &Value) -> fmt::Result {
         Value::Text(text) => write!(f, " {text}"),
         Value::Target(Target::Leader) => Ok(()),
         Value::Target(Target::Server(server)) => write!(f, " to {server}"),
-        Value::Setting((setting, amount)) => write!(f, " {} {}", setting.name, Said(*amount)),
+        Value::Setting((setting, amount)) => write!(f, " {} {}", setting.name, AmountText(*amount)),
         Value::Several(Several::All) => f.write_str(" all"),
         Value::Several(Several::To(server)) => write!(f, " to {server}"),
         Value::Several(Several::Kind(kind)) => write!(f, " {}", kind.id()),

@@ -27,10 +27,10 @@ pub(crate) struct Word<'a> {
 }
 
 /// The most words that can be one value: `10 ms .. 20 ms`.
-const MOST_PIECES: usize = 5;
+const MAX_PIECES: usize = 5;
 
 /// The most names that a message lists, and how many it lists of more.
-const MOST_LISTED: usize = 8;
+const MAX_LISTED: usize = 8;
 const FEW_LISTED: usize = 4;
 
 /// The start of a comment: a `#` at the start of a line or of a word, unless it is a message's
@@ -140,7 +140,7 @@ impl<'a> Words<'a> {
             return Ok(value);
         }
         let (mut ahead, mut joined) = (self.clone(), String::from(word.text));
-        for _ in 1..MOST_PIECES {
+        for _ in 1..MAX_PIECES {
             let Some(next) = ahead.next() else { break };
             joined.push_str(next.text);
             if let Some(value) = read(&joined) {
@@ -262,7 +262,7 @@ fn respell(word: &str, reads: &dyn Fn(&str) -> bool) -> Option<String> {
 fn one_of(names: &[&str]) -> Phrase {
     match names {
         [name] => phrase!("found-word", word = name),
-        _ if names.len() <= MOST_LISTED => phrase!("wants-one-of", names = names.join(", ")),
+        _ if names.len() <= MAX_LISTED => phrase!("wants-one-of", names = names.join(", ")),
         _ => phrase!("wants-one-of", names = names[..FEW_LISTED].join(", ") + ", …"),
     }
 }

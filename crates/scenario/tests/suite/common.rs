@@ -8,10 +8,10 @@ use scenario::{
     Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
-    Act, Amount, Bounds, ClientAct, ClientId, Cue, Kind, LinkAct, MessageAct, MessageId,
-    MessageKind, Mutability, Property, Script, Section, ServerAct, Several, Ways, Which,
+    Act, Amount, Bounds, ClientAct, ClientId, TimedAction, Kind, LinkAct, MessageAct, MessageId,
+    MessageKind, Mutability, Property, Script, Section, ServerAct, Several, LinkSelector, Which,
 };
-use sim::{Setting, Settings, Span, SpanRange, Standing, Target, Time, Value};
+use sim::{Setting, Settings, Span, SpanRange, RoleKind, Target, Time, Value};
 
 /// SplitMix64: the same numbers on every machine.
 pub(crate) struct Chance(pub(crate) u64);
@@ -123,7 +123,7 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
     let server = chance.server(servers);
     let value = |kind: &Kind| match kind {
         Kind::Server(Which::New) => {
-            let next = NodeId::new((servers + 1).min(Setting::MOST_SERVERS)).unwrap();
+            let next = NodeId::new((servers + 1).min(Setting::MAX_SERVERS)).unwrap();
             Value::Server(chance.of(&[server, next]))
         }
         Kind::Server(Which::Up | Which::Down) => Value::Server(server),
@@ -164,8 +164,8 @@ pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
             let end = |chance: &mut Chance| {
                 if chance.one_in(3) { None } else { Some(chance.server(servers)) }
             };
-            let ways = Ways { from: end(chance), to: end(chance), both: chance.one_in(2) };
-            Value::Ways(if ways.is_proper() { ways } else { Ways::ALL })
+            let ways = LinkSelector { from: end(chance), to: end(chance), both: chance.one_in(2) };
+            Value::Ways(if ways.is_proper() { ways } else { LinkSelector::ALL })
         }
         Kind::Span => Value::Span(Span(chance.within(1, 9_999_999))),
         Kind::Share(least, most) => {
@@ -196,12 +196,12 @@ fn fact(chance: &mut Chance, servers: u8) -> Fact {
         0 => Fact::Stands {
             server,
             standing: chance.of(&[
-                Standing::Down,
-                Standing::Learner,
-                Standing::Follower,
-                Standing::PreCandidate,
-                Standing::Candidate,
-                Standing::Leader,
+                RoleKind::Down,
+                RoleKind::Learner,
+                RoleKind::Follower,
+                RoleKind::PreCandidate,
+                RoleKind::Candidate,
+                RoleKind::Leader,
             ]),
             term: chance.of(&[None, Some(Term(0)), Some(Term(7))]),
         },
@@ -249,7 +249,7 @@ pub(crate) fn scenario(seed: u64) -> Scenario {
             _ => {
                 let act = act(&mut chance, servers);
                 servers += u8::from(act.joins().is_some_and(|it| servers < it.number()));
-                scenario.script.acts.push(Cue { at: moment.at, after: moment.after, act });
+                scenario.script.acts.push(TimedAction { at: moment.at, after: moment.after, act });
             }
         }
     }
@@ -380,7 +380,7 @@ pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
                 MessageAct::Drop(MessageId { from, to, number }).into()
             }
         };
-        script.acts.push(Cue { at: Time(at / grain * grain), after: 0, act });
+        script.acts.push(TimedAction { at: Time(at / grain * grain), after: 0, act });
     }
     script
 }

@@ -6,7 +6,7 @@ use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
     Act, Amount, Bounds, Kind, MessageId, MessageKind, Mutability, Property, Setting, Several, Span,
 };
-use sim::{Target, Value, Verb, Ways};
+use sim::{Target, Value, Verb, LinkSelector};
 use std::fs;
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/");
@@ -92,7 +92,7 @@ fn act(verb: &Verb) -> Act {
             Value::Setting((latency, example(latency)))
         }
         Kind::Several => Value::Several(Several::Kind(MessageKind::Heartbeat)),
-        Kind::Ways => Value::Ways(Ways::one(server, NodeId::new(3).unwrap())),
+        Kind::Ways => Value::Ways(LinkSelector::one(server, NodeId::new(3).unwrap())),
         Kind::Span => Value::Span(Span::ms(50)),
         Kind::Share(..) => Value::Share(1_200_000),
         Kind::Index => Value::Index(Index(5)),

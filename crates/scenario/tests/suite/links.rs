@@ -5,7 +5,7 @@ use crate::common::Chance;
 use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
 use scenario::{lessons, limits, parse};
 use sim::{
-    Act, Amount, ClientAct, Cue, ENGINE_VERSION, LinkAct, MemberAct, Run, Script, ServerAct,
+    Act, Amount, ClientAct, TimedAction, ENGINE_VERSION, LinkAct, MemberAct, Run, Script, ServerAct,
     Setting, SettingAct, Settings, SpanRange, Target, Time,
 };
 
@@ -147,7 +147,7 @@ impl Seen {
         match link::decode(text) {
             Ok(link) => {
                 self.link += 1;
-                assert!(link.script.acts.len() <= limits::MOST_ACTS);
+                assert!(link.script.acts.len() <= limits::MAX_ACTS);
                 if self.link.is_multiple_of(8) {
                     let again = link::encode(&link);
                     let again = again.unwrap_or_else(|error| panic!("{error}: {text}"));
@@ -231,21 +231,21 @@ fn two_hundred_thousand_hostile_texts_give_links_or_errors() {
 
 #[test]
 fn the_largest_link_is_read_and_a_larger_one_is_not_made() {
-    let act = |at| Cue { at: Time(at), after: 0, act: LinkAct::Heal().into() };
-    let most = (0..limits::MOST_ACTS as u64).map(act).collect();
+    let act = |at| TimedAction { at: Time(at), after: 0, act: LinkAct::Heal().into() };
+    let most = (0..limits::MAX_ACTS as u64).map(act).collect();
     let mut link = link_of(Script { acts: most, ..Script::default() });
     assert_eq!(link::decode(&link::encode(&link).unwrap()).as_ref(), Ok(&link));
     link.script.acts.push(act(1 << 30));
     assert_eq!(link::encode(&link), Err(LinkError::TooLong));
     link.script.acts.clear();
-    link.moment.record = limits::MOST_RECORDS + 1;
+    link.moment.record = limits::MAX_RECORDS + 1;
     assert_eq!(link::encode(&link), Err(LinkError::TooLong));
 }
 
 #[test]
 fn what_no_link_can_hold_is_not_made_into_one() {
     let server = |number| raft::NodeId::new(number).unwrap();
-    let at = |at, act: Act| Cue { at: Time(at), after: 0, act };
+    let at = |at, act: Act| TimedAction { at: Time(at), after: 0, act };
     let acts = |acts| Script { acts, ..Script::default() };
     let set = |setting: &str, amount| {
         let setting = Setting::ALL.iter().find(|row| row.name == setting).unwrap();

@@ -409,10 +409,10 @@ fn what_is_wrong_is_said_with_its_place() {
 #[test]
 fn every_limit_is_an_error_that_names_it() {
     let told = |body: &str| parse(&format!("raft-scenario 1\n{body}")).unwrap_err().to_string();
-    let acts = "at 1ms heal\n".repeat(limits::MOST_ACTS);
+    let acts = "at 1ms heal\n".repeat(limits::MAX_ACTS);
     assert_eq!(
         parse(&format!("raft-scenario 1\n{acts}")).unwrap().script.acts.len(),
-        limits::MOST_ACTS
+        limits::MAX_ACTS
     );
     assert!(told(&(acts + "at 1ms heal")).contains("at most 10000 actions, found one more"));
     assert!(told(&"\n".repeat(20_000)).contains("at most 20000 lines, found one more"));

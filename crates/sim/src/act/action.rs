@@ -2,7 +2,7 @@
 
 use crate::act::Act;
 use crate::act::event::Event;
-use raft::{NodeId, Words};
+use raft::{NodeId, StableHash};
 
 /// Anything that can happen to the world.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl<A: Into<Act>> From<A> for Action {
     }
 }
 
-impl Words for Action {
+impl StableHash for Action {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Event(event) => event.words(sink),

@@ -1,27 +1,27 @@
 //! The client that sends a request, and retries.
 
-use super::client::{ClientAct, asked};
+use super::client::{ClientAct, resolve_target};
 use super::server::running;
-use super::verb::{Kind, Operand, Usual, Value, Verb, verbs, words_of};
-use crate::client::request::{ClientId, Life, Outcome, Target, Wish};
+use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
+use crate::client::request::{ClientId, RequestStatus, Outcome, Target, ClientOperation};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use alloc::vec::Vec;
-use raft::{RequestId, Words};
+use raft::{RequestId, StableHash};
 
 verbs! {
     /// The client that sends a request, and retries.
     CallerAct {
         /// Sends a request from a client other than the first.
         As(client: ClientId as Kind::Client, asks: ClientAct as Kind::Asks)
-            = 44 "as", Usual::LATER;
+            = 44 "as", Prior::LATER;
         /// Retries a request that has no answer.
         Retry(request: RequestId as Kind::Request, target: Target as Kind::Target)
-            = 45 "retry", Usual::LATER;
+            = 45 "retry", Prior::LATER;
         /// Ends a watch.
         Unwatch(request: RequestId as Kind::Request)
-            = 49 "unwatch", Usual::LATER;
+            = 49 "unwatch", Prior::LATER;
     }
 }
 
@@ -30,12 +30,12 @@ impl CallerAct {
         match self {
             Self::As(_, asks) => asks.allows(cluster),
             Self::Retry(id, target) => {
-                running(cluster, asked(cluster, *target)?)?;
+                running(cluster, resolve_target(cluster, *target)?)?;
                 may_retry(cluster, *id)
             }
             Self::Unwatch(id) => {
                 let request = cluster.requests.find(*id).ok_or(Refusal::NoSuchRequest(*id))?;
-                let watches = matches!(request.life, Life::Watching(_));
+                let watches = matches!(request.life, RequestStatus::Watching(_));
                 watches.then_some(()).ok_or(Refusal::DoesNotWatch(*id))
             }
         }
@@ -44,17 +44,17 @@ impl CallerAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::As(client, asks) => asks.perform_as(*client, cluster, followed),
+            Self::As(client, asks) => asks.perform_as(*client, cluster, consequences),
             Self::Retry(id, target) => {
-                let server = asked(cluster, *target)?;
-                cluster.retry(*id, *target, server, followed);
+                let server = resolve_target(cluster, *target)?;
+                cluster.retry(*id, *target, server, consequences);
                 Ok(())
             }
             Self::Unwatch(id) => {
-                cluster.end_watch(*id, followed);
+                cluster.end_watch(*id, consequences);
                 Ok(())
             }
         }
@@ -69,22 +69,22 @@ fn may_retry(cluster: &Cluster, id: RequestId) -> Result<(), Refusal> {
         return Err(Refusal::AskedAgain(id, last));
     }
     match (&request.wish, &request.life) {
-        (Wish::Session | Wish::Change(_), _) => return Err(Refusal::NotAClients(id)),
-        (_, Life::Watching(_)) => return Err(Refusal::Answered(id)),
+        (ClientOperation::Session | ClientOperation::Change(_), _) => return Err(Refusal::NotAClients(id)),
+        (_, RequestStatus::Watching(_)) => return Err(Refusal::Answered(id)),
         (
-            Wish::Command(_) | Wish::Read(..) | Wish::Watch(_),
-            Life::Settled { outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. }, .. },
+            ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),
+            RequestStatus::Settled { outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. }, .. },
         ) => return Err(Refusal::Answered(id)),
         (
-            Wish::Command(_) | Wish::Read(..) | Wish::Watch(_),
-            Life::Pending | Life::Settled { .. },
+            ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),
+            RequestStatus::Pending | RequestStatus::Settled { .. },
         ) => {}
     }
     let gave_up = |serial| cluster.sessions.gave_up(request.client, serial);
     if request.serial.is_some_and(gave_up) { Err(Refusal::GivenUp(id)) } else { Ok(()) }
 }
 
-impl Words for CallerAct {
+impl StableHash for CallerAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.apart(), sink);
     }

@@ -1,46 +1,46 @@
 //! Requests of clients.
 
 use super::server::{awake, running};
-use super::verb::{Kind, Operand, Usual, Value, Verb, verbs, words_of};
-use crate::client::request::{ClientId, ReadBy, Target, Wish};
+use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
+use crate::client::request::{ClientId, ReadBy, Target, ClientOperation};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::machine::command::Command;
 use alloc::string::String;
 use alloc::vec::Vec;
-use raft::{Index, NodeId, Words};
+use raft::{Index, NodeId, StableHash};
 
 verbs! {
     /// Requests of clients.
     ClientAct {
         /// Sets a key's value.
         Put(key: String as Kind::Key, value: String as Kind::Content, target: Target as Kind::Target)
-            = 7 "put", Usual::weighing(192);
+            = 7 "put", Prior::weighing(192);
         /// Asks for a key's value.
         Get(key: String as Kind::Key, target: Target as Kind::Target)
-            = 8 "get", Usual::weighing(48);
+            = 8 "get", Prior::weighing(48);
         /// Removes a key.
         Delete(key: String as Kind::Key, target: Target as Kind::Target)
-            = 9 "delete", Usual::weighing(16);
+            = 9 "delete", Prior::weighing(16);
         /// Adds to the end of a key's value.
         Append(key: String as Kind::Key, value: String as Kind::Content, target: Target as Kind::Target)
-            = 42 "append", Usual::LATER;
+            = 42 "append", Prior::LATER;
         /// Sets a key's value if it is still this.
         CompareAndSet(key: String as Kind::Key, expected: String as Kind::Content, value: String as Kind::Content, target: Target as Kind::Target)
-            = 43 "cas", Usual::LATER;
+            = 43 "cas", Prior::LATER;
         /// Adds a line to the journal.
         Push(line: String as Kind::Content, target: Target as Kind::Target)
-            = 46 "push", Usual::LATER;
+            = 46 "push", Prior::LATER;
         /// Asks for lines of the journal.
         Query(first: Index as Kind::Index, last: Index as Kind::Index, target: Target as Kind::Target)
-            = 47 "query", Usual::LATER;
+            = 47 "query", Prior::LATER;
         /// Asks for a notification of every change of a key.
         Watch(key: String as Kind::Key, target: Target as Kind::Target)
-            = 48 "watch", Usual::LATER;
+            = 48 "watch", Prior::LATER;
         /// Asks for a key's value, and not through the log.
         Read(key: String as Kind::Key, by: ReadBy as Kind::Choice(ReadBy::IDS), target: Target as Kind::Target)
-            = 37 "read", Usual::LATER;
+            = 37 "read", Prior::LATER;
     }
 }
 
@@ -103,17 +103,17 @@ impl ClientAct {
 
     /// The request as its client sees it.
     #[must_use]
-    pub fn wish(&self) -> Wish {
+    pub fn wish(&self) -> ClientOperation {
         match self {
-            Self::Watch(key, _) => Wish::Watch(key.clone()),
-            Self::Read(key, by, _) => Wish::Read(key.clone(), *by),
+            Self::Watch(key, _) => ClientOperation::Watch(key.clone()),
+            Self::Read(key, by, _) => ClientOperation::Read(key.clone(), *by),
             Self::Put(..)
             | Self::Append(..)
             | Self::CompareAndSet(..)
             | Self::Get(..)
             | Self::Delete(..)
             | Self::Push(..)
-            | Self::Query(..) => Wish::Command(self.command()),
+            | Self::Query(..) => ClientOperation::Command(self.command()),
         }
     }
 
@@ -137,7 +137,7 @@ impl ClientAct {
         if let Some(refusal) = self.command().objection() {
             return Err(refusal);
         }
-        let server = asked(cluster, self.target())?;
+        let server = resolve_target(cluster, self.target())?;
         match self {
             // A frozen server says nothing.
             Self::Read(_, ReadBy::Local, _) | Self::Watch(..) => awake(cluster, server),
@@ -156,33 +156,33 @@ impl ClientAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        self.perform_as(ClientId::FIRST, cluster, followed)
+        self.perform_as(ClientId::FIRST, cluster, consequences)
     }
 
     pub(super) fn perform_as(
         &self,
         client: ClientId,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let target = self.target();
-        let server = asked(cluster, target)?;
-        cluster.serve(client, target, server, self.wish(), followed);
+        let server = resolve_target(cluster, target)?;
+        cluster.submit(client, target, server, self.wish(), consequences);
         Ok(())
     }
 }
 
 /// The server that a client reaches.
-pub(super) fn asked(cluster: &Cluster, target: Target) -> Result<NodeId, Refusal> {
+pub(super) fn resolve_target(cluster: &Cluster, target: Target) -> Result<NodeId, Refusal> {
     match target {
         Target::Leader => cluster.leader().ok_or(Refusal::NoLeader),
         Target::Server(server) => Ok(server),
     }
 }
 
-impl Words for ClientAct {
+impl StableHash for ClientAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         if matches!(self, Self::Read(..) | Self::Watch(..)) {
             return words_of(self.apart(), sink);

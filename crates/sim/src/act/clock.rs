@@ -2,7 +2,7 @@
 
 use super::message::sensible;
 use super::server::{TIMERS, server};
-use super::verb::{Kind, Operand, Usual, Value, Verb, Which, verbs, words_of};
+use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -10,25 +10,25 @@ use crate::server::clock::Clock;
 use crate::server::state::Server;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
-use raft::{NodeId, Timer, Words};
+use raft::{NodeId, Timer, StableHash};
 
 verbs! {
     /// Acts on clocks, and on the timers that run by them.
     ClockAct {
         /// From now on a server's clock goes so fast, and its timers with it.
         Rate(server: NodeId as Kind::Server(Which::Up), rate: u32 as Kind::Share(Clock::RATES.0, Clock::RATES.1))
-            = 28 "clock", Usual::LATER;
+            = 28 "clock", Prior::LATER;
         /// Moves a server's clock forward, so its timers expire earlier.
         Jump(server: NodeId as Kind::Server(Which::Up), by: Span as Kind::Span)
-            = 29 "jump", Usual::LATER;
+            = 29 "jump", Prior::LATER;
         /// Moves a server's clock back, so its timers expire later.
         JumpBack(server: NodeId as Kind::Server(Which::Up), by: Span as Kind::Span)
-            = 30 "jump".."back", Usual::LATER;
+            = 30 "jump".."back", Prior::LATER;
         /// Every election timer runs out at the moment of the one that is next: the votes split.
-        Align() = 31 "align", Usual::LATER;
+        Align() = 31 "align", Prior::LATER;
         /// The election timers run out one after the other, as far apart as the range of timeouts lets
         /// them.
-        Spread() = 32 "spread", Usual::LATER;
+        Spread() = 32 "spread", Prior::LATER;
     }
 }
 
@@ -36,9 +36,9 @@ impl ClockAct {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
             Self::Rate(id, rate) => {
-                let (least, most) = Clock::RATES;
+                let (least, max) = Clock::RATES;
                 let is_so = server(cluster, *id)?.clock.rate_ppm() == *rate;
-                if !(least..=most).contains(rate) {
+                if !(least..=max).contains(rate) {
                     Err(Refusal::NoSuchRate)
                 } else if is_so {
                     Err(Refusal::SameRate(*id))
@@ -64,15 +64,15 @@ impl ClockAct {
     ) -> Result<(), Refusal> {
         let now = cluster.now;
         match self {
-            Self::Rate(id, rate) => change(cluster, *id, |clock| clock.goes(*rate, now)),
-            Self::Jump(id, by) => change(cluster, *id, |clock| clock.jumps(by.0 as i64, now)),
+            Self::Rate(id, rate) => change(cluster, *id, |clock| clock.set_rate(*rate, now)),
+            Self::Jump(id, by) => change(cluster, *id, |clock| clock.jump(by.0 as i64, now)),
             Self::JumpBack(id, by) => {
-                change(cluster, *id, |clock| clock.jumps(-(by.0 as i64), now))
+                change(cluster, *id, |clock| clock.jump(-(by.0 as i64), now))
             }
             Self::Align() => {
                 let all = waiting(cluster);
                 let first = all.first().map_or(now, |(ends_at, _)| *ends_at);
-                all.iter().for_each(|(_, id)| cluster.ends(*id, Timer::Election, first));
+                all.iter().for_each(|(_, id)| cluster.set_timer_deadline(*id, Timer::Election, first));
             }
             Self::Spread() => {
                 let all = waiting(cluster);
@@ -81,7 +81,7 @@ impl ClockAct {
                 let steps = all.len().saturating_sub(1).max(1) as u64;
                 for ((_, id), step) in all.iter().zip(0..) {
                     let ends_at = now + Span(range.least.0 + width * step / steps);
-                    cluster.ends(*id, Timer::Election, ends_at);
+                    cluster.set_timer_deadline(*id, Timer::Election, ends_at);
                 }
             }
         }
@@ -104,8 +104,8 @@ fn waiting(cluster: &Cluster) -> Vec<(Time, NodeId)> {
 /// Changes a clock. The rest of a running timer is measured with the new rate.
 fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     let now = cluster.now;
-    let Some(place) = cluster.place(id) else { return };
-    let Some(server) = cluster.servers.get_mut(place) else { return };
+    let Some(position) = cluster.index_of(id) else { return };
+    let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.clock;
     how(&mut server.clock);
     let (clock, jumped) = (server.clock, server.clock.jumped() - before.jumped());
@@ -115,11 +115,11 @@ fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
         let Some((_, ends_at)) = countdown else { continue };
         let left = before.shows(ends_at).0.saturating_sub(before.shows(now).0);
         let left = left.saturating_add_signed(jumped.saturating_neg());
-        cluster.ends(id, timer, now + clock.until(Span(left)));
+        cluster.set_timer_deadline(id, timer, now + clock.until(Span(left)));
     }
 }
 
-impl Words for ClockAct {
+impl StableHash for ClockAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.apart(), sink);
     }

@@ -1,23 +1,23 @@
 //! Acts on a server's disk.
 
 use super::server::server;
-use super::verb::{Kind, Operand, Usual, Value, Verb, Which, verbs, words_of};
+use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::server::disk::DiskState;
 use alloc::vec::Vec;
-use raft::{Index, NodeId, Words};
+use raft::{Index, NodeId, StableHash};
 
 verbs! {
     /// Acts on a server's disk.
     DiskAct {
         /// From now on it works so.
         Becomes(server: NodeId as Kind::Server(Which::Up), state: DiskState as Kind::Choice(DiskState::IDS))
-            = 26 "disk", Usual::LATER;
+            = 26 "disk", Prior::LATER;
         /// Corrupts an entry on the disk. The server finds it by its checksum when it starts.
         Corrupt(server: NodeId as Kind::Server(Which::Up), index: Index as Kind::Index)
-            = 27 "corrupt", Usual::LATER;
+            = 27 "corrupt", Prior::LATER;
     }
 }
 
@@ -58,11 +58,11 @@ impl DiskAct {
         _followed: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::Becomes(id, state) => cluster.disk_becomes(*id, *state),
+            Self::Becomes(id, state) => cluster.set_disk_state(*id, *state),
             Self::Corrupt(id, index) => {
-                let place = cluster.place(*id).ok_or(Refusal::NoSuchServer(*id))?;
-                if let Some(server) = cluster.servers.get_mut(place) {
-                    server.disk.corrupts(*index);
+                let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
+                if let Some(server) = cluster.servers.get_mut(position) {
+                    server.disk.corrupt_entry(*index);
                 }
             }
         }
@@ -70,7 +70,7 @@ impl DiskAct {
     }
 }
 
-impl Words for DiskAct {
+impl StableHash for DiskAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.apart(), sink);
     }

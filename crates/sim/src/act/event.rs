@@ -5,7 +5,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::message::MessageId;
-use raft::{NodeId, RequestId, Timer, Words};
+use raft::{NodeId, RequestId, Timer, StableHash};
 
 /// An event that happens by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,35 +34,35 @@ impl Event {
         self,
         cluster: &mut Cluster,
         did: &mut Option<Act>,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::Deliver(id) => cluster.deliver(id, followed),
-            Self::Hold(id) => cluster.hold(id, followed),
-            Self::Lose(id) => cluster.lose(id, followed),
-            Self::Sync(id) => cluster.complete_sync(id, followed),
+            Self::Deliver(id) => cluster.deliver(id, consequences),
+            Self::Hold(id) => cluster.hold(id, consequences),
+            Self::Lose(id) => cluster.lose(id, consequences),
+            Self::Sync(id) => cluster.complete_sync(id, consequences),
             Self::Batch(id) => {
-                cluster.take_in(id, followed);
+                cluster.propose_batch(id, consequences);
                 Ok(())
             }
             Self::Patience(id) => {
-                cluster.lose_patience(id, followed);
+                cluster.on_client_timeout(id, consequences);
                 Ok(())
             }
             Self::Trouble => {
-                *did = act::happen(cluster, followed);
+                *did = act::inject(cluster, consequences);
                 Ok(())
             }
             Self::Timeout(id, timer) => {
-                cluster.run_out(id, timer, followed);
-                cluster.watch(id, timer, followed);
+                cluster.fire_timer(id, timer, consequences);
+                cluster.check_liveness(id, timer, consequences);
                 Ok(())
             }
         }
     }
 }
 
-impl Words for Event {
+impl StableHash for Event {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Deliver(id) => (0_u8, *id).words(sink),

@@ -1,16 +1,16 @@
 //! Acts on the links between servers.
 
-use super::verb::{Kind, Leaves, Operand, Usual, Value, Verb, verbs, words_of};
+use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::links::Links;
 use crate::network::message::Partition;
-use crate::settings::link::Ways;
+use crate::settings::link::LinkSelector;
 use crate::settings::setting::{Amount, Section, Setting};
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
-use raft::{NodeId, NodeSet, Words};
+use raft::{NodeId, NodeSet, StableHash};
 
 verbs! {
     /// Acts on the links between servers.
@@ -18,16 +18,16 @@ verbs! {
         /// Partitions the network into these groups. Servers in none of them form one more.
         /// Messages between two groups are lost.
         Partition(groups: Vec<NodeSet> as Kind::Groups) = 4 "partition",
-            Usual::weighing(48).while_divided(8).then(Leaves::Divided);
+            Prior::weighing(48).while_divided(8).then(Leaves::Divided);
         /// The network is whole again.
-        Heal() = 5 "heal", Usual::LATER.while_divided(96).then(Leaves::Whole);
+        Heal() = 5 "heal", Prior::LATER.while_divided(96).then(Leaves::Whole);
         /// Cuts these links. Messages in flight on them are lost.
-        Cut(ways: Ways as Kind::Ways) = 21 "cut", Usual::LATER;
+        Cut(ways: LinkSelector as Kind::Ways) = 21 "cut", Prior::LATER;
         /// Restores these links.
-        Mend(ways: Ways as Kind::Ways) = 22 "mend", Usual::LATER;
+        Mend(ways: LinkSelector as Kind::Ways) = 22 "mend", Prior::LATER;
         /// Changes a setting for these links only.
-        Turn(ways: Ways as Kind::Ways, dial: (&'static Setting, Amount) as Kind::Dial)
-            = 23 "link", Usual::LATER;
+        Turn(ways: LinkSelector as Kind::Ways, dial: (&'static Setting, Amount) as Kind::Dial)
+            = 23 "link", Prior::LATER;
     }
 }
 
@@ -41,15 +41,15 @@ impl LinkAct {
                 Err(Refusal::NotPartitioned)
             }
             Self::Partition(_) | Self::Heal() => Ok(()),
-            Self::Cut(ways) => {
+            Self::Cut(links) => {
                 let is_open = |(from, to)| !cluster.links.is_cut(from, to);
-                any(cluster, *ways, is_open).then_some(()).ok_or(Refusal::NothingToCut)
+                any(cluster, *links, is_open).then_some(()).ok_or(Refusal::NothingToCut)
             }
-            Self::Mend(ways) => {
+            Self::Mend(links) => {
                 let is_cut = |(from, to)| cluster.links.is_cut(from, to);
-                any(cluster, *ways, is_cut).then_some(()).ok_or(Refusal::NothingToMend)
+                any(cluster, *links, is_cut).then_some(()).ok_or(Refusal::NothingToMend)
             }
-            Self::Turn(ways, (dial, amount)) => {
+            Self::Turn(links, (dial, amount)) => {
                 if dial.section != Section::Network {
                     return Err(Refusal::NotADial(dial));
                 }
@@ -58,7 +58,7 @@ impl LinkAct {
                     let link = *cluster.links.of(from, to, &cluster.settings);
                     dial.get(&Settings { link, ..cluster.settings }) != *amount
                 };
-                any(cluster, *ways, differs).then_some(()).ok_or(Refusal::SameDial(dial))
+                any(cluster, *links, differs).then_some(()).ok_or(Refusal::SameDial(dial))
             }
         }
     }
@@ -66,12 +66,12 @@ impl LinkAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
             Self::Partition(groups) => {
                 cluster.partition = apart(cluster, groups)?;
-                cluster.lose_what_is_cut_off(followed);
+                cluster.drop_disconnected_messages(consequences);
             }
             Self::Heal() => {
                 cluster.partition = Partition::default();
@@ -80,17 +80,17 @@ impl LinkAct {
             Self::Cut(ways) => {
                 let all = ways.among(cluster.all());
                 all.for_each(|(from, to)| cluster.links.cut(from, to));
-                cluster.lose_what_is_cut_off(followed);
+                cluster.drop_disconnected_messages(consequences);
             }
             Self::Mend(ways) => {
                 let all = ways.among(cluster.all());
-                all.for_each(|(from, to)| cluster.links.mend(from, to));
+                all.for_each(|(from, to)| cluster.links.restore(from, to));
             }
             Self::Turn(ways, (dial, amount)) => {
                 let all = cluster.all();
                 let Cluster { links, settings, .. } = cluster;
                 let all = ways.among(all);
-                all.for_each(|way| links.turn(way, dial, *amount, settings));
+                all.for_each(|link| links.set_override(link, dial, *amount, settings));
             }
         }
         Ok(())
@@ -98,15 +98,15 @@ impl LinkAct {
 }
 
 /// True if `is_so` holds for any of these links.
-fn any(cluster: &Cluster, ways: Ways, is_so: impl Fn((NodeId, NodeId)) -> bool) -> bool {
-    ways.among(cluster.all()).any(is_so)
+fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) -> bool) -> bool {
+    links.among(cluster.all()).any(is_so)
 }
 
 fn apart(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {
     Partition::of(cluster.all(), groups).ok_or(Refusal::NotGroups)
 }
 
-impl Words for LinkAct {
+impl StableHash for LinkAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Partition(groups) => {

@@ -1,15 +1,15 @@
 //! Membership changes (thesis §4).
 
 use super::server::{restart, server};
-use super::verb::{Kind, Operand, Usual, Value, Verb, Which, verbs, words_of};
-use crate::client::request::{ClientId, Target, Wish};
+use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
+use crate::client::request::{ClientId, Target, ClientOperation};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::settings::setting::Setting;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::{Change, Configuration, Input, MemberChange, NodeId, NodeSet, Words};
+use raft::{Change, Configuration, Input, MemberChange, NodeId, NodeSet, StableHash};
 
 const NEW: Kind = Kind::Server(Which::New);
 
@@ -19,14 +19,14 @@ verbs! {
     MemberAct {
         /// Makes the server a voter. With rounds of catching up it is a learner first (thesis
         /// §4.2.1).
-        Add(server: NodeId as NEW) = 38 "add", Usual::LATER;
+        Add(server: NodeId as NEW) = 38 "add", Prior::LATER;
         /// Makes the server a learner, without a vote.
-        AddLearner(server: NodeId as NEW) = 39 "add".."learner", Usual::LATER;
+        AddLearner(server: NodeId as NEW) = 39 "add".."learner", Prior::LATER;
         /// Removes the server from the cluster.
-        Remove(server: NodeId as Kind::Server(Which::Up)) = 40 "remove", Usual::LATER;
+        Remove(server: NodeId as Kind::Server(Which::Up)) = 40 "remove", Prior::LATER;
         /// Makes the first group voters and the second one learners, by joint consensus (thesis
         /// §4.3).
-        Become(members: Vec<NodeSet> as Kind::Members) = 41 "members", Usual::LATER;
+        Become(members: Vec<NodeSet> as Kind::Members) = 41 "members", Prior::LATER;
     }
 }
 
@@ -68,14 +68,14 @@ impl MemberAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let leader = cluster.leader().ok_or(Refusal::NoLeader)?;
         if let Self::Add(id) | Self::AddLearner(id) = self
             && Setting::next_server(cluster.all()) == Some(*id)
         {
             cluster.grow(*id);
-            restart(cluster, *id, followed);
+            restart(cluster, *id, consequences);
         }
         let change = match self {
             Self::Add(id) => Change::Simple(vec![MemberChange::Voter(*id)]),
@@ -88,9 +88,9 @@ impl MemberAct {
                 Change::EnterJoint { changes, auto_leave: true }
             }
         };
-        let wish = Wish::Change(change.clone());
-        let id = cluster.ask(ClientId::FIRST, Target::Leader, leader, wish, followed);
-        cluster.feed(leader, Input::Change(id, change), followed);
+        let operation = ClientOperation::Change(change.clone());
+        let id = cluster.record_request(ClientId::FIRST, Target::Leader, leader, operation, consequences);
+        cluster.step_server(leader, Input::Change(id, change), consequences);
         Ok(())
     }
 }
@@ -113,7 +113,7 @@ fn changes(now: &Configuration, voters: NodeSet, learners: NodeSet) -> Vec<Membe
     enter.chain(listen).chain(leave.iter().map(MemberChange::Remove)).collect()
 }
 
-impl Words for MemberAct {
+impl StableHash for MemberAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.apart(), sink);
     }

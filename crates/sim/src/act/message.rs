@@ -1,6 +1,6 @@
 //! Acts on messages in flight.
 
-use super::verb::{Kind, Operand, Several, Usual, Value, Verb, verbs, words_of};
+use super::verb::{Kind, Operand, Several, Prior, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, passes};
@@ -8,29 +8,29 @@ use crate::network::message::{Fate, InFlight, MessageId};
 use crate::server::state::Server;
 use crate::time::Span;
 use alloc::vec::Vec;
-use raft::Words;
+use raft::StableHash;
 
 verbs! {
     /// Acts on messages in flight.
     MessageAct {
         /// Drops the message.
-        Drop(message: MessageId as Kind::Message) = 6 "drop", Usual::weighing(48);
+        Drop(message: MessageId as Kind::Message) = 6 "drop", Prior::weighing(48);
         /// A copy of it arrives too, somewhat later.
-        Duplicate(message: MessageId as Kind::Message) = 14 "duplicate", Usual::LATER;
+        Duplicate(message: MessageId as Kind::Message) = 14 "duplicate", Prior::LATER;
         /// Delays the message. Later ones may overtake it.
         Delay(message: MessageId as Kind::Message, by: Span as Kind::Span)
-            = 15 "delay", Usual::LATER;
+            = 15 "delay", Prior::LATER;
         /// Delivers the message now, even if it would have been lost.
-        Deliver(message: MessageId as Kind::Message) = 16 "deliver", Usual::LATER;
+        Deliver(message: MessageId as Kind::Message) = 16 "deliver", Prior::LATER;
         /// Each of them is taken off the network.
-        DropAll(messages: Several as Kind::Several) = 17 "drop-all", Usual::LATER;
+        DropAll(messages: Several as Kind::Several) = 17 "drop-all", Prior::LATER;
         /// A copy of each of them arrives too.
-        DuplicateAll(messages: Several as Kind::Several) = 18 "duplicate-all", Usual::LATER;
+        DuplicateAll(messages: Several as Kind::Several) = 18 "duplicate-all", Prior::LATER;
         /// Delays each of these messages.
         DelayAll(messages: Several as Kind::Several, by: Span as Kind::Span)
-            = 19 "delay-all", Usual::LATER;
+            = 19 "delay-all", Prior::LATER;
         /// Each of them arrives now, in the order in which they would have.
-        DeliverAll(messages: Several as Kind::Several) = 20 "deliver-all", Usual::LATER;
+        DeliverAll(messages: Several as Kind::Several) = 20 "deliver-all", Prior::LATER;
     }
 }
 
@@ -85,44 +85,44 @@ impl MessageAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
             Self::Drop(id) => {
-                followed.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: false });
-                cluster.lose(*id, followed)?;
+                consequences.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: false });
+                cluster.lose(*id, consequences)?;
             }
             Self::Duplicate(id) => {
                 let flight = cluster.flight(*id)?.clone();
-                followed.message = Some(flight.message.clone());
-                cluster.duplicate(&flight, followed);
+                consequences.message = Some(flight.message.clone());
+                cluster.duplicate(&flight, consequences);
             }
             Self::Delay(id, by) => {
                 let flight = cluster.queue.take(*id).ok_or(Refusal::NoSuchMessage(*id))?;
-                followed.message = Some(flight.message.clone());
-                delay(cluster, flight, *by, followed);
+                consequences.message = Some(flight.message.clone());
+                delay(cluster, flight, *by, consequences);
             }
             Self::Deliver(id) => {
-                followed.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: true });
+                consequences.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: true });
                 let is_frozen = cluster.server(id.to).is_some_and(Server::is_frozen);
                 if is_frozen {
-                    cluster.hold(*id, followed)
+                    cluster.hold(*id, consequences)
                 } else {
-                    cluster.deliver(*id, followed)
+                    cluster.deliver(*id, consequences)
                 }?;
             }
             Self::DropAll(several) => {
-                followed.cut_off = cluster.queue.drop_all(&|flight| several.has(flight));
+                consequences.cut_off = cluster.queue.drop_all(&|flight| several.has(flight));
             }
             Self::DuplicateAll(several) => {
                 let has = |flight: &&InFlight| several.has(flight);
                 let all: Vec<InFlight> = cluster.queue.messages().filter(has).cloned().collect();
-                all.iter().for_each(|flight| cluster.duplicate(flight, followed));
+                all.iter().for_each(|flight| cluster.duplicate(flight, consequences));
             }
             Self::DelayAll(several, by) => {
                 let has = |flight: &InFlight| several.has(flight) && moves(flight).is_ok();
                 for flight in cluster.queue.take_all(&has) {
-                    delay(cluster, flight, *by, followed);
+                    delay(cluster, flight, *by, consequences);
                 }
             }
             Self::DeliverAll(several) => {
@@ -136,7 +136,7 @@ impl MessageAct {
                 };
                 for flight in queue.take_all(&has) {
                     let id = flight.id;
-                    followed.rerouted.push(Rerouted { id, ends_at: now, arrives: true });
+                    consequences.rerouted.push(Rerouted { id, ends_at: now, arrives: true });
                     manual.released.extend(settings.manual.then_some(id));
                     queue.send(InFlight { arrives_at: now, fate: Fate::Arrives, ..flight });
                 }
@@ -164,16 +164,16 @@ fn some(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Ref
     is_any.then_some(()).ok_or(Refusal::NoneOnTheirWay)
 }
 
-fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, followed: &mut Consequences) {
+fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, consequences: &mut Consequences) {
     flight.arrives_at = flight.arrives_at + by;
     // A message that will be lost halfway has not come so far yet: its way is longer now.
     let (id, ends_at) = (flight.id, flight.ends_at());
     let arrives = flight.fate != Fate::LostHalfway;
-    followed.rerouted.push(Rerouted { id, ends_at, arrives });
+    consequences.rerouted.push(Rerouted { id, ends_at, arrives });
     cluster.queue.send(flight);
 }
 
-impl Words for MessageAct {
+impl StableHash for MessageAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Drop(id) => (8_u8, *id).words(sink),

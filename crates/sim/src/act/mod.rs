@@ -26,17 +26,17 @@ pub use link::LinkAct;
 pub use member::MemberAct;
 pub use message::MessageAct;
 pub use random_faults::TroubleAct;
-pub(crate) use random_faults::happen;
+pub(crate) use random_faults::inject;
 pub use server::ServerAct;
 pub use setting::SettingAct;
-pub use verb::{Kind, Leaves, Several, Usual, Value, Verb, Which};
+pub use verb::{Kind, Leaves, Several, Prior, Value, Verb, Which};
 
 use crate::client::request::ClientId;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use alloc::vec::Vec;
-use raft::{NodeId, Words};
+use raft::{NodeId, StableHash};
 
 /// Writes down the subjects once.
 macro_rules! subjects {
@@ -87,7 +87,7 @@ macro_rules! subjects {
             }
         })+
 
-        impl Words for Act {
+        impl StableHash for Act {
             fn words(&self, sink: &mut impl FnMut(u64)) {
                 match self { $(Self::$name(act) => act.words(sink)),+ }
             }

@@ -1,10 +1,10 @@
 //! Random faults. Each is a draw by counter, so no other draw shifts. Most of the servers stay up.
 
 use super::message::sensible;
-use super::verb::{Kind, Operand, Usual, Value, Verb, verbs, words_of};
+use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
 use super::{Act, ClockAct, DiskAct, LinkAct, MessageAct, ServerAct};
 use crate::cluster::consequences::Consequences;
-use crate::cluster::faults::{Faults, Trouble};
+use crate::cluster::faults::{Faults, RandomFaults};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
@@ -12,19 +12,19 @@ use crate::network::message::InFlight;
 use crate::server::clock::Clock;
 use crate::server::disk::DiskState;
 use crate::server::state::{Server, Status};
-use crate::settings::link::Ways;
+use crate::settings::link::LinkSelector;
 use crate::time::{Span, SpanRange};
 use alloc::vec::Vec;
-use raft::{NodeId, Words};
+use raft::{NodeId, StableHash};
 
 verbs! {
     /// Faults at random.
     TroubleAct {
         /// From now on such faults happen, so far apart on the average, and are mended after a while.
         Make(every: Span as Kind::Span, faults: Faults as Kind::Choices(Faults::IDS))
-            = 33 "trouble", Usual::LATER;
+            = 33 "trouble", Prior::LATER;
         /// Stops random faults. Existing ones stay.
-        Calm() = 34 "calm", Usual::LATER;
+        Calm() = 34 "calm", Prior::LATER;
     }
 }
 
@@ -44,11 +44,11 @@ impl TroubleAct {
         match self {
             Self::Make(every, faults) => {
                 sensible(*every)?;
-                let wished = Trouble { every: *every, faults: *faults };
-                let is_new = cluster.trouble != Some(wished) && faults.is_proper();
+                let wished = RandomFaults { every: *every, faults: *faults };
+                let is_new = cluster.random_faults != Some(wished) && faults.is_proper();
                 is_new.then_some(()).ok_or(Refusal::SameTrouble)
             }
-            Self::Calm() => cluster.trouble.map(|_| ()).ok_or(Refusal::NoTrouble),
+            Self::Calm() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoTrouble),
         }
     }
 
@@ -57,54 +57,54 @@ impl TroubleAct {
         cluster: &mut Cluster,
         _followed: &mut Consequences,
     ) -> Result<(), Refusal> {
-        cluster.trouble = match self {
-            Self::Make(every, faults) => Some(Trouble { every: *every, faults: *faults }),
+        cluster.random_faults = match self {
+            Self::Make(every, faults) => Some(RandomFaults { every: *every, faults: *faults }),
             Self::Calm() => None,
         };
-        await_more(cluster);
+        schedule_next(cluster);
         Ok(())
     }
 }
 
 /// Some time later there is more of it.
-fn await_more(cluster: &mut Cluster) {
-    let Some(Trouble { every: Span(every), .. }) = cluster.trouble else {
-        return cluster.queue.stop_trouble();
+fn schedule_next(cluster: &mut Cluster) {
+    let Some(RandomFaults { every: Span(every), .. }) = cluster.random_faults else {
+        return cluster.queue.cancel_random_fault();
     };
     let range = SpanRange { least: Span(every / 2), most: Span(every + every / 2) };
-    let Span(wait) = cluster.draws.within(Purpose::TroubleWait, 0, cluster.troubles, range);
-    cluster.queue.set_trouble(cluster.now + Span(wait.max(1)));
+    let Span(wait) = cluster.draws.within(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
+    cluster.queue.set_random_fault(cluster.now + Span(wait.max(1)));
 }
 
 /// The number of attempts to find a fault that is possible now.
 const TRIES: u64 = 16;
 
 /// Performs a random fault or repair, and returns it.
-pub(crate) fn happen(cluster: &mut Cluster, followed: &mut Consequences) -> Option<Act> {
-    let trouble = cluster.trouble?;
-    cluster.troubles += 1;
-    let chance = Chance { cluster, trouble };
+pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> Option<Act> {
+    let trouble = cluster.random_faults?;
+    cluster.random_fault_count += 1;
+    let chance = Picker { cluster, trouble };
     let acts = (0..TRIES).filter_map(|attempt| chance.act(attempt));
     let act = acts.into_iter().find(|act| act.allows(cluster).is_ok());
-    let done = act.filter(|act| act.perform(cluster, followed).is_ok());
-    cluster.check_kept(followed);
-    await_more(cluster);
+    let done = act.filter(|act| act.perform(cluster, consequences).is_ok());
+    cluster.check_kept(consequences);
+    schedule_next(cluster);
     done
 }
 
 /// Chooses.
-struct Chance<'a> {
+struct Picker<'a> {
     cluster: &'a Cluster,
-    trouble: Trouble,
+    trouble: RandomFaults,
 }
 
-impl Chance<'_> {
+impl Picker<'_> {
     /// A candidate for the next random act. A fault and its repair are equally likely.
     fn act(&self, attempt: u64) -> Option<Act> {
         let draw = |what: u64| {
-            self.cluster.draws.word(Purpose::Trouble, attempt << 8 | what, self.cluster.troubles)
+            self.cluster.draws.word(Purpose::Trouble, attempt << 8 | what, self.cluster.random_fault_count)
         };
-        let kinds = (0..Faults::IDS.len()).filter(|place| self.trouble.faults.has(*place));
+        let kinds = (0..Faults::IDS.len()).filter(|position| self.trouble.faults.has(*position));
         let kind = nth(kinds, draw(0))?;
         let servers = self.cluster.all();
         let id = nth(servers.iter(), draw(1))?;
@@ -117,10 +117,10 @@ impl Chance<'_> {
             1 => ServerAct::Resume(id).into(),
             2 if breaks => {
                 let to = nth(servers.iter().filter(|to| *to != id), draw(4))?;
-                let ways = [Ways::one(id, to), Ways::between(id, to), Ways::around(id)];
-                LinkAct::Cut(*nth(ways.iter(), draw(5))?).into()
+                let links = [LinkSelector::one(id, to), LinkSelector::between(id, to), LinkSelector::around(id)];
+                LinkAct::Cut(*nth(links.iter(), draw(5))?).into()
             }
-            2 => LinkAct::Mend(Ways::ALL).into(),
+            2 => LinkAct::Mend(LinkSelector::ALL).into(),
             3 => {
                 let flight = nth(self.cluster.queue.messages(), draw(4))?;
                 message(flight, time, draw(5)).into()
@@ -157,11 +157,11 @@ fn message(flight: &InFlight, time: Span, draw: u64) -> MessageAct {
 /// One of these.
 fn nth<T>(all: impl Iterator<Item = T>, draw: u64) -> Option<T> {
     let mut all: Vec<T> = all.collect();
-    let place = draw.checked_rem(all.len() as u64)?;
-    Some(all.swap_remove(place as usize))
+    let position = draw.checked_rem(all.len() as u64)?;
+    Some(all.swap_remove(position as usize))
 }
 
-impl Words for TroubleAct {
+impl StableHash for TroubleAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         words_of(self.apart(), sink);
     }

@@ -1,15 +1,15 @@
 //! Acts on a server.
 
-use super::verb::{Kind, Leaves, Operand, Usual, Value, Verb, Which, verbs, words_of};
+use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::message::{Fate, InFlight};
-use crate::server::cached::Remembered;
+use crate::server::cached::CachedMachine;
 use crate::server::state::{Frozen, Running, Server, Status};
 use alloc::vec::Vec;
-use raft::{Input, Node, NodeId, Role, Timer, Words};
+use raft::{Input, Node, NodeId, Role, Timer, StableHash};
 
 const UP: Kind = Kind::Server(Which::Up);
 const DOWN: Kind = Kind::Server(Which::Down);
@@ -18,26 +18,26 @@ verbs! {
     /// Acts on a server.
     ServerAct {
         /// Stops the server; only the contents of its disk survive.
-        Crash(server: NodeId as UP) = 0 "crash", Usual::weighing(48).then(Leaves::Down);
+        Crash(server: NodeId as UP) = 0 "crash", Prior::weighing(48).then(Leaves::Down);
         /// Stops the server during a write: a part of it is on disk, and its last entry is torn.
-        CrashTorn(server: NodeId as UP) = 25 "crash".."torn", Usual::LATER.then(Leaves::Down);
+        CrashTorn(server: NodeId as UP) = 25 "crash".."torn", Prior::LATER.then(Leaves::Down);
         /// Starts a server with the contents of its disk.
         Restart(server: NodeId as DOWN) = 1 "restart",
-            Usual::LATER.while_down(96).then(Leaves::Up);
+            Prior::LATER.while_down(96).then(Leaves::Up);
         /// One that is down gets an empty disk in the place of its own.
-        Wipe(server: NodeId as DOWN) = 13 "wipe", Usual::LATER;
+        Wipe(server: NodeId as DOWN) = 13 "wipe", Prior::LATER;
         /// Freezes the server: messages to it wait, and its timers stop.
-        Pause(server: NodeId as UP) = 11 "pause", Usual::LATER;
+        Pause(server: NodeId as UP) = 11 "pause", Prior::LATER;
         /// Resumes a frozen server, which first reads the waiting messages.
-        Resume(server: NodeId as UP) = 12 "resume", Usual::LATER;
+        Resume(server: NodeId as UP) = 12 "resume", Prior::LATER;
         /// Lets its election timer expire now.
-        ElectionTimeout(server: NodeId as UP) = 2 "timeout", Usual::weighing(48);
+        ElectionTimeout(server: NodeId as UP) = 2 "timeout", Prior::weighing(48);
         /// Lets its heartbeat timer expire now.
-        HeartbeatTimeout(server: NodeId as UP) = 3 "timeout".."heartbeat", Usual::weighing(16);
+        HeartbeatTimeout(server: NodeId as UP) = 3 "timeout".."heartbeat", Prior::weighing(16);
         /// Saves a snapshot of its state, and compacts the log.
-        Compact(server: NodeId as UP) = 35 "snapshot", Usual::LATER;
+        Compact(server: NodeId as UP) = 35 "snapshot", Prior::LATER;
         /// Asks the leader to hand leadership over to it.
-        Transfer(server: NodeId as UP) = 36 "transfer", Usual::LATER;
+        Transfer(server: NodeId as UP) = 36 "transfer", Prior::LATER;
     }
 }
 
@@ -104,28 +104,28 @@ impl ServerAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         match self {
-            Self::Crash(id) => crash(cluster, *id, followed),
+            Self::Crash(id) => crash(cluster, *id, consequences),
             Self::CrashTorn(id) => {
-                let place = cluster.place(*id).ok_or(Refusal::NoSuchServer(*id))?;
+                let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
                 let own = cluster.settings.own.filter(|own| own.servers.contains(*id));
                 if !own.is_some_and(|own| own.program.needs_atomic_writes()) {
-                    cluster.servers.get_mut(place).iter_mut().for_each(|one| one.disk.tear());
+                    cluster.servers.get_mut(position).iter_mut().for_each(|one| one.disk.tear());
                 }
-                crash(cluster, *id, followed);
+                crash(cluster, *id, consequences);
             }
-            Self::Restart(id) => restart(cluster, *id, followed),
-            Self::Wipe(id) => wipe(cluster, *id, followed),
+            Self::Restart(id) => restart(cluster, *id, consequences),
+            Self::Wipe(id) => wipe(cluster, *id, consequences),
             Self::Pause(id) => pause(cluster, *id),
-            Self::Resume(id) => resume(cluster, *id, followed),
-            Self::ElectionTimeout(id) => cluster.run_out(*id, Timer::Election, followed),
-            Self::HeartbeatTimeout(id) => cluster.run_out(*id, Timer::Heartbeat, followed),
-            Self::Compact(id) => cluster.feed(*id, Input::Compact, followed),
+            Self::Resume(id) => resume(cluster, *id, consequences),
+            Self::ElectionTimeout(id) => cluster.fire_timer(*id, Timer::Election, consequences),
+            Self::HeartbeatTimeout(id) => cluster.fire_timer(*id, Timer::Heartbeat, consequences),
+            Self::Compact(id) => cluster.step_server(*id, Input::Compact, consequences),
             Self::Transfer(id) => {
                 let leader = cluster.leader().ok_or(Refusal::NoLeader)?;
-                cluster.feed(leader, Input::Transfer(*id), followed);
+                cluster.step_server(leader, Input::Transfer(*id), consequences);
             }
         }
         Ok(())
@@ -165,12 +165,12 @@ fn pause(cluster: &mut Cluster, id: NodeId) {
 /// Resumes a frozen server. Completed writes and clients come first, then the waiting messages,
 /// each as an event of its own. A timer that expired meanwhile follows them, unless one of them
 /// resets it.
-fn resume(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
+fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let (now, config) = (cluster.now, cluster.config(id));
     let Some(running) = cluster.running_mut(id) else { return };
     let Some(frozen) = running.frozen.take() else { return };
-    cluster.feed(id, Input::Settings(config), followed);
-    frozen.waiting.into_iter().for_each(|input| cluster.feed(id, input, followed));
+    cluster.step_server(id, Input::Settings(config), consequences);
+    frozen.waiting.into_iter().for_each(|input| cluster.step_server(id, input, consequences));
     cluster.queue.release(id, now);
     for timer in TIMERS {
         let countdown = cluster.running_mut(id).and_then(|running| *running.timer(timer));
@@ -180,62 +180,62 @@ fn resume(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
     }
 }
 
-fn crash(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
-    cluster.stop(id, Timer::Election);
-    cluster.stop(id, Timer::Heartbeat);
-    let Some(place) = cluster.place(id) else { return };
-    let Some(server) = cluster.servers.get_mut(place) else { return };
+fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
+    cluster.stop_timer(id, Timer::Election);
+    cluster.stop_timer(id, Timer::Heartbeat);
+    let Some(position) = cluster.index_of(id) else { return };
+    let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     if let Status::Up(running) = &server.status
-        && !running.says_more
+        && !running.is_uncacheable
     {
-        Remembered::keep(&mut server.remembered, &server.node, &running.machine);
+        CachedMachine::keep(&mut server.cached_machine, &server.node, &running.machine);
     }
     if let (Some(own), Status::Up(running)) = (cluster.settings.own, &server.status) {
         server.restarts_with = own.program.after_crash(&running.memory, server.disk.waiting());
     }
     server.disk.crash();
     server.node.crash(server.disk.durable().clone());
-    server.tally.keeps(server.node.log().last_index());
+    server.tally.truncate(server.node.log().last_index());
     server.status = Status::Down;
     let is_lost = |flight: &InFlight| flight.fate == Fate::Waits && flight.id.to == id;
-    followed.cut_off = cluster.queue.drop_all(&is_lost);
+    consequences.cut_off = cluster.queue.drop_all(&is_lost);
     cluster.queue.stop(id, Alarm::Sync);
     cluster.queue.stop(id, Alarm::Batch);
-    cluster.leave_open(id, followed);
-    cluster.tell_change(place, &before, followed);
+    cluster.abort_requests_at(id, consequences);
+    cluster.record_role_change(position, &before, consequences);
 }
 
-pub(super) fn restart(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
+pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
-    let Some(place) = cluster.place(id) else { return };
-    let Some(server) = cluster.servers.get_mut(place) else { return };
+    let Some(position) = cluster.index_of(id) else { return };
+    let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     if let Some(corrupt) = server.disk.corrupt() {
         server.status = Status::Refuses(corrupt);
-        followed.corrupt = Some((id, corrupt));
+        consequences.corrupt = Some((id, corrupt));
         return;
     }
     server.node = Node::new(id, config, server.disk.durable().clone());
     server.status =
         Status::Up(Running { memory: server.restarts_with.take(), ..Running::default() });
-    cluster.start(id, followed);
-    cluster.tell_change(place, &before, followed);
+    cluster.start(id, consequences);
+    cluster.record_role_change(position, &before, consequences);
 }
 
-fn wipe(cluster: &mut Cluster, id: NodeId, followed: &mut Consequences) {
-    let Some(place) = cluster.place(id) else { return };
-    let Some(server) = cluster.servers.get_mut(place) else { return };
+fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
+    let Some(position) = cluster.index_of(id) else { return };
+    let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     server.disk.replace();
-    (server.remembered, server.restarts_with) = (None, None);
+    (server.cached_machine, server.restarts_with) = (None, None);
     server.status = Status::Down;
     server.node.crash(server.disk.durable().clone());
-    server.tally.keeps(server.node.log().last_index());
-    cluster.tell_change(place, &before, followed);
+    server.tally.truncate(server.node.log().last_index());
+    cluster.record_role_change(position, &before, consequences);
 }
 
-impl Words for ServerAct {
+impl StableHash for ServerAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::ElectionTimeout(server) => (3_u8, (*server, Timer::Election)).words(sink),

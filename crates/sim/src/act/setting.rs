@@ -1,18 +1,18 @@
 //! Changes of settings while the cluster runs.
 
-use super::verb::{Kind, Operand, Usual, Value, Verb, verbs};
+use super::verb::{Kind, Operand, Prior, Value, Verb, verbs};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::settings::setting::{Amount, Mutability, Setting};
 use alloc::vec::Vec;
-use raft::{Input, Words};
+use raft::{Input, StableHash};
 
 verbs! {
     /// Changes of settings while the cluster runs.
     SettingAct {
         /// Changes a setting from now on.
-        Set(setting: (&'static Setting, Amount) as Kind::Setting) = 10 "set", Usual::LATER;
+        Set(setting: (&'static Setting, Amount) as Kind::Setting) = 10 "set", Prior::LATER;
     }
 }
 
@@ -30,7 +30,7 @@ impl SettingAct {
     pub(super) fn perform(
         &self,
         cluster: &mut Cluster,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let Self::Set((setting, amount)) = self;
         let (before, was_manual) = (cluster.settings.config(), cluster.settings.manual);
@@ -43,9 +43,9 @@ impl SettingAct {
         // A server that is down reads its settings when it starts.
         if changed {
             for server in cluster.all().iter() {
-                cluster.feed(server, Input::Settings(cluster.config(server)), followed);
+                cluster.step_server(server, Input::Settings(cluster.config(server)), consequences);
             }
-            followed.server = None;
+            consequences.server = None;
         }
         Ok(())
     }
@@ -57,7 +57,7 @@ pub fn set<A: From<SettingAct>>(name: &str, amount: Amount) -> Option<A> {
     Some(SettingAct::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())
 }
 
-impl Words for SettingAct {
+impl StableHash for SettingAct {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let Self::Set((setting, amount)) = self;
         (10_u8, setting.number).words(sink);

@@ -4,12 +4,12 @@
 use crate::client::request::{ClientId, Target};
 use crate::network::flight::MessageKind;
 use crate::network::message::{InFlight, MessageId};
-use crate::settings::link::Ways;
+use crate::settings::link::LinkSelector;
 use crate::settings::setting::{Amount, Setting};
 use crate::time::Span;
 use alloc::string::String;
 use alloc::vec::Vec;
-use raft::{Index, NodeId, NodeSet, RequestId, Words};
+use raft::{Index, NodeId, NodeSet, RequestId, StableHash};
 
 /// A verb: an act as text, links and pages write it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub struct Verb {
     /// The operands, in the order of a scenario's line.
     pub takes: &'static [Kind],
     /// The likelihood that a link assumes for the verb.
-    pub usual: Usual,
+    pub usual: Prior,
 }
 
 impl Verb {
@@ -133,7 +133,7 @@ pub enum Value {
     /// See [`Kind::Several`].
     Several(Several),
     /// See [`Kind::Ways`].
-    Ways(Ways),
+    Ways(LinkSelector),
     /// See [`Kind::Span`].
     Span(Span),
     /// See [`Kind::Share`].
@@ -176,7 +176,7 @@ impl Value {
     }
 }
 
-impl Words for Value {
+impl StableHash for Value {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Server(server) => server.words(sink),
@@ -195,7 +195,7 @@ impl Words for Value {
             Self::Several(Several::Way(from, to, kind)) => {
                 ((3_u8, *kind as u64), (*from, *to)).words(sink);
             }
-            Self::Ways(Ways { from, to, both }) => (*both, (*from, *to)).words(sink),
+            Self::Ways(LinkSelector { from, to, both }) => (*both, (*from, *to)).words(sink),
             Self::Span(span) => span.0.words(sink),
             Self::Share(ppm) => ppm.words(sink),
             Self::Index(index) => index.words(sink),
@@ -223,7 +223,7 @@ pub(super) fn words_of((number, values): (u8, Vec<Value>), sink: &mut impl FnMut
 /// The likelihood of a verb, and of the verbs after it, which makes links short. The numbers are
 /// part of the link format; a verb newer than its version 1 has [`Usual::LATER`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Usual {
+pub struct Prior {
     /// The weight.
     pub weight: u32,
     /// The weight while a server is down, if it differs.
@@ -249,7 +249,7 @@ pub enum Leaves {
     Whole,
 }
 
-impl Usual {
+impl Prior {
     /// Of a verb that no link knew when the weights were settled.
     pub const LATER: Self = Self::weighing(1);
 
@@ -302,7 +302,7 @@ macro_rules! operands {
 
 operands! {
     NodeId: Server, MessageId: Message, Vec<NodeSet>: Groups, String: Text, Target: Target,
-    (&'static Setting, Amount): Setting, Several: Several, Ways: Ways, Span: Span, u32: Share,
+    (&'static Setting, Amount): Setting, Several: Several, LinkSelector: Ways, Span: Span, u32: Share,
     Index: Index, &'static str: Choice, ClientId: Client,
     RequestId: Request,
 }

@@ -2,7 +2,7 @@
 //! eventually store all log entries" (§5.3). A member that its leader reaches never stands still while it
 //! lacks a committed entry.
 
-use crate::check::liveness::{Scene, is_well};
+use crate::check::liveness::{ClusterView, is_healthy};
 use crate::server::state::Server;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
@@ -17,12 +17,12 @@ const TIMEOUTS: u64 = 10;
 pub(crate) struct AgreementWatch {
     /// The time since which no act happened and the leader is the same.
     began: Time,
-    behind: Vec<Behind>,
+    behind: Vec<Lagging>,
 }
 
 /// A member that lacks committed entries.
 #[derive(Clone, Debug)]
-struct Behind {
+struct Lagging {
     server: NodeId,
     progress: Progress,
     /// The time since which there is no progress.
@@ -43,16 +43,16 @@ struct Progress {
 impl AgreementWatch {
     /// Looks at the members of this leader, whose heartbeat is due. Returns one that stands still, with
     /// the index that it lacks.
-    pub(crate) fn look(
+    pub(crate) fn check(
         &mut self,
-        scene: &Scene<'_, impl Fn(NodeId, NodeId) -> bool>,
+        scene: &ClusterView<'_, impl Fn(NodeId, NodeId) -> bool>,
         leader: &Server,
         quiet_since: Time,
     ) -> Option<(NodeId, Index)> {
-        let Span(most) = scene.settings.election_timeout.most;
-        let timeouts = TIMEOUTS * scene.settings.patience();
-        let is_over = |since: Time| most.saturating_mul(timeouts) < scene.now.since(since).0;
-        if !is_over(quiet_since) || !scene.settings.is_timely() || !is_well(leader) {
+        let Span(max) = scene.settings.election_timeout.most;
+        let timeouts = TIMEOUTS * scene.settings.liveness_factor();
+        let is_over = |since: Time| max.saturating_mul(timeouts) < scene.now.since(since).0;
+        if !is_over(quiet_since) || !scene.settings.is_timely() || !is_healthy(leader) {
             return None;
         }
         if self.began != quiet_since {
@@ -64,7 +64,7 @@ impl AgreementWatch {
             let follower = scene.servers.iter().find(|server| server.node.id() == peer.id);
             let lacks = |server: &&Server| {
                 server.node.commit_index() < leader.node.commit_index()
-                    && is_well(server)
+                    && is_healthy(server)
                     && (scene.connects)(id, peer.id)
                     && (scene.connects)(peer.id, id)
             };
@@ -89,7 +89,7 @@ impl AgreementWatch {
                     }
                 }
                 Some(behind) => (behind.progress, behind.since) = (progress, scene.now),
-                None => self.behind.push(Behind {
+                None => self.behind.push(Lagging {
                     server: peer.id,
                     progress,
                     since: scene.now,

@@ -27,11 +27,11 @@ impl Durability {
     }
 
     /// A server of this configuration is the first to know that something is committed.
-    pub(crate) const fn commits(&mut self, configuration: Configuration) {
+    pub(crate) const fn on_commit(&mut self, configuration: Configuration) {
         self.configuration = configuration;
     }
 
-    pub(crate) fn acknowledges(&mut self, index: Index, term: Term) {
+    pub(crate) fn on_acknowledged(&mut self, index: Index, term: Term) {
         self.acknowledged = self.acknowledged.max((index, term));
     }
 }
@@ -42,7 +42,7 @@ pub(super) fn is_majority(configuration: &Configuration, holders: NodeSet) -> bo
 }
 
 /// True if this disk has the entry, and all earlier ones intact.
-fn keeps(server: &Server, checks: &Checks, index: Index, term: Term) -> bool {
+fn has_entry(server: &Server, checks: &Checks, index: Index, term: Term) -> bool {
     let is_sound = server.disk.corrupt().is_none_or(|corrupt| index < corrupt);
     is_sound && checks.holds(&server.disk.durable().log, index, term)
 }
@@ -50,23 +50,23 @@ fn keeps(server: &Server, checks: &Checks, index: Index, term: Term) -> bool {
 impl Durability {
     /// Checks the last committed entry against the configuration in force. By Log Matching it
     /// stands for all earlier ones.
-    pub(crate) fn look(
+    pub(crate) fn check(
         &mut self,
         (last, term): (Index, Term),
         checks: &Checks,
         servers: &[Server],
         broken: &mut Vec<Violation>,
     ) {
-        let holders = servers.iter().filter(|server| keeps(server, checks, last, term));
+        let holders = servers.iter().filter(|server| has_entry(server, checks, last, term));
         let holders = holders.map(|server| server.node.id()).collect();
         let is_short = !is_majority(&self.configuration, holders);
         let (index, of_term) = self.acknowledged;
         let has = |server: &Server| {
-            checks.holds(server.node.log(), index, of_term) || keeps(server, checks, index, of_term)
+            checks.holds(server.node.log(), index, of_term) || has_entry(server, checks, index, of_term)
         };
         let is_gone = Index::ZERO < index && !servers.iter().any(has);
         let mut says = |property, index, term| {
-            let server = servers.iter().find(|server| !keeps(server, checks, index, term));
+            let server = servers.iter().find(|server| !has_entry(server, checks, index, term));
             let server = server.or(servers.first()).map(|server| server.node.id());
             let violation = |server| Violation { property, server, other: None, term, index };
             broken.extend(server.map(violation));

@@ -4,7 +4,7 @@
 use crate::check::properties::Property;
 use crate::server::clock::Clock;
 use crate::server::disk::DiskState;
-use crate::server::role_kind::Standing;
+use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Status};
 use crate::settings::values::Settings;
 use crate::time::{Span, Time};
@@ -31,13 +31,13 @@ const TIMEOUTS: u64 = 20;
 
 impl LeaderWatch {
     /// Restarts the check after an act, or after a change of leader.
-    pub(crate) fn begins_anew(&mut self, now: Time) {
+    pub(crate) fn restart(&mut self, now: Time) {
         *self = Self { since: now, is_said: false };
     }
 }
 
 /// The part of the cluster that the check reads.
-pub(crate) struct Scene<'a, C> {
+pub(crate) struct ClusterView<'a, C> {
     pub(crate) now: Time,
     pub(crate) settings: &'a Settings,
     pub(crate) servers: &'a [Server],
@@ -48,24 +48,24 @@ pub(crate) struct Scene<'a, C> {
 impl LeaderWatch {
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without
     /// a leader.
-    pub(crate) fn look(
+    pub(crate) fn check(
         &mut self,
-        scene: &Scene<'_, impl Fn(NodeId, NodeId) -> bool>,
+        scene: &ClusterView<'_, impl Fn(NodeId, NodeId) -> bool>,
     ) -> Option<Property> {
-        let Span(most) = scene.settings.election_timeout.most;
-        let timeouts = TIMEOUTS * scene.settings.patience();
-        let is_over = most.saturating_mul(timeouts) < scene.now.since(self.since).0;
+        let Span(max) = scene.settings.election_timeout.most;
+        let timeouts = TIMEOUTS * scene.settings.liveness_factor();
+        let is_over = max.saturating_mul(timeouts) < scene.now.since(self.since).0;
         if !is_over || self.is_said || !scene.settings.is_timely() {
             return None;
         }
-        let well: Vec<&Server> = scene.servers.iter().filter(|server| is_well(server)).collect();
+        let well: Vec<&Server> = scene.servers.iter().filter(|server| is_healthy(server)).collect();
         let reaches = |one: &&Server| {
             let one = one.node.id();
             let mut others = well.iter().map(|other| other.node.id()).filter(|other| *other != one);
             others.all(|other| (scene.connects)(one, other))
         };
-        let leads = well.iter().any(|server| server.standing() == Standing::Leader);
-        let is_left_alone = !scene.servers.iter().filter(|server| !is_well(server)).any(|ill| {
+        let leads = well.iter().any(|server| server.standing() == RoleKind::Leader);
+        let is_left_alone = !scene.servers.iter().filter(|server| !is_healthy(server)).any(|ill| {
             let talks = matches!(ill.status, Status::Up(_)) && !ill.is_frozen();
             let ill = ill.node.id();
             talks && well.iter().any(|server| (scene.connects)(ill, server.node.id()))
@@ -89,7 +89,7 @@ fn decide(well: &[&Server]) -> bool {
 }
 
 /// True if the server is up and not frozen, and its disk and clock are normal.
-pub(crate) fn is_well(server: &Server) -> bool {
+pub(crate) fn is_healthy(server: &Server) -> bool {
     matches!(server.status, Status::Up(_))
         && !server.is_frozen()
         && server.disk.state() == DiskState::Fine
@@ -115,8 +115,8 @@ mod tests {
         }
     }
 
-    const fn range(least: u64, most: u64) -> SpanRange {
-        SpanRange { least: Span(least), most: Span(most) }
+    const fn range(least: u64, max: u64) -> SpanRange {
+        SpanRange { least: Span(least), most: Span(max) }
     }
 
     fn timely(change: &fn(&mut Settings)) -> bool {

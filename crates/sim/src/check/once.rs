@@ -21,9 +21,9 @@ pub(crate) struct Once {
 impl Once {
     /// Judges an applied request. True if it breaks the promise: it took effect twice, or not on every
     /// server.
-    pub(crate) fn judge(&mut self, index: Index, serial: Serial, executed: bool) -> bool {
-        let place = self.entries.partition_point(|(other, _)| *other < index);
-        match self.entries.get(place) {
+    pub(crate) fn check(&mut self, index: Index, serial: Serial, executed: bool) -> bool {
+        let position = self.entries.partition_point(|(other, _)| *other < index);
+        match self.entries.get(position) {
             Some((other, first)) => *other == index && *first != executed,
             None => {
                 self.entries.push((index, executed));
@@ -35,12 +35,12 @@ impl Once {
     /// Records the effect of a request. True if it had taken effect before.
     fn takes_effect(&mut self, index: Index, serial: Serial) -> bool {
         let effects = self.effects.entry(serial.session, Chunked::default);
-        let place = serial.number.saturating_sub(1) as usize;
-        if let Some(before) = effects.get(place) {
+        let position = serial.number.saturating_sub(1) as usize;
+        if let Some(before) = effects.get(position) {
             let late = (serial.session, serial.number);
             return Index::ZERO < *before || self.late.insert(late, index).is_some();
         }
-        while effects.len() < place {
+        while effects.len() < position {
             effects.push(Index::ZERO);
         }
         effects.push(index);
@@ -56,14 +56,14 @@ mod tests {
     fn a_request_takes_effect_once_and_everywhere_at_the_same_place() {
         let serial = |number| Serial { session: Index(2), number, lowest_open: 1 };
         let mut once = Once::default();
-        assert!(!once.judge(Index(3), serial(1), true));
-        assert!(!once.judge(Index(3), serial(1), true), "another server does the same");
-        assert!(!once.judge(Index(4), serial(1), false), "asked again, and not executed");
-        assert!(once.judge(Index(4), serial(1), true), "executed here and not there");
-        assert!(!once.judge(Index(7), serial(3), true), "the second one came to nothing");
-        assert!(once.judge(Index(8), serial(1), true), "executed twice");
-        assert!(!once.judge(Index(9), serial(2), true), "the second one came late");
-        assert!(once.judge(Index(10), serial(2), true), "and once more");
-        assert!(once.judge(Index(7), serial(3), false), "executed there and not here");
+        assert!(!once.check(Index(3), serial(1), true));
+        assert!(!once.check(Index(3), serial(1), true), "another server does the same");
+        assert!(!once.check(Index(4), serial(1), false), "asked again, and not executed");
+        assert!(once.check(Index(4), serial(1), true), "executed here and not there");
+        assert!(!once.check(Index(7), serial(3), true), "the second one came to nothing");
+        assert!(once.check(Index(8), serial(1), true), "executed twice");
+        assert!(!once.check(Index(9), serial(2), true), "the second one came late");
+        assert!(once.check(Index(10), serial(2), true), "and once more");
+        assert!(once.check(Index(7), serial(3), false), "executed there and not here");
     }
 }

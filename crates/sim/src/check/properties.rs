@@ -2,7 +2,7 @@
 //! every action, at a cost that depends on the changes alone.
 
 use crate::check::once::Once;
-use crate::server::role_kind::Standing;
+use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
@@ -179,9 +179,9 @@ pub(crate) struct Checks {
 }
 
 /// The properties that a server's two successive states break, and at which index.
-fn broken_between(before: &Summary, after: &Summary) -> impl Iterator<Item = (Property, Index)> {
+fn violated_between(before: &Summary, after: &Summary) -> impl Iterator<Item = (Property, Index)> {
     let in_one_term = before.term == after.term;
-    let led = before.standing == Standing::Leader && after.standing == Standing::Leader;
+    let led = before.standing == RoleKind::Leader && after.standing == RoleKind::Leader;
     let forgot = before.voted_for.is_some() && before.voted_for != after.voted_for;
     let fell = after.commit < before.commit || after.applied < before.applied;
     let in_order = after.applied <= after.commit && after.commit <= after.last;
@@ -323,7 +323,7 @@ impl Checks {
             term: node.current_term(),
             index,
         };
-        if before.standing == Standing::Leader
+        if before.standing == RoleKind::Leader
             && before.term == node.current_term()
             && previous < before.last
         {
@@ -393,12 +393,12 @@ impl Checks {
         others: &[Server],
         broken: &mut Vec<Violation>,
     ) {
-        for (property, index) in broken_between(before, after) {
+        for (property, index) in violated_between(before, after) {
             let (server, term) = (node.id(), after.term);
             broken.push(Violation { property, server, other: None, term, index });
         }
-        if after.standing == Standing::Leader
-            && (before.standing != Standing::Leader || before.term != after.term)
+        if after.standing == RoleKind::Leader
+            && (before.standing != RoleKind::Leader || before.term != after.term)
         {
             self.on_elected(node.id(), after.term, node.log(), broken);
         }
@@ -421,7 +421,7 @@ impl Checks {
             Err(at) => self.leaders.insert(at, (term, leader)),
         }
         if self.is_paxos {
-            self.look_at_paxos_leader(leader, term, log, broken);
+            self.check_paxos_leader(leader, term, log, broken);
             return;
         }
         if let Some((index, by)) = self.missing(term, log) {
@@ -444,7 +444,7 @@ impl Checks {
     }
 
     /// In Paxos no entry speaks for those before it.
-    fn look_at_paxos_leader(
+    fn check_paxos_leader(
         &self,
         leader: NodeId,
         term: Term,
@@ -488,7 +488,7 @@ impl Checks {
         let committed = Committed { term, operation, learned_in, by };
         self.committed.push(committed.clone());
         let later = |other: &&Server| {
-            other.standing() == Standing::Leader && learned_in < other.node().current_term()
+            other.standing() == RoleKind::Leader && learned_in < other.node().current_term()
         };
         for leader in others.iter().filter(later) {
             if !self.has(leader.node().log(), index, &committed) {

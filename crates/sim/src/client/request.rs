@@ -9,7 +9,7 @@ use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::string::String;
 use core::fmt;
-use raft::{Change, Chunked, Index, LogPosition, NodeId, RequestId, Words};
+use raft::{Change, Chunked, Index, LogPosition, NodeId, RequestId, StableHash};
 
 /// A client, from C1 on. Requests that name no client come from C1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -75,7 +75,7 @@ impl ReadBy {
 
 /// The content of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum ClientOperation {
     /// A client: that this goes through the log.
     Command(Command),
     /// A client: the value of this key, and not through the log.
@@ -88,7 +88,7 @@ pub enum Wish {
     Change(Change),
 }
 
-impl Wish {
+impl ClientOperation {
     /// The keys that a watch is about.
     pub(crate) fn watches(&self) -> Option<Keys<'_>> {
         match self {
@@ -130,7 +130,7 @@ pub enum Outcome {
     Closed(Box<Watched>),
 }
 
-impl Words for Outcome {
+impl StableHash for Outcome {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Acknowledged { index, response } => {
@@ -155,7 +155,7 @@ impl Words for Outcome {
 
 /// The state of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Life {
+pub enum RequestStatus {
     /// The client waits.
     Pending,
     /// A watch that receives changes.
@@ -192,11 +192,11 @@ pub struct RequestLife {
     /// The server that it reached.
     pub server: NodeId,
     /// The content.
-    pub wish: Wish,
+    pub wish: ClientOperation,
     /// The last acknowledged write of any client when the request was sent.
     pub known: Index,
     /// The state.
-    pub life: Life,
+    pub life: RequestStatus,
 }
 
 /// All requests. Those that ended are shared between copies of the world.
@@ -214,7 +214,7 @@ pub(crate) struct Requests {
 }
 
 impl Requests {
-    pub(crate) fn ask(&mut self, made: impl FnOnce(RequestId) -> RequestLife) -> RequestId {
+    pub(crate) fn add(&mut self, made: impl FnOnce(RequestId) -> RequestLife) -> RequestId {
         self.asked += 1;
         let id = RequestId(self.asked);
         self.open.insert(id, made(id));
@@ -224,13 +224,13 @@ impl Requests {
     /// The key that this read, if it is open, asks for.
     pub(crate) fn key(&self, id: RequestId) -> Option<&str> {
         match &self.open.get(&id)?.wish {
-            Wish::Read(key, _) => Some(key),
-            Wish::Command(_) | Wish::Watch(_) | Wish::Change(_) | Wish::Session => None,
+            ClientOperation::Read(key, _) => Some(key),
+            ClientOperation::Command(_) | ClientOperation::Watch(_) | ClientOperation::Change(_) | ClientOperation::Session => None,
         }
     }
 
     /// The last acknowledged write of any client when this open request was sent.
-    pub(crate) fn known(&self, id: RequestId) -> Index {
+    pub(crate) fn last_acknowledged(&self, id: RequestId) -> Index {
         self.open.get(&id).map_or(Index::ZERO, |request| request.known)
     }
 
@@ -249,12 +249,12 @@ impl Requests {
         if id.0 == 0 || self.asked < id.0 {
             return None;
         }
-        let mut ended = (0..self.settled.len()).rev().filter_map(|place| self.settled.get(place));
+        let mut ended = (0..self.settled.len()).rev().filter_map(|position| self.settled.get(position));
         self.open.get(&id).or_else(|| ended.find(|request| request.id == id))
     }
 
     /// `id` is the same asked once more as `first`.
-    pub(crate) fn repeats(&mut self, first: RequestId, id: RequestId) {
+    pub(crate) fn record_retry(&mut self, first: RequestId, id: RequestId) {
         self.again.insert(first, id);
     }
 
@@ -265,29 +265,29 @@ impl Requests {
     }
 
     /// The request as it ended, if it was still open.
-    pub(crate) fn settle(
+    pub(crate) fn complete(
         &mut self,
         id: RequestId,
         (at, record): (Time, u64),
         outcome: Outcome,
     ) -> Option<&RequestLife> {
         let mut request = self.open.remove(&id)?;
-        self.watching -= u64::from(matches!(request.life, Life::Watching(_)));
-        if let (Wish::Command(_), Outcome::Acknowledged { .. }) = (&request.wish, &outcome) {
+        self.watching -= u64::from(matches!(request.life, RequestStatus::Watching(_)));
+        if let (ClientOperation::Command(_), Outcome::Acknowledged { .. }) = (&request.wish, &outcome) {
             self.acknowledged += 1;
         }
-        request.life = Life::Settled { at, outcome };
+        request.life = RequestStatus::Settled { at, outcome };
         request.records.1 = record;
         self.settled.push(request);
         self.settled.get(self.settled.len() - 1)
     }
 
     pub(crate) fn watches(&self) -> impl Iterator<Item = &RequestLife> {
-        self.open.values().filter(|request| matches!(request.life, Life::Watching(_)))
+        self.open.values().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
     }
 
-    pub(crate) fn watches_mut(&mut self) -> impl Iterator<Item = &mut RequestLife> {
-        self.open.values_mut().filter(|request| matches!(request.life, Life::Watching(_)))
+    pub(crate) fn watched_mut(&mut self) -> impl Iterator<Item = &mut RequestLife> {
+        self.open.values_mut().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
     }
 
     pub(crate) fn open_at(&self, server: NodeId) -> impl Iterator<Item = (ClientId, RequestId)> {
@@ -301,7 +301,7 @@ impl Requests {
     /// The number of requests that ended before `time`.
     pub(crate) fn ended_before(&self, time: Time) -> usize {
         let ended =
-            |request: &RequestLife| matches!(request.life, Life::Settled { at, .. } if at < time);
+            |request: &RequestLife| matches!(request.life, RequestStatus::Settled { at, .. } if at < time);
         self.settled.partition_point(ended)
     }
 

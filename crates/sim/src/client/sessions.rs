@@ -49,7 +49,7 @@ enum ClientSession {
 
 /// The next step of a client that wants to send a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Turn {
+pub(crate) enum NextStep {
     /// The client sends the request under this number.
     Sends(Serial),
     /// The client first asks for a session.
@@ -60,28 +60,28 @@ pub(crate) enum Turn {
 
 impl ClientSessions {
     /// A client wants to send this, for the first time.
-    pub(crate) fn begins(&mut self, client: ClientId, request: RequestId) -> Turn {
+    pub(crate) fn begin_request(&mut self, client: ClientId, request: RequestId) -> NextStep {
         let client = self.clients.entry(client, Client::default);
         match client.session {
             ClientSession::Open(session) => {
                 client.last += 1;
                 client.open.push(client.last);
-                Turn::Sends(client.serial(session, client.last))
+                NextStep::Sends(client.serial(session, client.last))
             }
             ClientSession::Asked(_) => {
                 client.waiting.push(request);
-                Turn::Waits
+                NextStep::Waits
             }
             ClientSession::None => {
                 client.waiting.push(request);
-                Turn::Registers
+                NextStep::Registers
             }
         }
     }
 
     /// Repeats a request under its old number. If its session has expired, the state machine will
     /// not know it.
-    pub(crate) fn repeats(&mut self, client: ClientId, serial: Serial) -> Serial {
+    pub(crate) fn retry_serial(&mut self, client: ClientId, serial: Serial) -> Serial {
         let client = self.clients.entry(client, Client::default);
         let is_current = client.session == ClientSession::Open(serial.session);
         if is_current { client.serial(serial.session, serial.number) } else { serial }
@@ -92,18 +92,18 @@ impl ClientSessions {
         let client = self.clients.get(&client);
         client.is_some_and(|client| {
             client.session == ClientSession::Open(serial.session)
-                && serial.number + Serial::MOST_OPEN <= client.last
+                && serial.number + Serial::MAX_OPEN <= client.last
         })
     }
 
     /// A client asks for a session by this request.
-    pub(crate) fn registers(&mut self, client: ClientId, request: RequestId) {
+    pub(crate) fn start_registration(&mut self, client: ClientId, request: RequestId) {
         self.clients.entry(client, Client::default).session = ClientSession::Asked(request);
     }
 
     /// Ends a client's request for a session, and returns the requests that waited for it. Does
     /// nothing if the client waits for another one.
-    pub(crate) fn registered(
+    pub(crate) fn finish_registration(
         &mut self,
         client: ClientId,
         request: RequestId,
@@ -127,14 +127,14 @@ impl ClientSessions {
     }
 
     /// A client has the response to this.
-    pub(crate) fn hears(&mut self, client: ClientId, serial: Serial) {
+    pub(crate) fn on_response(&mut self, client: ClientId, serial: Serial) {
         if let Some(client) = self.of_session(client, serial) {
             client.open.retain(|number| *number != serial.number);
         }
     }
 
     /// Drops a client's session, which is no longer known. The client needs a new one.
-    pub(crate) fn expires(&mut self, client: ClientId, serial: Serial) {
+    pub(crate) fn expire(&mut self, client: ClientId, serial: Serial) {
         if let Some(client) = self.of_session(client, serial) {
             *client = Client::default();
         }
@@ -146,23 +146,23 @@ impl ClientSessions {
     }
 
     /// A client waits for the end of this request no longer than until `at`.
-    pub(crate) fn waits_until(&mut self, at: Time, request: RequestId, due: ClientTimeout) {
+    pub(crate) fn set_timeout(&mut self, at: Time, request: RequestId, due: ClientTimeout) {
         self.due.insert((at, request), due);
     }
 
     /// Removes the client timeout of a request.
-    pub(crate) fn forgets(&mut self, request: RequestId) {
+    pub(crate) fn cancel_timeout(&mut self, request: RequestId) {
         self.due.retain(|(_, other), _| *other != request);
     }
 
     /// The next client timeout.
-    pub(crate) fn first_due(&self) -> Option<(Time, RequestId)> {
+    pub(crate) fn next_timeout(&self) -> Option<(Time, RequestId)> {
         self.due.iter().next().map(|(key, _)| *key)
     }
 
     /// Removes and returns the timeout of `request`, if it is the next one.
-    pub(crate) fn take_due(&mut self, request: RequestId) -> Option<ClientTimeout> {
-        let (at, first) = self.first_due().filter(|(_, first)| *first == request)?;
+    pub(crate) fn take_timeout(&mut self, request: RequestId) -> Option<ClientTimeout> {
+        let (at, first) = self.next_timeout().filter(|(_, first)| *first == request)?;
         self.due.remove(&(at, first))
     }
 }
@@ -170,7 +170,7 @@ impl ClientSessions {
 impl Client {
     fn serial(&mut self, session: Index, number: u64) -> Serial {
         let last = self.last;
-        self.open.retain(|number| last < number + Serial::MOST_OPEN);
+        self.open.retain(|number| last < number + Serial::MAX_OPEN);
         let lowest_open = self.open.first().copied().unwrap_or(last).min(number);
         Serial { session, number, lowest_open }
     }

@@ -4,7 +4,7 @@ use crate::check::properties::{Property, Violation};
 use crate::client::request::Outcome;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Stamped;
-use crate::cluster::output::Said;
+use crate::cluster::output::StepOutput;
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
@@ -16,7 +16,7 @@ use crate::machine::watch::{Held, differences};
 use crate::network::flight::MessageKind;
 use crate::network::message::InFlight;
 use crate::server::disk::{Disk, DiskState};
-use crate::server::role_kind::{Edge, RoleChange, Standing};
+use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::{Countdown, Server, Status, Summary};
 use crate::time::{Span, Time};
 use alloc::sync::Arc;
@@ -26,20 +26,20 @@ use raft::{Answer, Effect, Index, Input, NodeId, Payload, RequestId, Timer, Writ
 impl Cluster {
     /// Hands `input` to a server, and carries out its effects. A server that is down receives nothing;
     /// for one that is frozen the input waits.
-    pub(crate) fn feed(&mut self, id: NodeId, input: Input, followed: &mut Consequences) {
-        self.feed_with(id, input, &mut StepResults::default(), followed);
+    pub(crate) fn step_server(&mut self, id: NodeId, input: Input, consequences: &mut Consequences) {
+        self.step_server_with(id, input, &mut StepResults::default(), consequences);
     }
 
     /// The same for a request that is sent within another step, whose `results` it continues.
-    pub(crate) fn feed_with(
+    pub(crate) fn step_server_with(
         &mut self,
         id: NodeId,
         input: Input,
         results: &mut StepResults,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
             // Settings are read when it wakes.
@@ -59,31 +59,31 @@ impl Cluster {
             }
             _ => server.node.step(now, input, &mut output),
         }
-        followed.server = Some(id);
-        followed.rules.append(&mut output.rules);
-        followed.passed_over = followed.passed_over.or(core::mem::take(&mut output.passed_over));
-        followed.counted.append(&mut output.counted);
+        consequences.server = Some(id);
+        consequences.rules.append(&mut output.rules);
+        consequences.passed_over = consequences.passed_over.or(core::mem::take(&mut output.passed_over));
+        consequences.counted.append(&mut output.counted);
         if self.settings.own.is_some() {
-            self.hear_program(id, &mut output, followed);
+            self.collect_program_output(id, &mut output, consequences);
         }
         for effect in output.effects.drain(..) {
-            self.carry_out(id, place, &before, effect, results, followed);
+            self.perform_effect(id, position, &before, effect, results, consequences);
         }
         self.output = output;
-        self.judge(place, &before, followed);
+        self.check_properties(position, &before, consequences);
         // Requests that an answer releases are part of the same record, in this order: digests have it.
         for request in core::mem::take(&mut results.released) {
-            self.hand_over(request, results, followed);
+            self.deliver_request(request, results, consequences);
         }
         for (index, state) in core::mem::take(&mut results.snapshots) {
-            self.feed(id, Input::SnapshotTaken(index, state), followed);
+            self.step_server(id, Input::SnapshotTaken(index, state), consequences);
         }
     }
 
     /// Takes over what only another program says.
     #[inline(never)]
-    fn hear_program(&mut self, server: NodeId, output: &mut Said, followed: &mut Consequences) {
-        let (record, time) = (self.number, self.now);
+    fn collect_program_output(&mut self, server: NodeId, output: &mut StepOutput, consequences: &mut Consequences) {
+        let (record, time) = (self.record_number, self.now);
         if !output.printed.is_empty() || output.fault.is_some() {
             let console = Arc::make_mut(self.console.get_or_insert_default());
             output
@@ -95,96 +95,96 @@ impl Cluster {
                 self.running_mut(server).into_iter().for_each(|it| it.is_stopped = true);
             }
         }
-        followed.fault = output.fault.take().or(followed.fault.take());
-        followed.deviation = output.deviation.take().or(followed.deviation.take());
-        for (message, note) in core::mem::take(&mut output.noted) {
-            self.send(message, Some(note), followed);
+        consequences.fault = output.fault.take().or(consequences.fault.take());
+        consequences.deviation = output.deviation.take().or(consequences.deviation.take());
+        for (message, note) in core::mem::take(&mut output.annotated_messages) {
+            self.send(message, Some(note), consequences);
         }
     }
 
-    fn judge(&mut self, place: usize, before: &Summary, followed: &mut Consequences) {
+    fn check_properties(&mut self, position: usize, before: &Summary, consequences: &mut Consequences) {
         let committed = self.checks.committed_through();
-        let Some(server) = self.servers.get(place) else { return };
-        self.checks.on_step(before, server, &self.servers, &mut followed.violations);
+        let Some(server) = self.servers.get(position) else { return };
+        self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
         if committed < self.checks.committed_through() {
-            self.durability.commits(*server.node.configuration().0);
-            self.check_kept(followed);
+            self.durability.on_commit(*server.node.configuration().0);
+            self.check_kept(consequences);
         }
-        self.tell_change(place, before, followed);
+        self.record_role_change(position, before, consequences);
     }
 
-    pub(crate) fn tell_change(
+    pub(crate) fn record_role_change(
         &mut self,
-        place: usize,
+        position: usize,
         before: &Summary,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
-        let Some(server) = self.servers.get_mut(place) else { return };
-        let standing = server.standing();
+        let Some(server) = self.servers.get_mut(position) else { return };
+        let role = server.standing();
         let term = server.node.current_term();
-        let again = before.standing == Standing::Candidate && before.term != term;
-        if before.standing != standing || before.term != term {
-            let edge = Edge::between(before.standing, standing)
+        let again = before.standing == RoleKind::Candidate && before.term != term;
+        if before.standing != role || before.term != term {
+            let edge = Edge::between(before.standing, role)
                 .filter(|edge| *edge != Edge::NewElection || again);
             if let Some(edge) = edge {
-                server.tally.takes(edge);
+                server.tally.count_edge(edge);
             }
-            if [before.standing, standing].contains(&Standing::Leader) {
-                self.leader_watch.begins_anew(self.now);
+            if [before.standing, role].contains(&RoleKind::Leader) {
+                self.leader_watch.restart(self.now);
             }
-            followed.change = Some(RoleChange {
-                record: self.number,
+            consequences.change = Some(RoleChange {
+                record: self.record_number,
                 time: self.now,
                 server: server.node.id(),
                 from: before.standing,
-                to: standing,
+                to: role,
                 term,
                 edge,
             });
         }
     }
 
-    pub(crate) fn carry_out(
+    pub(crate) fn perform_effect(
         &mut self,
         id: NodeId,
-        place: usize,
+        position: usize,
         before: &Summary,
         effect: Effect,
         results: &mut StepResults,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         match effect {
-            Effect::Send(message) => self.send(message, None, followed),
-            Effect::Persist(write_id, write) => self.persist(id, before, write_id, write, followed),
-            Effect::Reset(timer) => self.reset(id, timer),
-            Effect::Stop(timer) => self.stop(id, timer),
+            Effect::Send(message) => self.send(message, None, consequences),
+            Effect::Persist(write_id, write) => self.persist(id, before, write_id, write, consequences),
+            Effect::Reset(timer) => self.reset_timer(id, timer),
+            Effect::Stop(timer) => self.stop_timer(id, timer),
             Effect::Apply { first, last } => {
-                results.responses = self.apply(place, first, last, followed);
+                results.responses = self.apply(position, first, last, consequences);
             }
             Effect::Reply(request, answer) => {
-                let log = self.servers.get(place).map(|server| server.node.log());
+                let log = self.servers.get(position).map(|server| server.node.log());
                 if let (Answer::Applied { index }, Some(log)) = (&answer, log) {
-                    self.durability.acknowledges(*index, log.term_at(*index).unwrap_or_default());
+                    self.durability.on_acknowledged(*index, log.term_at(*index).unwrap_or_default());
                 }
-                self.reply(place, request, answer, results, followed);
+                self.reply(position, request, answer, results, consequences);
             }
             Effect::TakeSnapshot(index) => {
-                let Some(server) = self.servers.get(place) else { return };
+                let Some(server) = self.servers.get(position) else { return };
                 let off = server.node.config().off;
                 let state = server.running().map(|it| (index, it.machine.encode(off)));
                 results.snapshots.extend(state);
             }
             Effect::Restore => {
-                let Some(server) = self.servers.get_mut(place) else { return };
+                let Some(server) = self.servers.get_mut(position) else { return };
                 let Status::Up(running) = &mut server.status else { return };
                 let snapshot = server.node.snapshot();
                 let machine = snapshot.and_then(|snapshot| StateMachine::decode(&snapshot.state));
                 let before = core::mem::replace(&mut running.machine, machine.unwrap_or_default());
-                running.says_more = true;
+                running.is_uncacheable = true;
                 if self.requests.is_watched(id) {
                     let (after, index) = (running.machine.store(), server.node.last_applied());
                     let changes = differences(before.store(), after, index);
-                    self.tell(id, &changes, followed);
+                    self.notify_watchers(id, &changes, consequences);
                 }
             }
         }
@@ -193,19 +193,19 @@ impl Cluster {
     /// Applies committed entries to a server's state machine, and returns its responses by index.
     fn apply(
         &mut self,
-        place: usize,
+        position: usize,
         first: Index,
         last: Index,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Vec<(Index, Response)> {
         let mut responses = Vec::new();
-        let Some(server) = self.servers.get_mut(place) else { return responses };
+        let Some(server) = self.servers.get_mut(position) else { return responses };
         let Status::Up(running) = &mut server.status else { return responses };
-        let Consequences { rules, violations, .. } = &mut *followed;
+        let Consequences { rules, violations, .. } = &mut *consequences;
         let (node, off) = (&server.node, server.node.config().off);
         let (is_watched, mut changes) = (self.requests.is_watched(node.id()), Vec::new());
         let begins = first == Index(1) && !is_watched && off.is_empty();
-        let known = server.remembered.as_ref().filter(|_| begins);
+        let known = server.cached_machine.as_ref().filter(|_| begins);
         let known = known.and_then(|known| known.after(node.log(), last));
         let first = known.map_or(first, |(machine, through)| {
             running.machine = machine;
@@ -216,7 +216,7 @@ impl Cluster {
             let Payload::Command(bytes) = &entry.payload else { continue };
             let Some(asked) = Asked::decode(bytes) else { continue };
             // Without all rules a log may begin as another did and be of others.
-            running.says_more |= !matches!(asked, Asked::Command(_)) || !off.is_empty();
+            running.is_uncacheable |= !matches!(asked, Asked::Command(_)) || !off.is_empty();
             let command = asked.command().filter(|_| is_watched);
             let held = command.map(|command| Held::of_command(running.machine.store(), command));
             let Applied { response, executed } = running.machine.apply(index, &asked, off, rules);
@@ -224,7 +224,7 @@ impl Cluster {
                 held.changed(running.machine.store(), index, &mut changes);
             }
             if let Some(serial) = asked.serial() {
-                let broken = self.checks.once.judge(index, serial, executed);
+                let broken = self.checks.once.check(index, serial, executed);
                 violations.extend(broken.then_some(Violation {
                     property: Property::AppliedOnce,
                     server: node.id(),
@@ -237,32 +237,32 @@ impl Cluster {
         }
         if is_watched {
             let id = node.id();
-            self.tell(id, &changes, followed);
+            self.notify_watchers(id, &changes, consequences);
         }
         responses
     }
 
     fn reply(
         &mut self,
-        place: usize,
+        position: usize,
         request: RequestId,
         answer: Answer,
         results: &mut StepResults,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         let outcome = match answer {
             Answer::Applied { index } => {
                 let found = results.responses.binary_search_by_key(&index, |(at, _)| *at);
-                let response = found.ok().and_then(|place| results.responses.get(place));
+                let response = found.ok().and_then(|position| results.responses.get(position));
                 let response = response.map_or(Response::Done, |(_, response)| response.clone());
                 Outcome::Acknowledged { index, response }
             }
             Answer::NotLeader { leader } => Outcome::Failed { leader },
-            Answer::Readable { index } => self.read(place, request, index, followed),
+            Answer::Readable { index } => self.read(position, request, index, consequences),
             Answer::Refused => Outcome::Refused,
             Answer::Unknown => Outcome::Unknown,
         };
-        results.released.extend(self.settle(request, outcome, followed));
+        results.released.extend(self.complete_request(request, outcome, consequences));
     }
 
     /// The answer to a read, from a state machine that has applied at least the entry at `index`.
@@ -270,29 +270,29 @@ impl Cluster {
     /// issued" (thesis §6.4).
     fn read(
         &mut self,
-        place: usize,
+        position: usize,
         request: RequestId,
         index: Index,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Outcome {
-        let known = self.requests.known(request);
-        let outcome = self.look_up(place, request, index);
+        let known = self.requests.last_acknowledged(request);
+        let outcome = self.look_up(position, request, index);
         if let (Outcome::Read { is_stale: true, .. }, Some(server)) =
-            (&outcome, self.servers.get(place))
+            (&outcome, self.servers.get(position))
         {
             // A server that has applied the write since it chose the read index names itself as the other one.
             let has_write = known <= server.node.last_applied();
             let (server, term) = (server.node.id(), server.node.current_term());
             let (property, other) = (Property::ReadsAreCurrent, has_write.then_some(server));
-            followed.violations.push(Violation { property, server, other, term, index: known });
+            consequences.violations.push(Violation { property, server, other, term, index: known });
         }
         outcome
     }
 
     /// The value in a server's state machine, as of this index.
-    pub(crate) fn look_up(&self, place: usize, request: RequestId, as_of: Index) -> Outcome {
-        let is_stale = as_of < self.requests.known(request);
-        let running = self.servers.get(place).and_then(Server::running);
+    pub(crate) fn look_up(&self, position: usize, request: RequestId, as_of: Index) -> Outcome {
+        let is_stale = as_of < self.requests.last_acknowledged(request);
+        let running = self.servers.get(position).and_then(Server::running);
         let key = self.requests.key(request);
         let response = running.zip(key).map(|(running, key)| running.store().read(key));
         Outcome::Read { as_of, response: response.unwrap_or(Response::Value(None)), is_stale }
@@ -301,13 +301,13 @@ impl Cluster {
     /// Counts a message that a server reads now.
     pub(crate) fn count_arrival(&mut self, flight: &InFlight) {
         let (id, after, now) = (flight.id, self.now.since(flight.sent_at), self.now);
-        let Some(from) = self.place(id.from) else { return };
+        let Some(from) = self.index_of(id.from) else { return };
         if let Some(sender) = self.servers.get_mut(from) {
-            sender.tally.arrives(after);
+            sender.tally.count_arrived(after);
         }
-        let Some(to) = self.place(id.to) else { return };
+        let Some(to) = self.index_of(id.to) else { return };
         if let Some(server) = self.servers.get_mut(to) {
-            server.tally.receives(MessageKind::from(&flight.message.body), id.from, after, now);
+            server.tally.count_received(MessageKind::from(&flight.message.body), id.from, after, now);
         }
     }
 
@@ -317,47 +317,47 @@ impl Cluster {
         before: &Summary,
         write_id: WriteId,
         write: Write,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
-            let broken = &mut followed.violations;
+            let broken = &mut consequences.violations;
             self.checks.on_write(before, &server.node, *previous, entries, broken);
-            server.tally.appends(*previous, entries.len(), self.now);
+            server.tally.count_appended(*previous, entries.len(), self.now);
         }
         server.disk.push(write_id, write, self.now);
         self.begin_sync(id);
     }
 
     fn begin_sync(&mut self, id: NodeId) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         if server.disk.begin_sync(self.now + self.settings.group_wait) {
-            self.goes_on_syncing(id);
+            self.schedule_sync(id);
         }
     }
 
-    fn goes_on_syncing(&mut self, id: NodeId) {
+    fn schedule_sync(&mut self, id: NodeId) {
         let Some(server) = self.server(id) else { return };
         let (who, disk) = (u64::from(id.number()), &server.disk);
         let Span(takes) =
             self.draws.within(Purpose::DiskSync, who, disk.syncs(), self.settings.disk_sync);
         let slower = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
-        let begins = self.now.max(disk.gathers_until());
+        let begins = self.now.max(disk.batch_deadline());
         self.queue.set(id, Alarm::Sync, begins + Span(takes * slower));
     }
 
     /// Changes the condition of a disk. A sync that was stalled starts again.
-    pub(crate) fn disk_becomes(&mut self, id: NodeId, state: DiskState) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+    pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         let stood = server.disk.state() == DiskState::Stalled;
-        server.disk.becomes(state);
+        server.disk.set_state(state);
         match (state, server.disk.is_syncing()) {
             (DiskState::Stalled, _) => self.queue.stop(id, Alarm::Sync),
             (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if stood => {
-                self.goes_on_syncing(id);
+                self.schedule_sync(id);
             }
             (DiskState::Fine | DiskState::Slow | DiskState::Full, _) => self.begin_sync(id),
         }
@@ -366,34 +366,34 @@ impl Cluster {
     pub(crate) fn complete_sync(
         &mut self,
         id: NodeId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let place = self.place(id).ok_or(Refusal::NoSuchServer(id))?;
-        let server = self.servers.get_mut(place).ok_or(Refusal::NoSuchServer(id))?;
+        let position = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
+        let server = self.servers.get_mut(position).ok_or(Refusal::NoSuchServer(id))?;
         if !server.disk.is_syncing() {
             return Err(Refusal::NothingToSync(id));
         }
         let (writes, rewrites) = (server.disk.syncing(), server.disk.rewrites());
         self.queue.stop(id, Alarm::Sync);
         for _ in 0..writes {
-            let disk = self.servers.get_mut(place).map(|server| &mut server.disk);
+            let disk = self.servers.get_mut(position).map(|server| &mut server.disk);
             let Some(write) = disk.and_then(Disk::complete_one) else { break };
-            self.feed(id, Input::Persisted(write), followed);
+            self.step_server(id, Input::Persisted(write), consequences);
         }
-        if let Some(server) = self.servers.get_mut(place) {
+        if let Some(server) = self.servers.get_mut(position) {
             server.disk.end_sync();
         }
         // A log that only grows takes nothing from a majority.
         if rewrites {
-            self.check_kept(followed);
+            self.check_kept(consequences);
         }
         self.begin_sync(id);
         Ok(())
     }
 
-    fn reset(&mut self, id: NodeId, timer: Timer) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+    fn reset_timer(&mut self, id: NodeId, timer: Timer) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         let Status::Up(running) = &mut server.status else { return };
         let takes = match timer {
             Timer::Heartbeat => self.settings.heartbeat,
@@ -410,7 +410,7 @@ impl Cluster {
     }
 
     /// A timer that runs runs out at this moment. One of a frozen server does so when that wakes.
-    pub(crate) fn ends(&mut self, id: NodeId, timer: Timer, ends_at: Time) {
+    pub(crate) fn set_timer_deadline(&mut self, id: NodeId, timer: Timer, ends_at: Time) {
         let Some(running) = self.running_mut(id) else { return };
         let is_frozen = running.frozen.is_some();
         let Some(countdown) = running.timer(timer) else { return };
@@ -420,9 +420,9 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn stop(&mut self, id: NodeId, timer: Timer) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get_mut(place) else { return };
+    pub(crate) fn stop_timer(&mut self, id: NodeId, timer: Timer) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if running.timer(timer).take().is_some() {
             self.queue.stop(id, Alarm::Timer(timer));

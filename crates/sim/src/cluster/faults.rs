@@ -15,14 +15,14 @@ impl Faults {
 
     /// True if the fault with this place is in the set.
     #[must_use]
-    pub const fn has(self, place: usize) -> bool {
-        self.0 >> place & 1 == 1
+    pub const fn has(self, position: usize) -> bool {
+        self.0 >> position & 1 == 1
     }
 
     /// The set with this fault added, or removed if it was in it.
     #[must_use]
-    pub const fn switched(self, place: usize) -> Self {
-        Self(self.0 ^ 1 << place)
+    pub const fn switched(self, position: usize) -> Self {
+        Self(self.0 ^ 1 << position)
     }
 
     /// True if the set names only existing faults, and at least one.
@@ -33,7 +33,7 @@ impl Faults {
 
 /// Random faults: their kinds and their rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Trouble {
+pub struct RandomFaults {
     /// The average time between two faults.
     pub every: Span,
     /// The kinds.

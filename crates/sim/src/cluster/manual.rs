@@ -36,10 +36,10 @@ impl Cluster {
             let mut arrives_at = it.arrives_at + by;
             // Older messages have waited longer, and must not be overtaken because of that.
             let in_order = self.links.of(it.id.from, it.id.to, &self.settings).in_order;
-            let ends = self.place(it.id.from).zip(self.place(it.id.to)).filter(|_| in_order);
-            if let Some(way) = ends.and_then(|(row, column)| self.traffic.way(row, column)) {
-                arrives_at = arrives_at.max(way.last_arrival);
-                way.last_arrival = arrives_at;
+            let ends = self.index_of(it.id.from).zip(self.index_of(it.id.to)).filter(|_| in_order);
+            if let Some(link) = ends.and_then(|(row, column)| self.traffic.link_mut(row, column)) {
+                arrives_at = arrives_at.max(link.last_arrival);
+                link.last_arrival = arrives_at;
             }
             self.queue.send(InFlight { sent_at: it.sent_at + by, arrives_at, ..it });
         }
@@ -50,7 +50,7 @@ impl Cluster {
                 let by = waited(*set_at);
                 *set_at = *set_at + by;
                 let ends_at = *ends_at + by;
-                self.ends(id, timer, ends_at);
+                self.set_timer_deadline(id, timer, ends_at);
             }
         }
     }

@@ -6,19 +6,19 @@ use raft::{Effect, Fired, Message, Out, Rule, RuleSet, Sums};
 
 /// The output of a server's step.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Said {
+pub(crate) struct StepOutput {
     pub(crate) effects: Vec<Effect>,
     pub(crate) rules: Vec<Fired>,
     pub(crate) passed_over: RuleSet,
     pub(crate) counted: Vec<(Rule, Sums)>,
     /// The messages of another program, with their notes.
-    pub(crate) noted: Vec<(Message, Note)>,
+    pub(crate) annotated_messages: Vec<(Message, Note)>,
     pub(crate) printed: Vec<Note>,
     pub(crate) fault: Option<Fault>,
     pub(crate) deviation: Option<Deviation>,
 }
 
-impl Out for Said {
+impl Out for StepOutput {
     fn effect(&mut self, effect: Effect) {
         self.effects.push(effect);
     }
@@ -36,9 +36,9 @@ impl Out for Said {
     }
 }
 
-impl ProgramOut for Said {
+impl ProgramOut for StepOutput {
     fn send(&mut self, message: Message, note: Note) {
-        self.noted.push((message, note));
+        self.annotated_messages.push((message, note));
     }
 
     fn print(&mut self, text: Note) {

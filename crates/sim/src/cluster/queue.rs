@@ -26,9 +26,9 @@ pub(crate) enum Next<'a> {
     Message(&'a InFlight),
     Alarm(NodeId, Alarm),
     /// See [`Queue::set_trouble`].
-    Trouble,
+    RandomFault,
     /// See [`Queue::set_patience`].
-    Patience,
+    ClientTimeout,
 }
 
 /// A server's pending event other than a message.
@@ -54,9 +54,9 @@ impl Alarm {
         (server.number() as usize - 1) * Self::ALL.len() + own
     }
 
-    fn at(place: usize) -> Option<(NodeId, Self)> {
-        let server = u8::try_from(place / Self::ALL.len() + 1).ok().and_then(NodeId::new)?;
-        Some((server, Self::ALL[place % Self::ALL.len()]))
+    fn at(position: usize) -> Option<(NodeId, Self)> {
+        let server = u8::try_from(position / Self::ALL.len() + 1).ok().and_then(NodeId::new)?;
+        Some((server, Self::ALL[position % Self::ALL.len()]))
     }
 }
 
@@ -104,17 +104,17 @@ impl Queue {
     /// Adds a message in flight.
     pub(crate) fn send(&mut self, flight: InFlight) {
         let key = self.key(flight.happens_at());
-        let place = match self.free.pop() {
-            Some(place) => {
-                self.flights[place] = Some(flight);
-                place
+        let position = match self.free.pop() {
+            Some(position) => {
+                self.flights[position] = Some(flight);
+                position
             }
             None => {
                 self.flights.push(Some(flight));
                 self.flights.len() - 1
             }
         };
-        self.order.push(Reverse((key, place)));
+        self.order.push(Reverse((key, position)));
     }
 
     /// Sets an alarm, or replaces it.
@@ -123,33 +123,33 @@ impl Queue {
     }
 
     /// The next fault that happens by itself does so then.
-    pub(crate) fn set_trouble(&mut self, at: Time) {
+    pub(crate) fn set_random_fault(&mut self, at: Time) {
         self.set_place(self.alarms.len() - 1, at);
     }
 
     /// None does.
-    pub(crate) fn stop_trouble(&mut self) {
+    pub(crate) fn cancel_random_fault(&mut self) {
         self.stop_place(self.alarms.len() - 1);
     }
 
     /// Sets the next client timeout.
-    pub(crate) fn set_patience(&mut self, at: Option<Time>) {
-        let place = self.alarms.len() - NOBODYS;
+    pub(crate) fn set_client_timeout(&mut self, at: Option<Time>) {
+        let position = self.alarms.len() - NOBODYS;
         match at {
-            Some(at) if at != self.alarms[place].0 => self.set_place(place, at),
+            Some(at) if at != self.alarms[position].0 => self.set_place(position, at),
             Some(_) => {}
-            None if self.alarms[place] != NEVER => self.stop_place(place),
+            None if self.alarms[position] != NEVER => self.stop_place(position),
             None => {}
         }
     }
 
     #[inline]
-    fn set_place(&mut self, place: usize, at: Time) {
+    fn set_place(&mut self, position: usize, at: Time) {
         let key = self.key(at);
-        self.alarms[place] = key;
+        self.alarms[position] = key;
         if key < self.alarms[self.soonest] {
-            self.soonest = place;
-        } else if place == self.soonest {
+            self.soonest = position;
+        } else if position == self.soonest {
             self.find_soonest();
         }
     }
@@ -164,16 +164,16 @@ impl Queue {
     }
 
     #[inline]
-    fn stop_place(&mut self, place: usize) {
-        self.alarms[place] = NEVER;
-        if place == self.soonest {
+    fn stop_place(&mut self, position: usize) {
+        self.alarms[position] = NEVER;
+        if position == self.soonest {
             self.find_soonest();
         }
     }
 
     fn find_soonest(&mut self) {
         let keys = self.alarms.iter().enumerate();
-        self.soonest = keys.min_by_key(|(_, key)| **key).map_or(0, |(place, _)| place);
+        self.soonest = keys.min_by_key(|(_, key)| **key).map_or(0, |(position, _)| position);
     }
 
     /// The time of the next event.
@@ -187,15 +187,15 @@ impl Queue {
     pub(crate) fn first(&self) -> Option<(Time, Next<'_>)> {
         let alarm = self.alarms[self.soonest];
         match self.order.peek() {
-            Some(Reverse((message, place))) if *message < alarm && message.0 != Time::NEVER => {
-                Some((message.0, Next::Message(self.flights[*place].as_ref()?)))
+            Some(Reverse((message, position))) if *message < alarm && message.0 != Time::NEVER => {
+                Some((message.0, Next::Message(self.flights[*position].as_ref()?)))
             }
             Some(_) | None if alarm == NEVER => None,
             Some(_) | None if self.soonest + 1 == self.alarms.len() => {
-                Some((alarm.0, Next::Trouble))
+                Some((alarm.0, Next::RandomFault))
             }
             Some(_) | None if self.soonest + NOBODYS == self.alarms.len() => {
-                Some((alarm.0, Next::Patience))
+                Some((alarm.0, Next::ClientTimeout))
             }
             Some(_) | None => {
                 let (server, what) = Alarm::at(self.soonest)?;
@@ -206,7 +206,7 @@ impl Queue {
 
     /// The messages in flight, ordered by their end.
     pub(crate) fn messages(&self) -> impl Iterator<Item = &InFlight> {
-        self.ordered().into_iter().filter_map(|place| self.flights[place].as_ref())
+        self.ordered().into_iter().filter_map(|position| self.flights[position].as_ref())
     }
 
     /// The places of the messages in order. Shared by all callers, because each would otherwise
@@ -215,7 +215,7 @@ impl Queue {
     fn ordered(&self) -> Vec<usize> {
         // The last to end is the least of the heap's reversed order.
         let order = self.order.clone().into_sorted_vec();
-        order.into_iter().rev().map(|Reverse((_, place))| place).collect()
+        order.into_iter().rev().map(|Reverse((_, position))| position).collect()
     }
 
     /// The message with this identifier, if it is in flight.
@@ -226,17 +226,17 @@ impl Queue {
     /// Takes this message off the network.
     pub(crate) fn take(&mut self, id: MessageId) -> Option<InFlight> {
         let is_it = |flight: &Option<InFlight>| flight.as_ref().is_some_and(|one| one.id == id);
-        let first = self.order.peek().map(|Reverse((_, place))| *place);
-        let place = if let Some(place) = first.filter(|place| is_it(&self.flights[*place])) {
+        let first = self.order.peek().map(|Reverse((_, position))| *position);
+        let position = if let Some(position) = first.filter(|position| is_it(&self.flights[*position])) {
             self.order.pop();
-            place
+            position
         } else {
-            let place = self.flights.iter().position(is_it)?;
-            self.order.retain(|Reverse((_, other))| *other != place);
-            place
+            let position = self.flights.iter().position(is_it)?;
+            self.order.retain(|Reverse((_, other))| *other != position);
+            position
         };
-        self.free.push(place);
-        self.flights[place].take()
+        self.free.push(position);
+        self.flights[position].take()
     }
 
     /// Delivers the messages that wait for this server now, in the order of their arrival.
@@ -251,14 +251,14 @@ impl Queue {
     #[inline(never)]
     pub(crate) fn take_all(&mut self, of: &dyn Fn(&InFlight) -> bool) -> Vec<InFlight> {
         let mut taken = Vec::new();
-        for place in self.ordered() {
-            if let Some(flight) = self.flights[place].take_if(|flight| of(flight)) {
+        for position in self.ordered() {
+            if let Some(flight) = self.flights[position].take_if(|flight| of(flight)) {
                 taken.push(flight);
-                self.free.push(place);
+                self.free.push(position);
             }
         }
         let Self { order, flights, .. } = self;
-        order.retain(|Reverse((_, place))| flights[*place].is_some());
+        order.retain(|Reverse((_, position))| flights[*position].is_some());
         taken
     }
 
@@ -275,13 +275,13 @@ mod tests {
     #[test]
     fn what_comes_next_stays_so_when_a_server_joins() {
         let mut queue = Queue::new(2);
-        queue.set_trouble(Time::ms(3));
+        queue.set_random_fault(Time::ms(3));
         queue.grow();
-        assert_eq!(queue.first(), Some((Time::ms(3), Next::Trouble)));
+        assert_eq!(queue.first(), Some((Time::ms(3), Next::RandomFault)));
         let third = NodeId::new(3).expect("a server's number");
         queue.set(third, Alarm::Sync, Time::ms(2));
         assert_eq!(queue.first(), Some((Time::ms(2), Next::Alarm(third, Alarm::Sync))));
         queue.stop(third, Alarm::Sync);
-        assert_eq!(queue.first(), Some((Time::ms(3), Next::Trouble)));
+        assert_eq!(queue.first(), Some((Time::ms(3), Next::RandomFault)));
     }
 }

@@ -3,8 +3,8 @@
 //!
 //! Invariant: a request has one end, and this is the only door to it.
 
-use crate::client::request::{ClientId, Life, Outcome, ReadBy, RequestLife, Target, Wish};
-use crate::client::sessions::{ClientTimeout, Turn};
+use crate::client::request::{ClientId, RequestStatus, Outcome, ReadBy, RequestLife, Target, ClientOperation};
+use crate::client::sessions::{ClientTimeout, NextStep};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::results::StepResults;
@@ -24,7 +24,7 @@ enum End {
     /// The session is no longer known.
     Expired(Index),
     /// The client has no response, and may retry at the server it was told, if any.
-    Undone(Option<NodeId>),
+    Failed(Option<NodeId>),
 }
 
 impl End {
@@ -34,25 +34,25 @@ impl End {
             Outcome::Acknowledged { index, .. } | Outcome::Read { as_of: index, .. } => {
                 Self::Done(*index)
             }
-            Outcome::Failed { leader } => Self::Undone(*leader),
-            Outcome::Refused | Outcome::Unknown | Outcome::Closed(_) => Self::Undone(None),
+            Outcome::Failed { leader } => Self::Failed(*leader),
+            Outcome::Refused | Outcome::Unknown | Outcome::Closed(_) => Self::Failed(None),
         }
     }
 }
 
 impl Cluster {
     /// Records a new request to a server.
-    pub(crate) fn ask(
+    pub(crate) fn record_request(
         &mut self,
         client: ClientId,
         target: Target,
         server: NodeId,
-        wish: Wish,
-        followed: &mut Consequences,
+        wish: ClientOperation,
+        consequences: &mut Consequences,
     ) -> RequestId {
-        let (asked_at, known, life) = (self.now, self.durability.acknowledged(), Life::Pending);
-        let (again, serial, entry, records) = (None, None, None, (self.number, 0));
-        let id = self.requests.ask(|id| RequestLife {
+        let (asked_at, known, life) = (self.now, self.durability.acknowledged(), RequestStatus::Pending);
+        let (again, serial, entry, records) = (None, None, None, (self.record_number, 0));
+        let id = self.requests.add(|id| RequestLife {
             id,
             client,
             again,
@@ -66,109 +66,109 @@ impl Cluster {
             known,
             life,
         });
-        followed.request.get_or_insert(id);
+        consequences.request.get_or_insert(id);
         id
     }
 
     /// Sends a client's request, with its client timeout.
-    pub(crate) fn serve(
+    pub(crate) fn submit(
         &mut self,
         client: ClientId,
         target: Target,
         server: NodeId,
-        wish: Wish,
-        followed: &mut Consequences,
+        operation: ClientOperation,
+        consequences: &mut Consequences,
     ) {
-        let id = self.ask(client, target, server, wish, followed);
-        self.wait_for(id, 0);
-        self.hand_over(id, &mut StepResults::default(), followed);
+        let id = self.record_request(client, target, server, operation, consequences);
+        self.start_client_timeout(id, 0);
+        self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
     /// A client asks the same once more; `times` says how often it did.
-    pub(crate) fn serve_again(
+    pub(crate) fn resubmit(
         &mut self,
         first: RequestId,
         target: Target,
         server: NodeId,
         times: u32,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         let Some(known) = self.requests.find(first) else { return };
-        let (client, wish, serial) = (known.client, known.wish.clone(), known.serial);
+        let (client, operation, serial) = (known.client, known.wish.clone(), known.serial);
         let first = known.again.unwrap_or(first);
-        let serial = serial.map(|serial| self.sessions.repeats(client, serial));
-        let id = self.ask(client, target, server, wish, followed);
+        let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
+        let id = self.record_request(client, target, server, operation, consequences);
         if let Some(request) = self.requests.open_mut(id) {
             (request.again, request.serial) = (Some(first), serial);
         }
-        self.requests.repeats(first, id);
-        self.wait_for(id, times);
-        self.hand_over(id, &mut StepResults::default(), followed);
+        self.requests.record_retry(first, id);
+        self.start_client_timeout(id, times);
+        self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
-    fn wait_for(&mut self, id: RequestId, again: u32) {
+    fn start_client_timeout(&mut self, id: RequestId, again: u32) {
         let timeout = self.settings.clients.timeout;
         if Span::ZERO < timeout {
-            self.sessions.waits_until(self.now + timeout, id, ClientTimeout { again });
-            self.set_patience();
+            self.sessions.set_timeout(self.now + timeout, id, ClientTimeout { again });
+            self.schedule_client_timeout();
         }
     }
 
-    fn set_patience(&mut self) {
-        self.queue.set_patience(self.sessions.first_due().map(|(at, _)| at));
+    fn schedule_client_timeout(&mut self) {
+        self.queue.set_client_timeout(self.sessions.next_timeout().map(|(at, _)| at));
     }
 
     /// Hands a client's request to its server, in a session if clients have them.
-    pub(crate) fn hand_over(
+    pub(crate) fn deliver_request(
         &mut self,
         id: RequestId,
         results: &mut StepResults,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         let Some(request) = self.requests.open(id) else { return };
         let (client, server, target) = (request.client, request.server, request.target);
         let serial = request.serial;
-        if let Wish::Command(command) = &request.wish
+        if let ClientOperation::Command(command) = &request.wish
             && self.settings.clients.sessions == 0
             && serial.is_none()
         {
             let command = command.encode();
-            return self.propose(server, id, command, results, followed);
+            return self.propose(server, id, command, results, consequences);
         }
         match request.wish.clone() {
-            Wish::Read(_, ReadBy::Local) => self.read_locally(server, id, followed),
-            Wish::Read(_, ReadBy::ReadIndex) => {
-                self.feed_with(server, Input::Read(id, ReadMode::Index), results, followed);
+            ClientOperation::Read(_, ReadBy::Local) => self.read_locally(server, id, consequences),
+            ClientOperation::Read(_, ReadBy::ReadIndex) => {
+                self.step_server_with(server, Input::Read(id, ReadMode::Index), results, consequences);
             }
-            Wish::Read(_, ReadBy::Lease) => {
-                self.feed_with(server, Input::Read(id, ReadMode::Lease), results, followed);
+            ClientOperation::Read(_, ReadBy::Lease) => {
+                self.step_server_with(server, Input::Read(id, ReadMode::Lease), results, consequences);
             }
-            Wish::Session => {
-                let most = self.settings.clients.sessions;
-                self.propose(server, id, Asked::Session(most).encode(), results, followed);
+            ClientOperation::Session => {
+                let max = self.settings.clients.sessions;
+                self.propose(server, id, Asked::Session(max).encode(), results, consequences);
             }
-            Wish::Command(command) => {
-                let turn = serial.map_or_else(|| self.sessions.begins(client, id), Turn::Sends);
+            ClientOperation::Command(command) => {
+                let turn = serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
                 match turn {
-                    Turn::Sends(serial) => {
+                    NextStep::Sends(serial) => {
                         self.requests.open_mut(id).iter_mut().for_each(|request| {
                             request.serial = Some(serial);
                         });
                         let asked = Asked::InSession(serial, command);
-                        self.propose(server, id, asked.encode(), results, followed);
+                        self.propose(server, id, asked.encode(), results, consequences);
                     }
-                    Turn::Registers => {
-                        let session = self.ask(client, target, server, Wish::Session, followed);
-                        self.sessions.registers(client, session);
-                        followed.session = Some(session);
-                        self.hand_over(session, results, followed);
+                    NextStep::Registers => {
+                        let session = self.record_request(client, target, server, ClientOperation::Session, consequences);
+                        self.sessions.start_registration(client, session);
+                        consequences.session = Some(session);
+                        self.deliver_request(session, results, consequences);
                     }
-                    Turn::Waits => {}
+                    NextStep::Waits => {}
                 }
             }
-            Wish::Watch(_) => self.begin_watch(server, id, followed),
+            ClientOperation::Watch(_) => self.begin_watch(server, id, consequences),
             // The operator of the cluster is no client, and hands requests over themselves.
-            Wish::Change(_) => {}
+            ClientOperation::Change(_) => {}
         }
     }
 
@@ -180,35 +180,35 @@ impl Cluster {
         request: RequestId,
         command: Command,
         results: &mut StepResults,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         let wait = self.settings.batch_wait;
-        if wait == Span::ZERO && followed.server.is_none_or(|server| server == id) {
+        if wait == Span::ZERO && consequences.server.is_none_or(|server| server == id) {
             let asked = Request { id: request, command: Arc::clone(&command) };
-            self.feed_with(id, Input::Client(asked), results, followed);
-            return self.note_place(id, request, &command, 1);
+            self.step_server_with(id, Input::Client(asked), results, consequences);
+            return self.record_log_position(id, request, &command, 1);
         }
         let Some(running) = self.running_mut(id) else { return };
-        running.gathered.push(Request { id: request, command });
-        followed.server.get_or_insert(id);
-        if running.gathered.len() == 1 {
+        running.batch.push(Request { id: request, command });
+        consequences.server.get_or_insert(id);
+        if running.batch.len() == 1 {
             self.queue.set(id, Alarm::Batch, self.now + wait);
         }
     }
 
     /// Proposes a server's batch.
-    pub(crate) fn take_in(&mut self, id: NodeId, followed: &mut Consequences) {
+    pub(crate) fn propose_batch(&mut self, id: NodeId, consequences: &mut Consequences) {
         self.queue.stop(id, Alarm::Batch);
         let Some(running) = self.running_mut(id) else { return };
-        let gathered = core::mem::take(&mut running.gathered);
-        self.feed(id, Input::Clients(gathered.clone()), followed);
+        let gathered = core::mem::take(&mut running.batch);
+        self.step_server(id, Input::Clients(gathered.clone()), consequences);
         let of = gathered.len();
-        gathered.iter().for_each(|one| self.note_place(id, one.id, &one.command, of));
+        gathered.iter().for_each(|one| self.record_log_position(id, one.id, &one.command, of));
     }
 
     /// Records the log position of a request that the server has just appended, as one of `of`. A
     /// server that refused it has no position.
-    fn note_place(&mut self, id: NodeId, request: RequestId, command: &Command, of: usize) {
+    fn record_log_position(&mut self, id: NodeId, request: RequestId, command: &Command, of: usize) {
         let Some(log) = self.server(id).map(|server| server.node.log()) else { return };
         // A change of the members that was waiting may follow.
         let first = log.last_index().0.saturating_sub(of as u64);
@@ -221,92 +221,92 @@ impl Cluster {
     }
 
     /// Answers a read from the server's own state.
-    fn read_locally(&mut self, id: NodeId, request: RequestId, followed: &mut Consequences) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get(place) else { return };
-        let outcome = self.look_up(place, request, server.node.last_applied());
-        followed.server = Some(id);
-        self.settle(request, outcome, followed);
+    fn read_locally(&mut self, id: NodeId, request: RequestId, consequences: &mut Consequences) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get(position) else { return };
+        let outcome = self.look_up(position, request, server.node.last_applied());
+        consequences.server = Some(id);
+        self.complete_request(request, outcome, consequences);
     }
 
     /// Ends a request, unless it has ended before. Returns the requests that waited for a session, if
     /// this one opened it.
-    pub(crate) fn settle(
+    pub(crate) fn complete_request(
         &mut self,
         id: RequestId,
         outcome: Outcome,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Vec<RequestId> {
         let end = End::of(&outcome);
-        let Some(request) = self.requests.settle(id, (self.now, self.number), outcome.clone())
+        let Some(request) = self.requests.complete(id, (self.now, self.record_number), outcome.clone())
         else {
             return Vec::new();
         };
         let (client, serial) = (request.client, request.serial);
-        let is_session = request.wish == Wish::Session;
-        followed.settled.push((id, outcome));
+        let is_session = request.wish == ClientOperation::Session;
+        consequences.settled.push((id, outcome));
         match (end, is_session) {
             (End::Done(index) | End::Expired(index), true) => {
-                return self.sessions.registered(client, id, Some(index));
+                return self.sessions.finish_registration(client, id, Some(index));
             }
-            (End::Undone(leader), true) => {
+            (End::Failed(leader), true) => {
                 // Without a session none of them was sent.
-                for waiting in self.sessions.registered(client, id, None) {
-                    self.settle(waiting, Outcome::Failed { leader }, followed);
+                for waiting in self.sessions.finish_registration(client, id, None) {
+                    self.complete_request(waiting, Outcome::Failed { leader }, consequences);
                 }
             }
             (End::Done(_), false) => {
-                self.forget(id);
-                serial.into_iter().for_each(|serial| self.sessions.hears(client, serial));
+                self.cancel_client_timeout(id);
+                serial.into_iter().for_each(|serial| self.sessions.on_response(client, serial));
             }
             (End::Expired(_), false) => {
-                self.forget(id);
-                serial.into_iter().for_each(|serial| self.sessions.expires(client, serial));
+                self.cancel_client_timeout(id);
+                serial.into_iter().for_each(|serial| self.sessions.expire(client, serial));
             }
-            (End::Undone(_), false) => {}
+            (End::Failed(_), false) => {}
         }
         Vec::new()
     }
 
-    pub(crate) fn forget(&mut self, id: RequestId) {
-        if self.sessions.first_due().is_some() {
-            self.sessions.forgets(id);
-            self.set_patience();
+    pub(crate) fn cancel_client_timeout(&mut self, id: RequestId) {
+        if self.sessions.next_timeout().is_some() {
+            self.sessions.cancel_timeout(id);
+            self.schedule_client_timeout();
         }
     }
 
     /// Ends a client's wait: gives up the current attempt, and retries.
-    pub(crate) fn lose_patience(&mut self, id: RequestId, followed: &mut Consequences) {
-        let Some(ClientTimeout { again }) = self.sessions.take_due(id) else { return };
-        self.set_patience();
+    pub(crate) fn on_client_timeout(&mut self, id: RequestId, consequences: &mut Consequences) {
+        let Some(ClientTimeout { again }) = self.sessions.take_timeout(id) else { return };
+        self.schedule_client_timeout();
         if let Some(request) = self.requests.open(id) {
             let session = self.sessions.waits_for(request.client, id);
-            self.settle(session.unwrap_or(id), Outcome::Unknown, followed);
+            self.complete_request(session.unwrap_or(id), Outcome::Unknown, consequences);
         }
         if self.settings.clients.retries <= again {
             return;
         }
         match self.leader() {
-            Some(leader) => self.serve_again(id, Target::Leader, leader, again + 1, followed),
+            Some(leader) => self.resubmit(id, Target::Leader, leader, again + 1, consequences),
             // The client tries later: only asking shows that nobody leads.
-            None => self.wait_for(id, again + 1),
+            None => self.start_client_timeout(id, again + 1),
         }
     }
 
     /// Ends the open requests of a server that stops.
-    pub(crate) fn leave_open(&mut self, server: NodeId, followed: &mut Consequences) {
+    pub(crate) fn abort_requests_at(&mut self, server: NodeId, consequences: &mut Consequences) {
         let open: Vec<(ClientId, RequestId)> = self.requests.open_at(server).collect();
         for (client, id) in open {
             // Requests that wait for a session were not sent yet.
             let waits = self.sessions.waits_for(client, id).is_some();
             let outcome = match self.requests.open(id).map(|open| &open.life) {
-                Some(Life::Watching(watched)) => Outcome::Closed(watched.clone()),
-                Some(Life::Pending | Life::Settled { .. }) | None if waits => {
+                Some(RequestStatus::Watching(watched)) => Outcome::Closed(watched.clone()),
+                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None if waits => {
                     Outcome::Failed { leader: None }
                 }
-                Some(Life::Pending | Life::Settled { .. }) | None => Outcome::Unknown,
+                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None => Outcome::Unknown,
             };
-            self.settle(id, outcome, followed);
+            self.complete_request(id, outcome, consequences);
         }
     }
 
@@ -316,10 +316,10 @@ impl Cluster {
         id: RequestId,
         target: Target,
         server: NodeId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
-        self.sessions.forgets(id);
-        self.settle(id, Outcome::Unknown, followed);
-        self.serve_again(id, target, server, 0, followed);
+        self.sessions.cancel_timeout(id);
+        self.complete_request(id, Outcome::Unknown, consequences);
+        self.resubmit(id, target, server, 0, consequences);
     }
 }

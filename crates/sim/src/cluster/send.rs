@@ -16,99 +16,99 @@ impl Cluster {
         &mut self,
         message: Message,
         note: Option<Note>,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
-        self.checks.on_sent(&message, &mut followed.violations);
+        self.checks.on_sent(&message, &mut consequences.violations);
         let (from, to) = (message.from, message.to);
-        let (Some(row), Some(column)) = (self.place(from), self.place(to)) else { return };
-        let Some(way) = self.traffic.way(row, column) else { return };
-        way.sent += 1;
-        let id = MessageId { from, to, number: way.sent };
+        let (Some(row), Some(column)) = (self.index_of(from), self.index_of(to)) else { return };
+        let Some(traffic) = self.traffic.link_mut(row, column) else { return };
+        traffic.sent += 1;
+        let id = MessageId { from, to, number: traffic.sent };
         if let Some(note) = note {
-            self.note(id, note);
+            self.attach_note(id, note);
         }
         let (link, bytes) = (*self.links.of(from, to, &self.settings), bytes_of(&message));
         let lost = self.chance(Purpose::Loss, id, link.loss_ppm) || !self.connects(from, to);
-        let arrives_at = self.arrival(id, (row, column), &link, bytes);
+        let arrives_at = self.arrival_time(id, (row, column), &link, bytes);
         let fate = if lost { Fate::LostHalfway } else { Fate::Arrives };
         let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
         if let Some(server) = self.servers.get_mut(row) {
-            server.tally.sends(MessageKind::from(&flight.message.body), bytes);
+            server.tally.count_sent(MessageKind::from(&flight.message.body), bytes);
         }
         if self.chance(Purpose::Twice, id, link.twice_ppm) {
-            self.set_out(flight.clone(), bytes, followed);
-            self.duplicate(&flight, followed);
+            self.enqueue(flight.clone(), bytes, consequences);
+            self.duplicate(&flight, consequences);
         } else {
-            self.set_out(flight, bytes, followed);
+            self.enqueue(flight, bytes, consequences);
         }
     }
 
     /// True if an event of this probability, in parts per million, happens to the message.
     #[inline]
     fn chance(&self, purpose: Purpose, id: MessageId, ppm: u32) -> bool {
-        self.draws.happens(purpose, who(id), u64::from(id.number), ppm)
+        self.draws.happens(purpose, link_key(id), u64::from(id.number), ppm)
     }
 
     /// The arrival time of a message sent now: it waits until the link is free, takes its latency,
     /// and overtakes no message on a link that keeps the order.
     #[inline]
-    fn arrival(&mut self, id: MessageId, ends: (usize, usize), link: &Link, bytes: u32) -> Time {
-        let (who, count) = (who(id), u64::from(id.number));
+    fn arrival_time(&mut self, id: MessageId, ends: (usize, usize), link: &Link, bytes: u32) -> Time {
+        let (who, count) = (link_key(id), u64::from(id.number));
         let takes = self.draws.within(Purpose::Latency, who, count, link.latency);
         let is_slow = self.chance(Purpose::Tail, id, link.tail_ppm);
-        let Some(way) = self.traffic.way(ends.0, ends.1) else { return self.now + takes };
+        let Some(traffic) = self.traffic.link_mut(ends.0, ends.1) else { return self.now + takes };
         let mut leaves = self.now;
         if 0 < link.bandwidth {
-            leaves = leaves.max(way.busy_until) + link.takes(bytes);
-            way.busy_until = leaves;
+            leaves = leaves.max(traffic.busy_until) + link.transmission_time(bytes);
+            traffic.busy_until = leaves;
         }
         let mut soonest = leaves + takes;
         if is_slow {
             soonest = soonest + link.tail;
         }
         if self.draws.happens(Purpose::Overtaken, who, count, link.overtaken_ppm) {
-            return soonest + self.draws.within(Purpose::HeldBack, who, count, link.held_back());
+            return soonest + self.draws.within(Purpose::HeldBack, who, count, link.reorder_delay());
         }
-        if 0 < self.settings.revision && soonest < way.last_arrival {
-            way.last_arrival = way.last_arrival.min(last_in_flight(&self.queue, id));
+        if 0 < self.settings.revision && soonest < traffic.last_arrival {
+            traffic.last_arrival = traffic.last_arrival.min(last_in_flight(&self.queue, id));
         }
-        let arrives_at = if link.in_order { soonest.max(way.last_arrival) } else { soonest };
-        way.last_arrival = arrives_at.max(way.last_arrival);
+        let arrives_at = if link.in_order { soonest.max(traffic.last_arrival) } else { soonest };
+        traffic.last_arrival = arrives_at.max(traffic.last_arrival);
         arrives_at
     }
 
     /// Sends a copy after a message. Both share one fate: they are lost, arrive, or wait for a
     /// frozen server.
-    pub(crate) fn duplicate(&mut self, flight: &InFlight, followed: &mut Consequences) {
+    pub(crate) fn duplicate(&mut self, flight: &InFlight, consequences: &mut Consequences) {
         let MessageId { from, to, .. } = flight.id;
-        let (Some(row), Some(column)) = (self.place(from), self.place(to)) else { return };
-        let Some(way) = self.traffic.way(row, column) else { return };
-        way.copies += 1;
-        let (id, count) = (MessageId::copy(from, to, way.copies), u64::from(way.copies));
+        let (Some(row), Some(column)) = (self.index_of(from), self.index_of(to)) else { return };
+        let Some(traffic) = self.traffic.link_mut(row, column) else { return };
+        traffic.copies += 1;
+        let (id, count) = (MessageId::copy(from, to, traffic.copies), u64::from(traffic.copies));
         let range = self.links.of(from, to, &self.settings).latency;
-        let Span(later) = self.draws.within(Purpose::Copy, who(id), count, range);
+        let Span(later) = self.draws.within(Purpose::Copy, link_key(id), count, range);
         let arrives_at = match flight.fate {
             Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Span(later.max(1)),
             Fate::Waits => flight.arrives_at,
         };
         let copy = InFlight { id, arrives_at, ..flight.clone() };
         if let Some(note) = self.notes.of(flight.id).cloned() {
-            self.note(id, note);
+            self.attach_note(id, note);
         }
         let bytes = bytes_of(&copy.message);
-        self.set_out(copy, bytes, followed);
+        self.enqueue(copy, bytes, consequences);
     }
 
-    fn note(&mut self, id: MessageId, note: Note) {
+    fn attach_note(&mut self, id: MessageId, note: Note) {
         let Self { notes, queue, .. } = self;
         notes.add(id, note, |id| queue.find(id).is_some());
     }
 
     #[inline]
-    fn set_out(&mut self, flight: InFlight, bytes: u32, followed: &mut Consequences) {
-        followed.sent.push(Flight {
+    fn enqueue(&mut self, flight: InFlight, bytes: u32, consequences: &mut Consequences) {
+        consequences.sent.push(Flight {
             id: flight.id,
-            record: self.number,
+            record: self.record_number,
             term: flight.message.term,
             kind: MessageKind::from(&flight.message.body),
             sent_at: flight.sent_at,
@@ -122,7 +122,7 @@ impl Cluster {
 }
 
 /// The number of a link for random draws.
-const fn who(id: MessageId) -> u64 {
+const fn link_key(id: MessageId) -> u64 {
     (id.from.number() as u64) << 8 | id.to.number() as u64
 }
 

@@ -2,14 +2,14 @@
 
 use crate::check::agreement::AgreementWatch;
 use crate::check::durability::Durability;
-use crate::check::liveness::{LeaderWatch, Scene};
+use crate::check::liveness::{LeaderWatch, ClusterView};
 use crate::check::properties::{Checks, Property, Violation};
 use crate::client::request::Requests;
 use crate::client::sessions::ClientSessions;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Console;
-use crate::cluster::faults::Trouble;
-use crate::cluster::output::Said;
+use crate::cluster::faults::RandomFaults;
+use crate::cluster::output::StepOutput;
 use crate::cluster::queue::Queue;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
@@ -19,7 +19,7 @@ use crate::network::message::{Fate, InFlight, MessageId, Partition};
 use crate::network::notes::Notes;
 use crate::network::traffic::Traffic;
 use crate::server::disk::Disk;
-use crate::server::role_kind::Standing;
+use crate::server::role_kind::RoleKind;
 use crate::server::state::{Running, Server, Status};
 use crate::settings::values::Settings;
 use crate::time::Time;
@@ -34,7 +34,7 @@ pub(crate) struct Cluster {
     pub(crate) draws: Draws,
     pub(crate) now: Time,
     /// The number of the record that is being written.
-    pub(crate) number: u64,
+    pub(crate) record_number: u64,
     pub(crate) queue: Queue,
     pub(crate) servers: Vec<Server>,
     pub(crate) partition: Partition,
@@ -45,16 +45,16 @@ pub(crate) struct Cluster {
     pub(crate) requests: Requests,
     pub(crate) sessions: ClientSessions,
     /// The faults that happen by themselves.
-    pub(crate) trouble: Option<Trouble>,
+    pub(crate) random_faults: Option<RandomFaults>,
     /// The number of random faults so far.
-    pub(crate) troubles: u64,
+    pub(crate) random_fault_count: u64,
     pub(crate) manual: Manual,
     pub(crate) checks: Checks,
     pub(crate) durability: Durability,
     pub(crate) leader_watch: LeaderWatch,
     pub(crate) agreement_watch: AgreementWatch,
     /// A buffer for each step's effects, kept for its allocation.
-    pub(crate) output: Said,
+    pub(crate) output: StepOutput,
 }
 
 /// The state of manual mode.
@@ -68,14 +68,14 @@ pub(crate) struct Manual {
 
 impl Cluster {
     /// Every server starts with its initial log, which is empty by default.
-    pub(crate) fn new(settings: Settings, seed: u64, followed: &mut Consequences) -> Self {
+    pub(crate) fn new(settings: Settings, seed: u64, consequences: &mut Consequences) -> Self {
         let config = settings.config();
         let servers = settings.all().iter().map(|id| Server::new(id, config)).collect();
         let mut cluster = Cluster {
             settings,
             draws: Draws::new(seed),
             now: Time::ZERO,
-            number: 0,
+            record_number: 0,
             queue: Queue::new(settings.servers),
             servers,
             partition: Partition::default(),
@@ -85,19 +85,19 @@ impl Cluster {
             console: None,
             requests: Requests::default(),
             sessions: ClientSessions::default(),
-            trouble: None,
-            troubles: 0,
+            random_faults: None,
+            random_fault_count: 0,
             manual: Manual::default(),
             checks: Checks::of(settings.raft.paxos),
             durability: Durability::default(),
             leader_watch: LeaderWatch::default(),
             agreement_watch: AgreementWatch::default(),
-            output: Said::default(),
+            output: StepOutput::default(),
         };
         if !settings.start.is_empty() {
             cluster.load_initial_logs();
         }
-        settings.all().iter().for_each(|id| cluster.start(id, followed));
+        settings.all().iter().for_each(|id| cluster.start(id, consequences));
         cluster
     }
 
@@ -110,7 +110,7 @@ impl Cluster {
             let disk = start.disk(id, all);
             self.checks.know(&disk.log);
             server.node = Node::new(id, config, disk.clone());
-            server.disk = Disk::holding(disk);
+            server.disk = Disk::with_contents(disk);
         }
     }
 
@@ -138,26 +138,26 @@ impl Cluster {
         self.partition.join(id, leader);
     }
 
-    pub(crate) fn place(&self, id: NodeId) -> Option<usize> {
-        let place = usize::from(id.number()) - 1;
-        (place < self.servers.len()).then_some(place)
+    pub(crate) fn index_of(&self, id: NodeId) -> Option<usize> {
+        let position = usize::from(id.number()) - 1;
+        (position < self.servers.len()).then_some(position)
     }
 
     pub(crate) fn server(&self, id: NodeId) -> Option<&Server> {
-        self.servers.get(self.place(id)?)
+        self.servers.get(self.index_of(id)?)
     }
 
     /// The running part of a server.
     pub(crate) fn running_mut(&mut self, id: NodeId) -> Option<&mut Running> {
-        let place = self.place(id)?;
-        match &mut self.servers.get_mut(place)?.status {
+        let position = self.index_of(id)?;
+        match &mut self.servers.get_mut(position)?.status {
             Status::Up(running) => Some(running),
             Status::Down | Status::Refuses(_) => None,
         }
     }
 
     pub(crate) fn leader(&self) -> Option<NodeId> {
-        let leads = |server: &&Server| server.standing() == Standing::Leader;
+        let leads = |server: &&Server| server.standing() == RoleKind::Leader;
         let leader = self.servers.iter().filter(leads).max_by_key(|one| one.node.current_term())?;
         Some(leader.node.id())
     }
@@ -173,24 +173,24 @@ impl Cluster {
     }
 
     /// Checks that committed entries and acknowledged writes are still on enough disks.
-    pub(crate) fn check_kept(&mut self, followed: &mut Consequences) {
+    pub(crate) fn check_kept(&mut self, consequences: &mut Consequences) {
         let last = self.checks.committed_through();
         let Some(term) = self.checks.committed_term(last) else { return };
-        self.durability.look((last, term), &self.checks, &self.servers, &mut followed.violations);
+        self.durability.check((last, term), &self.checks, &self.servers, &mut consequences.violations);
     }
 
     /// A timer of this server ran out: an election timer does so again and again without a leader, and
     /// a heartbeat timer with one.
-    pub(crate) fn watch(&mut self, id: NodeId, timer: Timer, followed: &mut Consequences) {
-        let Some(place) = self.place(id).filter(|_| self.trouble.is_none()) else { return };
+    pub(crate) fn check_liveness(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
+        let Some(position) = self.index_of(id).filter(|_| self.random_faults.is_none()) else { return };
         let Self { settings, servers, partition, links, .. } = self;
         let is_usual = |from, to| links.of(from, to, settings) == &settings.link;
         let connects = |from, to| passes(partition, links, from, to) && is_usual(from, to);
-        let scene = Scene { now: self.now, settings, servers, connects };
-        let Some(server) = servers.get(place) else { return };
+        let scene = ClusterView { now: self.now, settings, servers, connects };
+        let Some(server) = servers.get(position) else { return };
         let term = server.node.current_term();
         let broken = match timer {
-            Timer::Election => self.leader_watch.look(&scene).map(|property| Violation {
+            Timer::Election => self.leader_watch.check(&scene).map(|property| Violation {
                 property,
                 server: id,
                 other: None,
@@ -199,7 +199,7 @@ impl Cluster {
             }),
             Timer::Heartbeat => {
                 let since = self.leader_watch.since;
-                let behind = self.agreement_watch.look(&scene, server, since);
+                let behind = self.agreement_watch.check(&scene, server, since);
                 behind.map(|(behind, index)| Violation {
                     property: Property::AgreementInTime,
                     server: behind,
@@ -214,22 +214,22 @@ impl Cluster {
             !settings.link.in_order
                 || self.traffic.clear_at() <= self.now + settings.link.latency.most
         };
-        followed.violations.extend(broken.filter(|_| is_clear()));
+        consequences.violations.extend(broken.filter(|_| is_clear()));
     }
 
     /// The network hands a message to the server it is addressed to.
     pub(crate) fn deliver(
         &mut self,
         id: MessageId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        followed.message = Some(flight.message.clone());
+        consequences.message = Some(flight.message.clone());
         if self.running_mut(id.to).is_some() {
             self.count_arrival(&flight);
         }
         let mut results = StepResults { note: self.notes.take(id), ..StepResults::default() };
-        self.feed_with(id.to, Input::Receive(flight.message), &mut results, followed);
+        self.step_server_with(id.to, Input::Receive(flight.message), &mut results, consequences);
         Ok(())
     }
 
@@ -237,19 +237,19 @@ impl Cluster {
     pub(crate) fn hold(
         &mut self,
         id: MessageId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        followed.message = Some(flight.message.clone());
+        consequences.message = Some(flight.message.clone());
         self.queue.send(InFlight { fate: Fate::Waits, ..flight });
         Ok(())
     }
 
     /// Drops the messages on links that no longer connect. Messages that wait for a frozen server
     /// have left the network.
-    pub(crate) fn lose_what_is_cut_off(&mut self, followed: &mut Consequences) {
+    pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
         let Self { partition, links, queue, .. } = self;
-        followed.cut_off = queue.drop_all(&|flight| {
+        consequences.cut_off = queue.drop_all(&|flight| {
             flight.fate != Fate::Waits && !passes(partition, links, flight.id.from, flight.id.to)
         });
     }
@@ -258,27 +258,27 @@ impl Cluster {
     pub(crate) fn lose(
         &mut self,
         id: MessageId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        followed.message = Some(flight.message);
+        consequences.message = Some(flight.message);
         Ok(())
     }
 
     /// A timer runs out.
-    pub(crate) fn run_out(&mut self, id: NodeId, timer: Timer, followed: &mut Consequences) {
-        self.stop(id, timer);
-        self.feed(id, Input::Timeout(timer), followed);
+    pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
+        self.stop_timer(id, timer);
+        self.step_server(id, Input::Timeout(timer), consequences);
     }
 
-    pub(crate) fn start(&mut self, id: NodeId, followed: &mut Consequences) {
-        let Some(place) = self.place(id) else { return };
-        let Some(server) = self.servers.get(place) else { return };
+    pub(crate) fn start(&mut self, id: NodeId, consequences: &mut Consequences) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get(position) else { return };
         let before = server.summary();
         let (mut output, mut results) = (core::mem::take(&mut self.output), StepResults::default());
         server.node.start(&mut output);
         for effect in output.effects.drain(..) {
-            self.carry_out(id, place, &before, effect, &mut results, followed);
+            self.perform_effect(id, position, &before, effect, &mut results, consequences);
         }
         self.output = output;
     }

@@ -1,7 +1,7 @@
 //! Watches: a server notifies a client of every change of some keys as it applies them. The changes
 //! are committed and in log order, but may be late.
 
-use crate::client::request::{Life, Outcome, Requests};
+use crate::client::request::{RequestStatus, Outcome, Requests};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::machine::watch::{Told, Watched};
@@ -13,7 +13,7 @@ impl Requests {
     pub(crate) fn watch(&mut self, id: RequestId, since: Index) {
         if let Some(request) = self.open_mut(id) {
             let watched = Watched { since, changes: 0, last: None };
-            request.life = Life::Watching(Box::new(watched));
+            request.life = RequestStatus::Watching(Box::new(watched));
             self.watching += 1;
         }
     }
@@ -30,27 +30,27 @@ impl Cluster {
         &mut self,
         id: NodeId,
         request: RequestId,
-        followed: &mut Consequences,
+        consequences: &mut Consequences,
     ) {
         let Some(since) = self.server(id).map(|server| server.node.last_applied()) else { return };
-        followed.server = Some(id);
-        self.forget(request);
+        consequences.server = Some(id);
+        self.cancel_client_timeout(request);
         self.requests.watch(request, since);
     }
 
     /// Ends a watch.
-    pub(crate) fn end_watch(&mut self, id: RequestId, followed: &mut Consequences) {
-        if let Some(Life::Watching(watched)) = self.requests.open(id).map(|open| &open.life) {
+    pub(crate) fn end_watch(&mut self, id: RequestId, consequences: &mut Consequences) {
+        if let Some(RequestStatus::Watching(watched)) = self.requests.open(id).map(|open| &open.life) {
             let outcome = Outcome::Closed(watched.clone());
-            self.settle(id, outcome, followed);
+            self.complete_request(id, outcome, consequences);
         }
     }
 
     /// Reports changes to the clients that watch at a server.
-    pub(crate) fn tell(&mut self, server: NodeId, changes: &[Told], followed: &mut Consequences) {
+    pub(crate) fn notify_watchers(&mut self, server: NodeId, changes: &[Told], consequences: &mut Consequences) {
         for told in changes {
-            for request in self.requests.watches_mut().filter(|it| it.server == server) {
-                let (Some(keys), Life::Watching(watched)) =
+            for request in self.requests.watched_mut().filter(|it| it.server == server) {
+                let (Some(keys), RequestStatus::Watching(watched)) =
                     (request.wish.watches(), &mut request.life)
                 else {
                     continue;
@@ -58,7 +58,7 @@ impl Cluster {
                 if keys.has(&told.key) {
                     watched.changes += 1;
                     watched.last = Some(told.clone());
-                    followed.told.push((request.id, told.clone()));
+                    consequences.told.push((request.id, told.clone()));
                 }
             }
         }

@@ -119,7 +119,7 @@ impl Command {
     pub fn encode(&self) -> Arc<[u8]> {
         if let Self::Query { first, last } = self {
             let mut bytes = alloc::vec![b'q'];
-            [first.0, last.0].into_iter().for_each(|place| put_number(&mut bytes, place));
+            [first.0, last.0].into_iter().for_each(|position| put_number(&mut bytes, position));
             return bytes.into();
         }
         let (kind, [key, second, third]) = self.parts();

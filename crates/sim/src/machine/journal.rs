@@ -22,8 +22,8 @@ impl Journal {
     pub(crate) fn query(&self, first: Index, last: Index) -> Response {
         let skipped = self.before(first);
         let lines = (skipped as u64 + 1..).zip(self.0.iter_from(skipped));
-        let asked = lines.take_while(|(place, _)| *place <= last.0);
-        Response::found(asked.map(|(place, line)| (place.to_string().into(), Arc::clone(line))))
+        let asked = lines.take_while(|(position, _)| *position <= last.0);
+        Response::found(asked.map(|(position, line)| (position.to_string().into(), Arc::clone(line))))
     }
 
     /// The last line; [`Index::ZERO`] if there is none.

@@ -5,7 +5,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Index, Words};
+use raft::{Index, StableHash};
 
 /// The state machine's response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum Response {
     Value(Option<Arc<str>>),
     /// The keys or lines that were asked for, in order, with their values.
     Found {
-        /// At most [`Response::MOST_FOUND`] of them.
+        /// At most [`Response::MAX_FOUND`] of them.
         pairs: Arc<[(Arc<str>, Arc<str>)]>,
         /// True if there are more than are listed.
         more: bool,
@@ -35,7 +35,7 @@ pub enum Response {
     TooLong,
 }
 
-impl Words for Response {
+impl StableHash for Response {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Done => 0_u8.words(sink),
@@ -62,11 +62,11 @@ impl Words for Response {
 
 impl Response {
     /// The most keys or lines that one answer says: a session keeps it, and every snapshot holds it.
-    pub const MOST_FOUND: usize = 16;
+    pub const MAX_FOUND: usize = 16;
 
     /// As many of the found pairs as a response can hold.
     pub(crate) fn found(mut pairs: impl Iterator<Item = (Arc<str>, Arc<str>)>) -> Self {
-        let said: Arc<[_]> = pairs.by_ref().take(Self::MOST_FOUND).collect();
+        let said: Arc<[_]> = pairs.by_ref().take(Self::MAX_FOUND).collect();
         Self::Found { pairs: said, more: pairs.next().is_some() }
     }
 

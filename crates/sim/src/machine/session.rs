@@ -23,7 +23,7 @@ pub struct Serial {
 impl Serial {
     /// The maximum number of requests from the lowest unanswered one to the newest, and so of
     /// responses kept for a client. A client that sends more gives up its oldest request.
-    pub const MOST_OPEN: u64 = 16;
+    pub const MAX_OPEN: u64 = 16;
 
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
         let Self { session, number, lowest_open } = *self;
@@ -79,12 +79,12 @@ impl<R> Default for Sessions<R> {
 impl<R: Clone> Sessions<R> {
     /// The entry at this index opens a session. Of more than `most` the one used longest ago
     /// goes, and is named.
-    pub(crate) fn open(&mut self, at: Index, most: u32) -> Vec<Index> {
+    pub(crate) fn open(&mut self, at: Index, max: u32) -> Vec<Index> {
         let sessions = Arc::make_mut(&mut self.0);
         let new = Session { used_at: at, lowest_open: 1, responses: Sorted::new() };
         sessions.insert(at, new);
         let mut expired = Vec::new();
-        while (most.max(1) as usize) < sessions.iter().count() {
+        while (max.max(1) as usize) < sessions.iter().count() {
             let oldest = sessions.iter().min_by_key(|(_, session)| session.used_at);
             let Some(oldest) = oldest.map(|(at, _)| *at) else { break };
             sessions.remove(&oldest);

@@ -34,9 +34,9 @@ impl Asked {
                 serial.encode_to(&mut bytes);
                 bytes.extend_from_slice(&command.encode());
             }
-            Self::Session(most) => {
+            Self::Session(max) => {
                 bytes.push(b'R');
-                put_number(&mut bytes, u64::from(*most));
+                put_number(&mut bytes, u64::from(*max));
             }
         }
         bytes.into()
@@ -109,10 +109,10 @@ impl StateMachine {
             Asked::Command(command) => {
                 Applied { response: self.store.apply(command), executed: true }
             }
-            Asked::Session(most) => {
+            Asked::Session(max) => {
                 fired.push(Fired::OpensSession { session: index });
-                for session in self.sessions.open(index, *most) {
-                    fired.push(Fired::ExpiresSession { session, most: *most });
+                for session in self.sessions.open(index, *max) {
+                    fired.push(Fired::ExpiresSession { session, most: *max });
                 }
                 Applied { response: Response::Done, executed: true }
             }

@@ -4,7 +4,7 @@ use crate::machine::command::{Command, Keys};
 use crate::machine::key_values::KeyValues;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Index, Words};
+use raft::{Index, StableHash};
 
 /// A change reported to a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub struct Told {
     pub value: Option<Arc<str>>,
 }
 
-impl Words for Told {
+impl StableHash for Told {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         (self.index, self.value.is_some()).words(sink);
         self.key.as_bytes().words(sink);
@@ -36,7 +36,7 @@ pub struct Watched {
     pub last: Option<Told>,
 }
 
-impl Words for Watched {
+impl StableHash for Watched {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         (self.since, self.changes).words(sink);
         self.last.iter().for_each(|last| last.words(sink));

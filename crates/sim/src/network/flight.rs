@@ -2,7 +2,7 @@
 
 use crate::network::message::MessageId;
 use crate::time::{Span, Time};
-use raft::{Body, Term, Verdict, Words};
+use raft::{Body, Term, Verdict, StableHash};
 
 /// The kinds of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -130,7 +130,7 @@ pub struct Flight {
     pub ended_at: Time,
     /// True if it arrived.
     pub arrived: bool,
-    /// The size: eight bytes for each number of its [`Words`].
+    /// The size: eight bytes for each number of its [`StableHash`].
     pub bytes: u32,
 }
 
@@ -148,7 +148,7 @@ impl Flight {
 }
 
 /// The size of a value with eight bytes for each of its numbers.
-pub(crate) fn bytes_of(value: &impl Words) -> u32 {
+pub(crate) fn bytes_of(value: &impl StableHash) -> u32 {
     let mut bytes = 0;
     value.words(&mut |_| bytes += 8);
     bytes

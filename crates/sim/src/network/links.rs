@@ -10,14 +10,14 @@ use raft::{NodeId, NodeSet};
 
 /// A link that differs from the default.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Own {
+struct Overrides {
     /// The settings that were given for this link.
     dials: Vec<(&'static Setting, Amount)>,
     /// All of it.
     link: Link,
 }
 
-impl Own {
+impl Overrides {
     fn read(&mut self, settings: &Settings) {
         let mut of_it = *settings;
         for (dial, amount) in &self.dials {
@@ -32,7 +32,7 @@ impl Own {
 pub(crate) struct Links {
     /// For each server the ones that it cannot reach because the link is cut.
     cut: Sorted<NodeId, NodeSet>,
-    own: Arc<Sorted<(NodeId, NodeId), Own>>,
+    own: Arc<Sorted<(NodeId, NodeId), Overrides>>,
 }
 
 impl Links {
@@ -50,7 +50,7 @@ impl Links {
         self.cut.insert(from, cut);
     }
 
-    pub(crate) fn mend(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn restore(&mut self, from: NodeId, to: NodeId) {
         let Some(cut) = self.cut.remove(&from) else { return };
         let cut = cut.without([to].into_iter().collect());
         if !cut.is_empty() {
@@ -72,16 +72,16 @@ impl Links {
     }
 
     /// Changes a setting of one link. A link that equals the default is forgotten.
-    pub(crate) fn turn(
+    pub(crate) fn set_override(
         &mut self,
-        way: (NodeId, NodeId),
+        direction: (NodeId, NodeId),
         dial: &'static Setting,
         amount: Amount,
         settings: &Settings,
     ) {
         let all = Arc::make_mut(&mut self.own);
-        let usual = Own { dials: Vec::new(), link: settings.link };
-        let mut own = all.remove(&way).unwrap_or(usual);
+        let usual = Overrides { dials: Vec::new(), link: settings.link };
+        let mut own = all.remove(&direction).unwrap_or(usual);
         own.dials.retain(|(other, _)| *other != dial);
         if dial.get(settings) != amount {
             own.dials.push((dial, amount));
@@ -89,7 +89,7 @@ impl Links {
         }
         own.read(settings);
         if !own.dials.is_empty() {
-            all.insert(way, own);
+            all.insert(direction, own);
         }
     }
 

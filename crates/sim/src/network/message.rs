@@ -3,7 +3,7 @@
 use crate::time::Time;
 use alloc::vec::Vec;
 use core::fmt;
-use raft::{Message, NodeId, NodeSet, Words};
+use raft::{Message, NodeId, NodeSet, StableHash};
 
 /// The n-th message from one server to another, counted from 1: the name of a message stays the
 /// same when something is added elsewhere in the world.
@@ -47,10 +47,10 @@ impl fmt::Display for MessageId {
     }
 }
 
-impl Words for MessageId {
+impl StableHash for MessageId {
     fn words(&self, sink: &mut impl FnMut(u64)) {
-        let way = u64::from(self.from.number()) << 8 | u64::from(self.to.number());
-        sink(way << 32 | u64::from(self.number));
+        let link = u64::from(self.from.number()) << 8 | u64::from(self.to.number());
+        sink(link << 32 | u64::from(self.number));
     }
 }
 
@@ -129,8 +129,8 @@ impl Partition {
     /// Puts a new server into the group of `beside`, or into the first one.
     pub(crate) fn join(&mut self, id: NodeId, beside: Option<NodeId>) {
         let is_there = |group: &NodeSet| beside.is_some_and(|it| group.contains(it));
-        let place = self.groups.iter().position(is_there).unwrap_or(0);
-        if let Some(group) = self.groups.get_mut(place) {
+        let position = self.groups.iter().position(is_there).unwrap_or(0);
+        if let Some(group) = self.groups.get_mut(position) {
             group.insert(id);
         }
         crate::sorted::ascend(&mut self.groups, |group| *group);

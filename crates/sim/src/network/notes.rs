@@ -24,7 +24,7 @@ impl Notes {
     }
 
     pub(crate) fn take(&mut self, id: MessageId) -> Option<Note> {
-        let place = self.0.iter().position(|(other, _)| *other == id)?;
-        Some(self.0.swap_remove(place).1)
+        let position = self.0.iter().position(|(other, _)| *other == id)?;
+        Some(self.0.swap_remove(position).1)
     }
 }

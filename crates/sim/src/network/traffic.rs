@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 /// The traffic on one link.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Way {
+pub(crate) struct LinkTraffic {
     /// The number of messages.
     pub(crate) sent: u32,
     /// The number of copies.
@@ -21,22 +21,22 @@ pub(crate) struct Way {
 #[derive(Clone, Debug)]
 pub(crate) struct Traffic {
     servers: usize,
-    ways: Vec<Way>,
+    ways: Vec<LinkTraffic>,
 }
 
 impl Traffic {
     pub(crate) fn between(servers: usize) -> Self {
-        Self { servers, ways: vec![Way::default(); servers * servers] }
+        Self { servers, ways: vec![LinkTraffic::default(); servers * servers] }
     }
 
     #[inline]
-    pub(crate) fn way(&mut self, from: usize, to: usize) -> Option<&mut Way> {
+    pub(crate) fn link_mut(&mut self, from: usize, to: usize) -> Option<&mut LinkTraffic> {
         self.ways.get_mut(from * self.servers + to)
     }
 
     /// The latest arrival time on any link.
     pub(crate) fn clear_at(&self) -> Time {
-        self.ways.iter().map(|way| way.last_arrival).max().unwrap_or_default()
+        self.ways.iter().map(|link| link.last_arrival).max().unwrap_or_default()
     }
 
     /// Adds the links of a new server.
@@ -60,12 +60,12 @@ mod tests {
     fn a_server_that_joins_leaves_the_ways_of_the_others_as_they_were() {
         let mut traffic = Traffic::between(2);
         for (from, to) in [(0, 1), (1, 0)] {
-            traffic.way(from, to).unwrap().sent = (10 * from + to) as u32;
+            traffic.link_mut(from, to).unwrap().sent = (10 * from + to) as u32;
         }
         traffic.grow();
         let sent =
-            [(0, 1), (1, 0), (0, 2), (2, 1)].map(|(from, to)| traffic.way(from, to).unwrap().sent);
+            [(0, 1), (1, 0), (0, 2), (2, 1)].map(|(from, to)| traffic.link_mut(from, to).unwrap().sent);
         assert_eq!(sent, [1, 10, 0, 0]);
-        assert!(traffic.way(2, 3).is_none());
+        assert!(traffic.link_mut(2, 3).is_none());
     }
 }

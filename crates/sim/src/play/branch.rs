@@ -51,7 +51,7 @@ pub struct Kept {
 
 /// The position in a branch that is not the current one.
 #[derive(Clone, Debug)]
-pub(super) struct Beside {
+pub(super) struct ComparedPosition {
     pub(super) current: BranchId,
     pub(super) run: Run,
     pub(super) recent: VecDeque<Record>,
@@ -74,7 +74,7 @@ impl Branch {
     }
 
     /// The most moments kept; when there are more, every other one goes.
-    pub const MOST_KEYFRAMES: usize = 256;
+    pub const MAX_KEYFRAMES: usize = 256;
     const SHORTEST_INTERVAL: u64 = 256;
 
     pub(super) fn keep(&mut self, run: &Run, recent: &VecDeque<Record>) {
@@ -84,11 +84,11 @@ impl Branch {
             return;
         }
         self.keyframes.push(Arc::new(Keyframe { run: copy_of(run), recent: recent.clone() }));
-        if Self::MOST_KEYFRAMES < self.keyframes.len() {
-            let mut place = 0;
+        if Self::MAX_KEYFRAMES < self.keyframes.len() {
+            let mut position = 0;
             self.keyframes.retain(|_| {
-                place += 1;
-                place % 2 == 1
+                position += 1;
+                position % 2 == 1
             });
             self.interval *= 2;
         }
@@ -109,7 +109,7 @@ impl Branch {
     /// The act with which it left its parent.
     #[must_use]
     pub fn first_act(&self) -> Option<&Act> {
-        self.parent.and_then(|_| self.script.acts.get(self.shared)).map(|cue| &cue.act)
+        self.parent.and_then(|_| self.script.acts.get(self.shared)).map(|timed| &timed.act)
     }
 
     /// The history up to [`Branch::end`].

@@ -19,7 +19,7 @@ use raft::{Fired, Index, NodeId, NodeSet, RequestId, Rule, Term};
 
 /// The causes of a broken property.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Account {
+pub struct CausalChain {
     /// The broken property.
     pub violation: Violation,
     /// In which record.
@@ -246,17 +246,17 @@ struct Search {
 }
 
 /// The number of faults and reads that are remembered.
-const MOST_REMEMBERED: usize = 64;
+const MAX_REMEMBERED: usize = 64;
 
 fn remember<T>(all: &mut VecDeque<T>, one: T) {
     all.push_back(one);
-    if MOST_REMEMBERED < all.len() {
+    if MAX_REMEMBERED < all.len() {
         all.pop_front();
     }
 }
 
 impl Search {
-    fn take_in(&mut self, world: &World) {
+    fn add_record(&mut self, world: &World) {
         let record = world.record();
         if done(record).is_some() {
             remember(&mut self.faults, Step::of(world, None));
@@ -303,18 +303,18 @@ impl Search {
         let mut steps: Vec<Step> = chosen.chain(faults).chain(asked).cloned().collect();
         steps.sort_by_key(|step| step.record.number);
         steps.dedup_by_key(|step| step.record.number);
-        let more = (steps.len() + 1).saturating_sub(Account::MOST_STEPS);
+        let more = (steps.len() + 1).saturating_sub(CausalChain::MAX_STEPS);
         steps.drain(..more);
         steps.push(last);
         steps
     }
 }
 
-impl Account {
+impl CausalChain {
     /// The maximum number of steps in an explanation; the earliest are dropped.
-    pub const MOST_STEPS: usize = 12;
+    pub const MAX_STEPS: usize = 12;
     /// The maximum number of records before the break that are searched.
-    pub const MOST_RECORDS: u64 = 200_000;
+    pub const MAX_RECORDS: u64 = 200_000;
 
     /// The servers whose entries matter: those that the violation names, and for a property about
     /// majorities those that acknowledged the entry.
@@ -335,7 +335,7 @@ impl Timeline {
     /// The causes of the first property that broke in record `broke`, which lies before the current
     /// moment. None if none broke there. Replays the run from a keyframe on.
     #[must_use]
-    pub fn account(&self, broke: u64) -> Option<Account> {
+    pub fn account(&self, broke: u64) -> Option<CausalChain> {
         let mut broken = self.world().broken().iter();
         let (_, violation) = broken.find(|(record, _)| *record == broke)?;
         self.account_of(broke, *violation)
@@ -343,8 +343,8 @@ impl Timeline {
 
     /// The causes of this property, which broke in record `broke`.
     #[must_use]
-    pub fn account_of(&self, broke: u64, violation: Violation) -> Option<Account> {
-        let mut run = self.run_before(broke.saturating_sub(Account::MOST_RECORDS));
+    pub fn account_of(&self, broke: u64, violation: Violation) -> Option<CausalChain> {
+        let mut run = self.run_before(broke.saturating_sub(CausalChain::MAX_RECORDS));
         let mut search = Search {
             scope: Scope::of(violation),
             found: Sorted::new(),
@@ -353,11 +353,11 @@ impl Timeline {
         };
         while run.world().record().number < broke {
             run.step(self.branch().script(), Time::NEVER)?;
-            search.take_in(run.world());
+            search.add_record(run.world());
         }
         let last = Step::of(run.world(), None);
         let server = last.server.or(Some(violation.server));
         let steps = search.steps(Step { server, ..last });
-        Some(Account { violation, broke, steps })
+        Some(CausalChain { violation, broke, steps })
     }
 }

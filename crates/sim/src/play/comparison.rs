@@ -5,8 +5,8 @@
 
 use crate::act::{Act, CallerAct, SettingAct};
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{Beside, Branch, BranchId};
-use crate::play::run::{Cue, Run};
+use crate::play::branch::{ComparedPosition, Branch, BranchId};
+use crate::play::run::{TimedAction, Run};
 use crate::play::timeline::{NotActed, Timeline};
 use crate::play::world::World;
 use crate::settings::setting::{Amount, Mutability, Setting};
@@ -44,8 +44,8 @@ impl Timeline {
                 }
                 let at = self.now();
                 let sets = changes.iter().map(|change| Act::from(SettingAct::Set(*change)));
-                let here = script.acts.partition_point(|cue| cue.at < at);
-                script.acts.splice(here..here, sets.map(|act| Cue { at, after: 0, act }));
+                let here = script.acts.partition_point(|timed| timed.at < at);
+                script.acts.splice(here..here, sets.map(|act| TimedAction { at, after: 0, act }));
                 let (mut run, mut recent) = (self.run.clone(), self.recent.clone());
                 self.seek(Time(before));
                 let branch = self.branch_from_here(script);
@@ -56,7 +56,7 @@ impl Timeline {
         };
         let current = self.add(branch)?;
         let (run, recent) = beside;
-        self.beside = Some(Box::new(Beside { current, run, recent }));
+        self.beside = Some(Box::new(ComparedPosition { current, run, recent }));
         self.follow(usize::MAX);
         Ok(())
     }
@@ -68,7 +68,7 @@ impl Timeline {
             return;
         };
         let run = Run::new(branch.script());
-        self.beside = Some(Box::new(Beside { current: other, run, recent: VecDeque::new() }));
+        self.beside = Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
         self.follow(usize::MAX);
     }
 
@@ -83,13 +83,13 @@ impl Timeline {
 
     /// Brings the run beside this one to this moment, over at most `most` records. True if it
     /// arrived, or if there is none.
-    pub fn follow(&mut self, most: usize) -> bool {
+    pub fn follow(&mut self, max: usize) -> bool {
         if self.beside.is_none() {
             return true;
         }
         let now = self.now();
         self.turn();
-        let is_there = self.now() == now || self.seek_within(now, u64::MAX, most);
+        let is_there = self.now() == now || self.seek_within(now, u64::MAX, max);
         self.turn();
         is_there
     }
@@ -101,14 +101,14 @@ impl Timeline {
     /// There are too many branches; then nothing changed.
     pub fn act_beside(&mut self) -> Result<(), NotActed> {
         let done = self.run.acts_done();
-        let cue = done.checked_sub(1).and_then(|last| self.branch().script().acts.get(last));
-        let (Some(cue), true) = (cue.cloned(), self.beside.is_some()) else { return Ok(()) };
-        let keeps = !self.to_come().is_empty();
+        let timed = done.checked_sub(1).and_then(|last| self.branch().script().acts.get(last));
+        let (Some(timed), true) = (timed.cloned(), self.beside.is_some()) else { return Ok(()) };
+        let keeps = !self.future_acts().is_empty();
         self.turn();
-        self.retreat_to((cue.at, cue.after));
-        let later = if keeps { self.to_come().to_vec() } else { Vec::new() };
-        let is_step = self.world().settings().manual && self.now() < cue.at && later.is_empty();
-        let done = self.act_before(cue.act, is_step.then_some(cue.at), later);
+        self.rewind_to((timed.at, timed.after));
+        let later = if keeps { self.future_acts().to_vec() } else { Vec::new() };
+        let is_step = self.world().settings().manual && self.now() < timed.at && later.is_empty();
+        let done = self.act_before(timed.act, is_step.then_some(timed.at), later);
         self.turn();
         done
     }
@@ -122,10 +122,10 @@ impl Timeline {
         if self.beside.is_none() {
             return Ok(());
         }
-        let keeps = !self.to_come().is_empty();
+        let keeps = !self.future_acts().is_empty();
         self.turn();
         let left = self.run.acts_done().saturating_sub(count);
-        let later = if keeps { self.to_come().to_vec() } else { Vec::new() };
+        let later = if keeps { self.future_acts().to_vec() } else { Vec::new() };
         let undone = match self.record_of_act(left) {
             Some(record) => {
                 self.seek_record(record - 1);
@@ -144,14 +144,14 @@ impl Timeline {
 
     /// The actions so far that name a request by a number which stands for another request in the run beside this one.
     /// A session's registration, for example, takes a number in only one of the runs.
-    pub(crate) fn renumbered(&self) -> impl Iterator<Item = &Cue> {
+    pub(crate) fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
         let request = |world: &World, id| {
             let found = world.ended_from(0).chain(world.pending()).find(|it| it.id == id)?;
             Some(found.wish.clone())
         };
-        self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |cue| {
+        self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |timed| {
             let (Act::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)), Some((_, other))) =
-                (&cue.act, self.beside())
+                (&timed.act, self.beside())
             else {
                 return false;
             };

@@ -3,7 +3,7 @@
 //! What it shared with others is counted in full: the cost is what would be seen on the way and at the
 //! disks, and how many went together is said beside it.
 
-use crate::client::request::{Life, RequestLife, Wish};
+use crate::client::request::{RequestStatus, RequestLife, ClientOperation};
 use crate::network::message::InFlight;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
@@ -13,7 +13,7 @@ use raft::{Body, Fired, LogPosition, NodeId, NodeSet, RequestId, Round, Verdict}
 
 /// The cost of one request until it ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Spent {
+pub struct RequestCost {
     /// The messages that carried it or acknowledged it; of a read those that confirmed it.
     pub messages: u32,
     /// The size of these messages.
@@ -38,25 +38,25 @@ impl Trail {
     fn of(request: &RequestLife) -> Option<Self> {
         let (has, said) = (NodeSet::EMPTY, NodeSet::EMPTY);
         match (&request.wish, request.entry) {
-            (Wish::Command(_) | Wish::Session, Some(at)) => Some(Self::Entry { at, has, said }),
-            (Wish::Read(..), _) => Some(Self::Read { id: request.id, asked: None, round: None }),
-            (Wish::Command(_) | Wish::Session | Wish::Watch(_) | Wish::Change(_), _) => None,
+            (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => Some(Self::Entry { at, has, said }),
+            (ClientOperation::Read(..), _) => Some(Self::Read { id: request.id, asked: None, round: None }),
+            (ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Watch(_) | ClientOperation::Change(_), _) => None,
         }
     }
 
     /// Follows a read to the leader that confirms it.
     fn follow(&mut self, record: &Record) {
         let Self::Read { id, asked, round } = self else { return };
-        let followed = &record.followed;
-        let comes = followed.request == Some(*id)
-            || followed.message.as_ref().is_some_and(|message| {
+        let consequences = &record.followed;
+        let comes = consequences.request == Some(*id)
+            || consequences.message.as_ref().is_some_and(|message| {
                 matches!(message.body, Body::ReadIndexRequest { id: other } if other == *id)
             });
         if comes {
-            *asked = followed.server;
+            *asked = consequences.server;
         }
-        if asked.is_some() && *asked == followed.server && round.is_none() {
-            *round = followed.rules.iter().find_map(|fired| {
+        if asked.is_some() && *asked == consequences.server && round.is_none() {
+            *round = consequences.rules.iter().find_map(|fired| {
                 let Fired::ConfirmsLeadership { round, .. } = fired else { return None };
                 Some(*round)
             });
@@ -68,8 +68,8 @@ impl Trail {
         match (self, &flight.message.body) {
             (Self::Entry { at, .. }, Body::AppendEntriesRequest { previous, entries, .. }) => {
                 let last = previous.index.0 + entries.len() as u64;
-                let place = at.index.0.checked_sub(previous.index.0 + 1)?;
-                let entry = entries.as_slice().get(place as usize)?;
+                let position = at.index.0.checked_sub(previous.index.0 + 1)?;
+                let entry = entries.as_slice().get(position as usize)?;
                 (at.index.0 <= last && entry.term == at.term).then_some(entries.len() as u64)
             }
             (
@@ -116,17 +116,17 @@ impl Trail {
 
 impl Timeline {
     /// The maximum number of records that are replayed to count a cost.
-    pub const MOST_COUNTED: usize = 20_000;
+    pub const MAX_COUNTED: usize = 20_000;
 
     /// The cost of an ended request. None if it left no trail, or took more than
-    /// [`Timeline::MOST_COUNTED`] records.
+    /// [`Timeline::MAX_COUNTED`] records.
     #[must_use]
-    pub fn spent(&self, request: &RequestLife) -> Option<Spent> {
-        let Life::Settled { at, .. } = request.life else { return None };
+    pub fn spent(&self, request: &RequestLife) -> Option<RequestCost> {
+        let RequestStatus::Settled { at, .. } = request.life else { return None };
         let mut trail = Trail::of(request)?;
         let mut run = self.run_at(request.asked_at);
-        let mut spent = Spent::default();
-        let mut left = Self::MOST_COUNTED;
+        let mut spent = RequestCost::default();
+        let mut left = Self::MAX_COUNTED;
         loop {
             let record = run.step(self.branch().script(), at)?.clone();
             if record.time < request.asked_at {

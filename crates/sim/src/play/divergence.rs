@@ -25,7 +25,7 @@ pub struct Difference {
 
 /// A search for the first difference, which continues while the runs are played.
 #[derive(Clone, Debug)]
-pub struct Parting {
+pub struct DivergenceSearch {
     branches: [BranchId; 2],
     runs: [Run; 2],
     /// The decisions that the other run has not made yet, by server.
@@ -102,7 +102,7 @@ fn only<'a>(record: Option<&'a Record>, other: Option<&Record>) -> Option<&'a Fi
     decided(record?).find(|fired| !is_made(fired))
 }
 
-impl Parting {
+impl DivergenceSearch {
     /// The search in these two branches, from their beginning.
     #[must_use]
     pub fn new(timeline: &Timeline, branches: [BranchId; 2]) -> Option<Self> {
@@ -133,11 +133,11 @@ impl Parting {
 
     /// Searches what happens up to `until`, over at most `most` records. True if there is nothing more
     /// to search. Acts that are added later, at the same microsecond, need a new search.
-    pub fn go_on(&mut self, timeline: &Timeline, until: Time, most: usize) -> bool {
+    pub fn go_on(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
         let all = timeline.branches();
         let [here, there] = self.branches.map(|id| all.get(id.0).map(|branch| branch.script()));
         let (Some(here), Some(there)) = (here, there) else { return true };
-        (0..most).any(|_| self.found().is_some() || !self.step([here, there], until))
+        (0..max).any(|_| self.found().is_some() || !self.step([here, there], until))
     }
 
     /// Plays the run that is behind by one record. False if both have arrived.
@@ -154,29 +154,29 @@ impl Parting {
                 }
             },
         };
-        self.take_in(side, record);
+        self.add_record(side, record);
         self.find_missing();
         true
     }
 
-    fn take_in(&mut self, side: usize, record: Record) {
+    fn add_record(&mut self, side: usize, record: Record) {
         let server = record.followed.server.filter(|server| !self.parted.contains(*server));
         let Some(server) = server.filter(|_| decisions(&record).next().is_some()) else { return };
-        let place = usize::from(server.number());
+        let position = usize::from(server.number());
         for made in &mut self.made {
-            if made.len() <= place {
-                made.resize_with(place + 1, VecDeque::new);
+            if made.len() <= position {
+                made.resize_with(position + 1, VecDeque::new);
             }
         }
-        match self.made[1 - side][place].pop_front() {
-            None => self.made[side][place].push_back(record),
+        match self.made[1 - side][position].pop_front() {
+            None => self.made[side][position].push_back(record),
             Some(other) if decisions(&other).eq(decisions(&record)) => {}
-            Some(other) => self.part(server, side, record, Some(other)),
+            Some(other) => self.diverge(server, side, record, Some(other)),
         }
     }
 
     /// A server has decided differently: `record` in the run `side`, and `other` in the other one.
-    fn part(&mut self, server: NodeId, side: usize, record: Record, other: Option<Record>) {
+    fn diverge(&mut self, server: NodeId, side: usize, record: Record, other: Option<Record>) {
         self.parted.insert(server);
         for made in &mut self.made {
             made[usize::from(server.number())].clear();
@@ -193,15 +193,15 @@ impl Parting {
 
     /// A decision that the other run does not make within an election timeout is a difference.
     fn find_missing(&mut self) {
-        let Span(patience) = self.runs[0].world().settings().election_timeout.most;
+        let Span(timeout) = self.runs[0].world().settings().election_timeout.most;
         for side in [0, 1] {
             let now = self.runs[1 - side].world().now();
-            let is_late = |record: &&Record| record.time + Span(patience) < now;
+            let is_late = |record: &&Record| record.time + Span(timeout) < now;
             let late = self.made[side].iter().filter_map(VecDeque::front).find(is_late).cloned();
             if let Some((record, server)) =
                 late.and_then(|it| it.followed.server.map(|id| (it, id)))
             {
-                self.part(server, side, record, None);
+                self.diverge(server, side, record, None);
             }
         }
     }

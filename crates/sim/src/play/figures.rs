@@ -1,9 +1,9 @@
 //! The costs of a run since a moment, and the answers that its clients got.
 
-use crate::client::request::{Life, Outcome, Wish};
+use crate::client::request::{RequestStatus, Outcome, ClientOperation};
 use crate::play::branch::Branch;
 use crate::play::world::World;
-use crate::server::role_kind::Standing;
+use crate::server::role_kind::RoleKind;
 use crate::time::{Span, Time};
 
 /// The counts at a moment, from which later ones are measured.
@@ -62,7 +62,7 @@ impl Figures {
         let (now, from) = (world.now(), since.time);
         let history = branch.history();
         let stood = history.changes().iter().filter(|change| {
-            from <= change.time && change.time <= now && change.to == Standing::Candidate
+            from <= change.time && change.time <= now && change.to == RoleKind::Candidate
         });
         let (messages, bytes) = sent(world);
         let mut figures = Self {
@@ -75,8 +75,8 @@ impl Figures {
         };
         for request in world.ended_from(since.ended) {
             figures.requests += 1;
-            if let Life::Settled { outcome, .. } = &request.life {
-                let is_command = matches!(request.wish, Wish::Command(_));
+            if let RequestStatus::Settled { outcome, .. } = &request.life {
+                let is_command = matches!(request.wish, ClientOperation::Command(_));
                 let is_done = matches!(outcome, Outcome::Acknowledged { .. });
                 figures.commands += u64::from(is_command && is_done);
                 let is_answer = is_done || matches!(outcome, Outcome::Read { .. });

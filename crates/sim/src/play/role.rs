@@ -7,15 +7,15 @@ use crate::act::{Act, Several, Value};
 use crate::client::request::Target;
 use crate::network::message::MessageId;
 use crate::play::world::World;
-use crate::server::role_kind::Standing;
-use crate::settings::link::Ways;
+use crate::server::role_kind::RoleKind;
+use crate::settings::link::LinkSelector;
 use crate::settings::setting::Setting;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
 
 /// Identities above those of servers.
 const fn reserved(number: u8) -> NodeId {
-    assert!(Setting::MOST_SERVERS < number, "a server may have this identity");
+    assert!(Setting::MAX_SERVERS < number, "a server may have this identity");
     match NodeId::new(number) {
         Some(id) => id,
         None => panic!("no identity has this number"),
@@ -44,7 +44,7 @@ impl World {
                 let leader = self.leader();
                 let mut servers = self.servers().iter();
                 let follows = servers.find(|server| {
-                    server.standing() == Standing::Follower && Some(server.node().id()) != leader
+                    server.standing() == RoleKind::Follower && Some(server.node().id()) != leader
                 });
                 follows.map(|server| server.node().id())
             }
@@ -84,7 +84,7 @@ fn names_role(value: &Value) -> bool {
         }
         Value::Message(id) => is_role(id.from) || is_role(id.to),
         Value::Groups(groups) => groups.iter().any(|group| group.iter().any(is_role)),
-        Value::Ways(ways) => ways.from.is_some_and(is_role) || ways.to.is_some_and(is_role),
+        Value::Ways(links) => links.from.is_some_and(is_role) || links.to.is_some_and(is_role),
         Value::Several(Several::Way(from, to, _)) => is_role(*from) || is_role(*to),
         Value::Asks(_, values) => values.iter().any(names_role),
         Value::Target(Target::Leader)
@@ -113,9 +113,9 @@ fn named(value: &Value, world: &World) -> Value {
             let (from, to) = (world.named(id.from), world.named(id.to));
             Value::Message(MessageId { from, to, ..*id })
         }
-        Value::Ways(ways) => {
+        Value::Ways(links) => {
             let end = |id: Option<NodeId>| id.map(|id| world.named(id));
-            Value::Ways(Ways { from: end(ways.from), to: end(ways.to), ..*ways })
+            Value::Ways(LinkSelector { from: end(links.from), to: end(links.to), ..*links })
         }
         Value::Groups(groups) => Value::Groups(grouped(groups, world)),
         Value::Asks(number, values) => {

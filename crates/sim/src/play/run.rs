@@ -15,12 +15,12 @@ pub struct Script {
     /// Every draw follows from it.
     pub seed: u64,
     /// The acts, ordered by time.
-    pub acts: Vec<Cue>,
+    pub acts: Vec<TimedAction>,
 }
 
 /// An act with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cue {
+pub struct TimedAction {
     /// The time.
     pub at: Time,
     /// The number of events at exactly that microsecond that come first; usually 0. A person who
@@ -32,10 +32,10 @@ pub struct Cue {
 
 impl Script {
     /// Adds `cue` where its moment puts it, after those of the same moment.
-    pub fn insert(&mut self, cue: Cue) {
-        let place =
-            self.acts.partition_point(|other| (other.at, other.after) <= (cue.at, cue.after));
-        self.acts.insert(place, cue);
+    pub fn insert(&mut self, timed: TimedAction) {
+        let position =
+            self.acts.partition_point(|other| (other.at, other.after) <= (timed.at, timed.after));
+        self.acts.insert(position, timed);
     }
 }
 
@@ -60,16 +60,16 @@ impl Run {
     /// Then the clock shows `until`, and there is no record.
     pub fn step(&mut self, script: &Script, until: Time) -> Option<&Record> {
         let own = self.world.next_at();
-        let cue = script.acts.get(self.done);
-        match cue.filter(|cue| own.is_none_or(|own| self.is_before(cue, own))) {
-            Some(cue) => {
-                let at = cue.at.max(self.world.now());
+        let timed = script.acts.get(self.done);
+        match timed.filter(|timed| own.is_none_or(|own| self.is_before(timed, own))) {
+            Some(timed) => {
+                let at = timed.at.max(self.world.now());
                 if until < at {
                     return self.wait_until(until);
                 }
                 self.wait_until(at);
                 self.done += 1;
-                Some(self.world.step(cue.act.clone()))
+                Some(self.world.step(timed.act.clone()))
             }
             None => match self.world.next().filter(|(at, _)| *at <= until) {
                 None => self.wait_until(until),
@@ -85,14 +85,14 @@ impl Run {
     /// Moves the clock to `time`, at most to the next event or act.
     pub(crate) fn wait(&mut self, script: &Script, time: Time) {
         let own = self.world.next_at().unwrap_or(Time::NEVER);
-        let act = script.acts.get(self.done).map_or(Time::NEVER, |cue| cue.at);
+        let act = script.acts.get(self.done).map_or(Time::NEVER, |timed| timed.at);
         self.wait_until(time.min(own).min(act));
     }
 
     /// True if `cue` comes before the world's next event at `own`.
-    fn is_before(&self, cue: &Cue, own: Time) -> bool {
+    fn is_before(&self, timed: &TimedAction, own: Time) -> bool {
         let ties = if self.world.now() == own { self.ties } else { 0 };
-        cue.at < own || cue.at == own && cue.after <= ties
+        timed.at < own || timed.at == own && timed.after <= ties
     }
 
     /// Moves the clock without a record.

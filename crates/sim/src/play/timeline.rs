@@ -3,8 +3,8 @@
 use crate::act::Act;
 use crate::cluster::manual::STEP;
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{Beside, Branch, BranchId, Kept, copy_of};
-use crate::play::run::{Cue, Run, Script};
+use crate::play::branch::{ComparedPosition, Branch, BranchId, Kept, copy_of};
+use crate::play::run::{TimedAction, Run, Script};
 use crate::play::world::World;
 use crate::records::history::History;
 use crate::records::mark::{Mark, Marker};
@@ -22,7 +22,7 @@ pub struct Timeline {
     pub(super) run: Run,
     pub(super) recent: VecDeque<Record>,
     /// The run beside this one, while two are compared.
-    pub(super) beside: Option<Box<Beside>>,
+    pub(super) beside: Option<Box<ComparedPosition>>,
 }
 
 /// The reason why an act was not accepted.
@@ -30,15 +30,15 @@ pub struct Timeline {
 pub enum NotActed {
     /// The world does not allow it now.
     Refused(Refusal),
-    /// The timeline has [`Timeline::MOST_BRANCHES`] branches already.
+    /// The timeline has [`Timeline::MAX_BRANCHES`] branches already.
     TooManyBranches,
 }
 
 impl Timeline {
     /// The most branches.
-    pub const MOST_BRANCHES: usize = 256;
+    pub const MAX_BRANCHES: usize = 256;
     /// The most notable records that are kept of those before the present.
-    pub const MOST_RECENT: usize = 16;
+    pub const MAX_RECENT: usize = 16;
 
     /// The beginning of `script`.
     #[must_use]
@@ -50,24 +50,24 @@ impl Timeline {
     }
 
     /// The maximum number of records that are replayed to restore a timeline.
-    pub const MOST_RESTORED: u64 = 400_000;
+    pub const MAX_RESTORED: u64 = 400_000;
 
     /// Restores branches by replaying them, `current` first, and goes to its end. Branches beyond
-    /// [`Timeline::MOST_RESTORED`] records are shorter, and continue when they are played. None
+    /// [`Timeline::MAX_RESTORED`] records are shorter, and continue when they are played. None
     /// without a branch.
     #[must_use]
     pub fn restore(kept: Vec<Kept>, current: BranchId) -> Option<Self> {
         let mut timeline = Self::new(kept.get(current.0)?.script.clone());
-        if Self::MOST_BRANCHES < kept.len() {
+        if Self::MAX_BRANCHES < kept.len() {
             return None;
         }
         timeline.branches = kept.iter().map(|one| Branch::new(one.script.clone())).collect();
-        let mut left = Self::MOST_RESTORED;
-        let others = (0..kept.len()).filter(|place| *place != current.0);
+        let mut left = Self::MAX_RESTORED;
+        let others = (0..kept.len()).filter(|position| *position != current.0);
         let order: Vec<usize> = core::iter::once(current.0).chain(others).collect();
-        for place in order {
-            let one = &kept[place];
-            timeline.current = BranchId(place);
+        for position in order {
+            let one = &kept[position];
+            timeline.current = BranchId(position);
             timeline.run = Run::new(&one.script);
             timeline.recent.clear();
             left -= timeline.replay(one, left);
@@ -79,10 +79,10 @@ impl Timeline {
     }
 
     /// Plays a branch to where it was, `most` records at most; says how many.
-    fn replay(&mut self, kept: &Kept, most: u64) -> u64 {
+    fn replay(&mut self, kept: &Kept, max: u64) -> u64 {
         let (end, last) = kept.end;
         let parent = kept.parent.filter(|(id, _)| *id < self.current);
-        while self.record() < last.min(most) && self.advance(end).is_some() {
+        while self.record() < last.min(max) && self.advance(end).is_some() {
             let branch = &mut self.branches[self.current.0];
             if let Some((id, shared)) = parent.filter(|(_, shared)| *shared < self.run.acts_done())
                 && branch.parent.is_none()
@@ -93,7 +93,7 @@ impl Timeline {
             }
         }
         let branch = &mut self.branches[self.current.0];
-        if last <= most {
+        if last <= max {
             self.run.wait(&branch.script, end);
             branch.end = branch.end.max(self.run.world().now());
         }
@@ -114,12 +114,12 @@ impl Timeline {
         let record = stepped.then(|| self.run.world().record())?;
         let world = self.run.world();
         match [was_manual, world.settings().manual] {
-            [false, false] => branch.history.take_in(record),
-            modes => branch.history.take_in_manual(record, modes, world.messages()),
+            [false, false] => branch.history.add_record(record),
+            modes => branch.history.add_manual_record(record, modes, world.messages()),
         }
         if record.is_notable() {
             self.recent.push_back(record.clone());
-            if Self::MOST_RECENT < self.recent.len() {
+            if Self::MAX_RECENT < self.recent.len() {
                 self.recent.pop_front();
             }
         }
@@ -132,9 +132,9 @@ impl Timeline {
 
     /// Plays on to `time`, but does `most` things at most, and stops where a property breaks.
     /// Returns how many were done.
-    pub fn play_to(&mut self, time: Time, most: usize) -> usize {
+    pub fn play_to(&mut self, time: Time, max: usize) -> usize {
         let mut done = 0;
-        while done < most {
+        while done < max {
             match self.advance(time) {
                 None => break,
                 Some(record) => {
@@ -155,12 +155,12 @@ impl Timeline {
 
     /// Moves toward `time`, at most to the record with this number, and over at most `most` records.
     /// True if it arrived; otherwise another call continues.
-    pub fn seek_within(&mut self, time: Time, record: u64, most: usize) -> bool {
+    pub fn seek_within(&mut self, time: Time, record: u64, max: usize) -> bool {
         let is_early =
             |run: &Run| run.world().record().number <= record && run.world().now() <= time;
         let is_back = time < self.now() || record < self.record();
         self.rewind(is_early, is_back);
-        for _ in 0..most {
+        for _ in 0..max {
             if record <= self.record() || self.advance(time).is_none() {
                 let branch = &mut self.branches[self.current.0];
                 self.run.wait(&branch.script, time);
@@ -211,11 +211,11 @@ impl Timeline {
     /// The records of the branch that is played, of times from `from` to `until`: `most` at most, and
     /// none after the farthest moment that was reached.
     #[must_use]
-    pub fn records(&self, from: Time, until: Time, most: usize) -> Vec<Record> {
+    pub fn records(&self, from: Time, until: Time, max: usize) -> Vec<Record> {
         let branch = self.branch();
         let mut run = self.run_at(from);
         let mut records = Vec::new();
-        while records.len() < most && run.world().record().number < branch.last_record {
+        while records.len() < max && run.world().record().number < branch.last_record {
             let Some(record) = run.step(&branch.script, until.min(branch.end)) else { break };
             if from <= record.time {
                 records.push(record.clone());
@@ -231,7 +231,7 @@ impl Timeline {
         let mut run = copy_of(&self.run);
         let mut seen = History::default();
         while let Some(record) = run.step(&self.branch().script, horizon) {
-            seen.take_in(record);
+            seen.add_record(record);
             let number = record.number;
             let marks = seen.markers().iter().rev().take_while(|mark| mark.record == number);
             if marks.into_iter().any(&is_it) {
@@ -265,11 +265,11 @@ impl Timeline {
     pub fn act(&mut self, act: impl Into<Act>) -> Result<(), NotActed> {
         let act = act.into();
         self.world().allows(&act).map_err(NotActed::Refused)?;
-        self.act_anyway(act)
+        self.act_unchecked(act)
     }
 
     /// An impossible act changes nothing, but stays in the script.
-    pub(super) fn act_anyway(&mut self, act: Act) -> Result<(), NotActed> {
+    pub(super) fn act_unchecked(&mut self, act: Act) -> Result<(), NotActed> {
         let step = self.world().settings().manual.then(|| self.now() + STEP);
         self.act_before(act, step, Vec::new())
     }
@@ -282,11 +282,11 @@ impl Timeline {
     pub fn change(&mut self, act: impl Into<Act>) -> Result<(), NotActed> {
         let act = act.into();
         self.world().allows(&act).map_err(NotActed::Refused)?;
-        self.act_before(act, None, self.to_come().to_vec())
+        self.act_before(act, None, self.future_acts().to_vec())
     }
 
     /// The acts to come.
-    pub(super) fn to_come(&self) -> &[Cue] {
+    pub(super) fn future_acts(&self) -> &[TimedAction] {
         self.branch().script.acts.get(self.run.acts_done()..).unwrap_or_default()
     }
 
@@ -295,19 +295,19 @@ impl Timeline {
         &mut self,
         act: Act,
         step: Option<Time>,
-        later: Vec<Cue>,
+        later: Vec<TimedAction>,
     ) -> Result<(), NotActed> {
         let (at, after) = step.map_or(self.run.moment(), |at| (at, 0));
         let branch = self.branch();
         let is_played = self.record() < branch.last_record || self.now() < branch.end;
         // Before anything was played, the acts to come can stay on this branch.
-        if is_played || later.is_empty() && !self.to_come().is_empty() {
+        if is_played || later.is_empty() && !self.future_acts().is_empty() {
             self.branch_off()?;
         }
         let done = self.run.acts_done();
         let acts = &mut self.branches[self.current.0].script.acts;
         acts.truncate(done);
-        acts.push(Cue { at, after, act });
+        acts.push(TimedAction { at, after, act });
         acts.extend(later);
         // The last step's disk writes may come first.
         while self.run.acts_done() == done && self.advance(at).is_some() {}
@@ -316,15 +316,15 @@ impl Timeline {
 
     /// Goes back to `moment`, if the run is later. At the end of a branch what came after it is
     /// forgotten, so that an act there needs no new branch.
-    pub(super) fn retreat_to(&mut self, moment: (Time, u32)) {
+    pub(super) fn rewind_to(&mut self, moment: (Time, u32)) {
         if self.run.moment() <= moment {
             return;
         }
         let (was_past, (at, _)) = (self.is_past(), moment);
         self.rewind(|run| run.world().now() < at, true);
         loop {
-            let cue = self.branch().script.acts.get(self.run.acts_done());
-            let is_due = cue.is_some_and(|cue| (cue.at, cue.after) <= moment);
+            let timed = self.branch().script.acts.get(self.run.acts_done());
+            let is_due = timed.is_some_and(|timed| (timed.at, timed.after) <= moment);
             let is_early = self.run.moment() < moment
                 && self.run.world().next_at().is_some_and(|next| next <= at);
             if !(is_due || is_early) || self.advance(at).is_none() {
@@ -341,10 +341,10 @@ impl Timeline {
     }
 
     /// The record of the act at this place of the script, if it was done.
-    pub(super) fn record_of_act(&self, place: usize) -> Option<u64> {
+    pub(super) fn record_of_act(&self, position: usize) -> Option<u64> {
         let script = &self.branch().script;
-        let mut run = self.run_at(script.acts.get(place)?.at);
-        while run.acts_done() <= place {
+        let mut run = self.run_at(script.acts.get(position)?.at);
+        while run.acts_done() <= position {
             run.step(script, self.now())?;
         }
         Some(run.world().record().number)
@@ -378,11 +378,11 @@ impl Timeline {
         let mut before = (time, number - 1);
         let steps = &self.branch().history().steps;
         let is_step = steps.iter().any(|it| it.1 == number);
-        let later = if is_setting { self.to_come().to_vec() } else { Vec::new() };
+        let later = if is_setting { self.future_acts().to_vec() } else { Vec::new() };
         let left = self.branch().parent.filter(|it| it.2 == before.1 && (is_step || it.1 == time));
         if let Some((parent, ..)) = left {
             self.current = parent;
-        } else if Self::MOST_BRANCHES <= self.branches.len() {
+        } else if Self::MAX_BRANCHES <= self.branches.len() {
             return Err(NotActed::TooManyBranches);
         }
         if is_step {
@@ -394,7 +394,7 @@ impl Timeline {
     }
 
     /// Starts a branch now, on which these acts are to come.
-    pub(super) fn branch_off_before(&mut self, later: Vec<Cue>) -> Result<(), NotActed> {
+    pub(super) fn branch_off_before(&mut self, later: Vec<TimedAction>) -> Result<(), NotActed> {
         self.branch_off()?;
         self.branches[self.current.0].script.acts.extend(later);
         Ok(())
@@ -445,7 +445,7 @@ impl Timeline {
     }
 
     pub(super) fn add(&mut self, branch: Branch) -> Result<BranchId, NotActed> {
-        if Self::MOST_BRANCHES <= self.branches.len() {
+        if Self::MAX_BRANCHES <= self.branches.len() {
             return Err(NotActed::TooManyBranches);
         }
         self.branches.push(branch);

@@ -6,7 +6,7 @@ use crate::act::event::Event;
 use crate::check::properties::Violation;
 use crate::client::request::RequestLife;
 use crate::cluster::consequences::Consequences;
-use crate::cluster::faults::Trouble;
+use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -62,22 +62,22 @@ impl World {
             event @ Action::Event(_) => event,
         };
         self.record.begin(self.cluster.now, action);
-        let Record { number, action, refused, did, followed, .. } = &mut self.record;
-        self.cluster.number = *number;
+        let Record { number, action, refused, did, followed: consequences, .. } = &mut self.record;
+        self.cluster.record_number = *number;
         let done = match action {
-            Action::Event(event) => event.perform(&mut self.cluster, did, followed),
+            Action::Event(event) => event.perform(&mut self.cluster, did, consequences),
             Action::Act(act) => {
                 let done = act.allows(&self.cluster);
-                let done = done.and_then(|()| act.perform(&mut self.cluster, followed));
-                self.cluster.leader_watch.begins_anew(self.cluster.now);
-                self.cluster.check_kept(followed);
+                let done = done.and_then(|()| act.perform(&mut self.cluster, consequences));
+                self.cluster.leader_watch.restart(self.cluster.now);
+                self.cluster.check_kept(consequences);
                 done
             }
         };
         *refused = done.err();
-        self.broken.extend(followed.violations.iter().map(|broken| (*number, *broken)));
-        let Record { number, time, followed, .. } = &self.record;
-        let Consequences { server, rules, passed_over, .. } = followed;
+        self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
+        let Record { number, time, followed: consequences, .. } = &self.record;
+        let Consequences { server, rules, passed_over, .. } = consequences;
         let last = (*number, *time, *server);
         for fired in rules {
             let firing = &mut self.firings[fired.rule() as usize];
@@ -124,8 +124,8 @@ impl World {
             Next::Alarm(server, Alarm::Timer(timer)) => Event::Timeout(server, timer),
             Next::Alarm(server, Alarm::Sync) => Event::Sync(server),
             Next::Alarm(server, Alarm::Batch) => Event::Batch(server),
-            Next::Trouble => Event::Trouble,
-            Next::Patience => Event::Patience(self.cluster.sessions.first_due()?.1),
+            Next::RandomFault => Event::Trouble,
+            Next::ClientTimeout => Event::Patience(self.cluster.sessions.next_timeout()?.1),
         };
         Some((at, event))
     }
@@ -237,8 +237,8 @@ impl World {
 
     /// The random faults, if they are on, and their number so far.
     #[must_use]
-    pub const fn trouble(&self) -> (Option<Trouble>, u64) {
-        (self.cluster.trouble, self.cluster.troubles)
+    pub const fn trouble(&self) -> (Option<RandomFaults>, u64) {
+        (self.cluster.random_faults, self.cluster.random_fault_count)
     }
 
     /// True if this link was cut. A partition may separate its ends as well.
@@ -265,8 +265,8 @@ impl World {
     }
 
     /// The requests that ended, in the order of ending, from the `place`-th on.
-    pub fn ended_from(&self, place: usize) -> impl Iterator<Item = &RequestLife> {
-        self.cluster.requests.ended().iter_from(place)
+    pub fn ended_from(&self, position: usize) -> impl Iterator<Item = &RequestLife> {
+        self.cluster.requests.ended().iter_from(position)
     }
 
     /// The number of requests that ended before `time`.

@@ -2,7 +2,7 @@
 
 use crate::records::record::Record;
 use core::fmt;
-use raft::Words;
+use raft::StableHash;
 
 /// A digest over all records so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -23,35 +23,35 @@ impl Digest {
     /// the fate of sent messages, and the answers to clients.
     pub(crate) fn record(&mut self, record: &Record) {
         let mut sink = |word| self.word(word);
-        let followed = &record.followed;
+        let consequences = &record.followed;
         let refused = u64::from(record.refused.is_some());
         sink(record.time.0 << 1 | refused);
         let counts = [
-            followed.rules.len(),
-            followed.sent.len(),
-            followed.settled.len(),
-            followed.violations.iter().filter(|one| one.property.is_of_digests()).count(),
-            usize::from(followed.message.is_some()),
+            consequences.rules.len(),
+            consequences.sent.len(),
+            consequences.settled.len(),
+            consequences.violations.iter().filter(|one| one.property.is_of_digests()).count(),
+            usize::from(consequences.message.is_some()),
         ];
         sink(counts.iter().fold(0, |counts, count| counts << 12 ^ *count as u64));
         record.action.words(&mut sink);
         record.did.iter().for_each(|act| act.words(&mut sink));
-        followed.message.iter().for_each(|message| message.words(&mut sink));
-        followed.rules.iter().for_each(|rule| rule.words(&mut sink));
-        for flight in &followed.sent {
+        consequences.message.iter().for_each(|message| message.words(&mut sink));
+        consequences.rules.iter().for_each(|rule| rule.words(&mut sink));
+        for flight in &consequences.sent {
             flight.id.words(&mut sink);
             sink(flight.ended_at.0 << 1 | u64::from(flight.arrived));
         }
-        for (request, outcome) in &followed.settled {
+        for (request, outcome) in &consequences.settled {
             request.words(&mut sink);
             outcome.words(&mut sink);
         }
-        for (request, told) in &followed.told {
+        for (request, told) in &consequences.told {
             request.words(&mut sink);
             told.words(&mut sink);
         }
         // The text of the mistake is that of an engine, and may change with it.
-        if let Some(fault) = &followed.fault {
+        if let Some(fault) = &consequences.fault {
             sink(u64::from(fault.line));
             fault.handler.bytes().chain(fault.kind.bytes()).for_each(|byte| sink(u64::from(byte)));
         }

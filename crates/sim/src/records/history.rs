@@ -9,7 +9,7 @@ use crate::network::flight::Flight;
 use crate::network::message::{Fate, InFlight};
 use crate::records::mark::{Mark, MarkKind, Marker, is_routine};
 use crate::records::record::Record;
-use crate::server::role_kind::{Edge, RoleChange, Standing};
+use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::time::{Span, Time};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -68,9 +68,9 @@ pub struct History {
 impl History {
     /// The maximum number of remembered messages and syncs; the oldest are dropped. Messages take
     /// the most memory: five servers send ten thousand in a minute.
-    pub const MOST_FLIGHTS: usize = 100_000;
+    pub const MAX_FLIGHTS: usize = 100_000;
     /// The most changes of role and the most markers that are remembered.
-    pub const MOST_CHANGES: usize = 100_000;
+    pub const MAX_CHANGES: usize = 100_000;
 
     /// The history of another cluster, whose changes, marks and messages are known, in order.
     #[must_use]
@@ -83,13 +83,13 @@ impl History {
     }
 
     /// Takes in a record, unless it was taken in before.
-    pub(crate) fn take_in(&mut self, record: &Record) {
+    pub(crate) fn add_record(&mut self, record: &Record) {
         if record.number <= self.through {
             return;
         }
         self.through = record.number;
         if let Some(change) = record.followed.change
-            && self.changes.len() < Self::MOST_CHANGES
+            && self.changes.len() < Self::MAX_CHANGES
         {
             self.add(change);
         }
@@ -101,13 +101,13 @@ impl History {
             self.longest = self.longest.max(flight.length());
             self.flights.push_back(*flight);
         }
-        while Self::MOST_FLIGHTS < self.flights.len() {
+        while Self::MAX_FLIGHTS < self.flights.len() {
             self.flights.pop_front();
         }
         if let Action::Event(Event::Sync(_)) = record.action {
             self.syncs.push_back((record.time, record.number));
         }
-        while Self::MOST_FLIGHTS < self.syncs.len() {
+        while Self::MAX_FLIGHTS < self.syncs.len() {
             self.syncs.pop_front();
         }
         self.mark(record);
@@ -115,7 +115,7 @@ impl History {
 
     /// Takes in a record that begins or ends in manual mode, as [`History::take_in`] does.
     #[inline(never)]
-    pub(crate) fn take_in_manual<'a>(
+    pub(crate) fn add_manual_record<'a>(
         &mut self,
         record: &Record,
         [was_manual, is_manual]: [bool; 2],
@@ -127,7 +127,7 @@ impl History {
         if was_manual && matches!(record.action, Action::Act(_)) {
             self.steps.push((record.time, record.number));
         }
-        self.take_in(record);
+        self.add_record(record);
         if let Action::Event(Event::Deliver(id) | Event::Hold(id) | Event::Lose(id)) = record.action
         {
             let arrives = !matches!(record.action, Action::Event(Event::Lose(_)));
@@ -154,22 +154,22 @@ impl History {
     }
 
     pub(crate) fn add(&mut self, change: RoleChange) {
-        let place = self.changes.len() as u32;
+        let position = self.changes.len() as u32;
         let server = usize::from(change.server.number());
         if self.of_server.len() <= server {
             self.of_server.resize_with(server + 1, Vec::new);
         }
-        self.of_server[server].push(place);
+        self.of_server[server].push(position);
         if let Some(edge) = change.edge {
-            self.of_edge[edge as usize].push(place);
+            self.of_edge[edge as usize].push(position);
         }
         let leading = self.leads.last().and_then(|lead| lead.leader);
         let is_later = leading.is_none_or(|(_, term)| term <= change.term);
         let is_it = leading.is_some_and(|(leader, _)| leader == change.server);
-        if change.to == Standing::Leader && is_later {
+        if change.to == RoleKind::Leader && is_later {
             let leader = Some((change.server, change.term));
             self.leads.push(Lead { time: change.time, leader });
-        } else if is_it && change.to != Standing::Leader {
+        } else if is_it && change.to != RoleKind::Leader {
             self.leads.push(Lead { time: change.time, leader: None });
         }
         self.changes.push(change);
@@ -180,10 +180,10 @@ impl History {
         // In manual mode a delivery or a timeout is what would have happened anyway.
         let is_routine = matches!(&marker.mark, Mark::Act(act) if is_routine(act)) && is_step();
         let kind = if is_routine { MarkKind::Request } else { marker.mark.kind() };
-        let place = self.markers.len() as u32;
-        self.of_kind[kind as usize].push(place);
+        let position = self.markers.len() as u32;
+        self.of_kind[kind as usize].push(position);
         if kind != MarkKind::Commit {
-            self.notable.push(place);
+            self.notable.push(position);
         }
         self.markers.push(marker);
     }
@@ -203,13 +203,13 @@ impl History {
 
     fn mark(&mut self, record: &Record) {
         if let (Action::Act(act), Some(refusal)) = (&record.action, record.refused)
-            && self.left_out.len() < Self::MOST_CHANGES
+            && self.left_out.len() < Self::MAX_CHANGES
         {
             let (number, time, act) = (record.number, record.time, act.clone());
             self.left_out.push(LeftOut { record: number, time, act, refusal });
         }
         let mut mark = |mark| {
-            if self.markers.len() < Self::MOST_CHANGES {
+            if self.markers.len() < Self::MAX_CHANGES {
                 self.add_marker(Marker { record: record.number, time: record.time, mark });
             }
         };
@@ -218,7 +218,7 @@ impl History {
             mark(Mark::Act(act.clone()));
         }
         record.did.iter().for_each(|act| mark(Mark::Trouble(act.clone())));
-        if let Some(change) = record.followed.change.filter(|change| change.to == Standing::Leader)
+        if let Some(change) = record.followed.change.filter(|change| change.to == RoleKind::Leader)
         {
             mark(Mark::Election(change.server, change.term));
         }
@@ -261,7 +261,7 @@ impl History {
     #[must_use]
     pub fn changes_by(&self, server: NodeId, time: Time) -> usize {
         let places = self.places_of(server);
-        places.partition_point(|place| self.changes[*place as usize].time <= time)
+        places.partition_point(|position| self.changes[*position as usize].time <= time)
     }
 
     /// The change of this number of `server`, from 0.
@@ -278,7 +278,7 @@ impl History {
     #[must_use]
     pub fn taken_by(&self, edge: Edge, record: u64) -> (usize, Option<&RoleChange>) {
         let places = &self.of_edge[edge as usize];
-        let count = places.partition_point(|place| self.changes[*place as usize].record <= record);
+        let count = places.partition_point(|position| self.changes[*position as usize].record <= record);
         let last = count.checked_sub(1).map(|last| &self.changes[places[last] as usize]);
         (count, last)
     }
@@ -301,7 +301,7 @@ impl History {
     pub fn marks_of(&self, kind: MarkKind, record: u64) -> (usize, usize) {
         let places = &self.of_kind[kind as usize];
         (
-            places.partition_point(|place| self.markers[*place as usize].record <= record),
+            places.partition_point(|position| self.markers[*position as usize].record <= record),
             places.len(),
         )
     }
@@ -315,14 +315,14 @@ impl History {
     /// Of the markers that are no commits: how many there are before `time`.
     #[must_use]
     pub fn notable_before(&self, time: Time) -> usize {
-        self.notable.partition_point(|place| self.markers[*place as usize].time < time)
+        self.notable.partition_point(|position| self.markers[*position as usize].time < time)
     }
 
     /// Of the markers that are no commits, those of these numbers, from 0.
     pub fn notable(&self, numbers: core::ops::Range<usize>) -> impl Iterator<Item = &Marker> {
         let end = numbers.end.min(self.notable.len());
         let places = &self.notable[numbers.start.min(end)..end];
-        places.iter().map(|place| &self.markers[*place as usize])
+        places.iter().map(|position| &self.markers[*position as usize])
     }
 
     /// The number of remembered messages sent before `time`.

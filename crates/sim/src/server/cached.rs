@@ -9,7 +9,7 @@ use raft::{Index, Log, Node};
 
 /// The state machine of a stopped server, kept for its restart.
 #[derive(Clone, Debug)]
-pub(crate) struct Remembered {
+pub(crate) struct CachedMachine {
     machine: StateMachine,
     /// The log that was applied.
     log: Log,
@@ -17,7 +17,7 @@ pub(crate) struct Remembered {
     through: Index,
 }
 
-impl Remembered {
+impl CachedMachine {
     /// A server stops. If it had come further before, that is kept; nothing is if part of its log is
     /// in a snapshot.
     pub(crate) fn keep(kept: &mut Option<Self>, node: &Node, machine: &StateMachine) {
@@ -53,11 +53,11 @@ mod tests {
     }
 
     /// One that had applied three entries, with something in its store.
-    fn three() -> (Option<Remembered>, StateMachine) {
+    fn three() -> (Option<CachedMachine>, StateMachine) {
         let mut machine = StateMachine::default();
         let put = Command::Put { key: "x".into(), value: "1".into() };
         machine.apply(Index(1), &Asked::Command(put), RuleSet::NONE, &mut Vec::new());
-        let kept = Remembered { machine: machine.clone(), log: log(&[1, 1, 2]), through: Index(3) };
+        let kept = CachedMachine { machine: machine.clone(), log: log(&[1, 1, 2]), through: Index(3) };
         (Some(kept), machine)
     }
 
@@ -81,11 +81,11 @@ mod tests {
                 (NodeId::new(1).expect("a number"), Persistent { log, ..Persistent::default() });
             Node::new(id, Config::new(NodeSet::first(1)), disk)
         };
-        Remembered::keep(&mut kept, &of(log(&[1, 1, 2])), &StateMachine::default());
+        CachedMachine::keep(&mut kept, &of(log(&[1, 1, 2])), &StateMachine::default());
         assert_eq!(kept.as_ref().map(|kept| &kept.machine), Some(&machine));
         let mut compacted = log(&[1, 1, 2]);
         compacted.compact(Index(1));
-        Remembered::keep(&mut kept, &of(compacted), &machine);
+        CachedMachine::keep(&mut kept, &of(compacted), &machine);
         assert!(kept.is_none());
     }
 }

@@ -63,12 +63,12 @@ impl Clock {
     }
 
     /// From now on it goes so fast.
-    pub(crate) fn goes(&mut self, rate_ppm: u32, now: Time) {
+    pub(crate) fn set_rate(&mut self, rate_ppm: u32, now: Time) {
         *self = Self { since: now, showed: self.shows(now), rate_ppm, ..*self };
     }
 
     /// Moves the clock forward or back, at most to zero.
-    pub(crate) fn jumps(&mut self, by: i64, now: Time) {
+    pub(crate) fn jump(&mut self, by: i64, now: Time) {
         let showed = LocalTime(self.shows(now).0.saturating_add_signed(by));
         *self = Self { since: now, showed, jumped: self.jumped.saturating_add(by), ..*self };
     }

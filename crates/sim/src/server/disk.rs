@@ -53,7 +53,7 @@ impl DiskState {
 
 impl Disk {
     /// A disk with these contents.
-    pub(crate) fn holding(durable: Persistent) -> Self {
+    pub(crate) fn with_contents(durable: Persistent) -> Self {
         Self { durable, ..Self::default() }
     }
 
@@ -63,7 +63,7 @@ impl Disk {
         self.state
     }
 
-    pub(crate) fn becomes(&mut self, state: DiskState) {
+    pub(crate) fn set_state(&mut self, state: DiskState) {
         self.state = state;
     }
 
@@ -79,7 +79,7 @@ impl Disk {
         self.torn
     }
 
-    pub(crate) fn corrupts(&mut self, index: Index) {
+    pub(crate) fn corrupt_entry(&mut self, index: Index) {
         self.corrupt = Some(index);
     }
 
@@ -200,7 +200,7 @@ impl Disk {
     }
 
     /// The time until which new writes join the current sync.
-    pub(crate) const fn gathers_until(&self) -> Time {
+    pub(crate) const fn batch_deadline(&self) -> Time {
         self.gathers_until
     }
 

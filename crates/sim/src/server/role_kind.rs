@@ -5,7 +5,7 @@ use raft::{Node, NodeId, Role, Term};
 
 /// The role of a server without its data, or that it is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Standing {
+pub enum RoleKind {
     /// The server is down.
     Down,
     /// A follower that has no vote: it listens only, or is no member any more (thesis §4.2.1).
@@ -20,7 +20,7 @@ pub enum Standing {
     Leader,
 }
 
-impl Standing {
+impl RoleKind {
     /// The name in files and tables.
     #[must_use]
     pub const fn id(self) -> &'static str {
@@ -35,7 +35,7 @@ impl Standing {
     }
 }
 
-impl From<&Node> for Standing {
+impl From<&Node> for RoleKind {
     fn from(node: &Node) -> Self {
         match node.role() {
             Role::Follower(_) if node.configuration().0.is_voter(node.id()) => Self::Follower,
@@ -101,46 +101,46 @@ impl Edge {
 
     /// The edge that leads from one standing to another, if Figure 4 has one.
     #[must_use]
-    pub const fn between(from: Standing, to: Standing) -> Option<Self> {
+    pub const fn between(from: RoleKind, to: RoleKind) -> Option<Self> {
         match (from, to) {
-            (Standing::Down, Standing::Follower | Standing::Learner) => Some(Self::StartsUp),
-            (Standing::Learner, Standing::Follower) => Some(Self::BecomesVoter),
-            (Standing::Follower, Standing::Learner) => Some(Self::LosesVote),
-            (Standing::Learner | Standing::Follower, Standing::Candidate) => {
+            (RoleKind::Down, RoleKind::Follower | RoleKind::Learner) => Some(Self::StartsUp),
+            (RoleKind::Learner, RoleKind::Follower) => Some(Self::BecomesVoter),
+            (RoleKind::Follower, RoleKind::Learner) => Some(Self::LosesVote),
+            (RoleKind::Learner | RoleKind::Follower, RoleKind::Candidate) => {
                 Some(Self::StartsElection)
             }
-            (Standing::PreCandidate, Standing::Candidate) => Some(Self::WinsPreVote),
+            (RoleKind::PreCandidate, RoleKind::Candidate) => Some(Self::WinsPreVote),
             (
-                Standing::Learner | Standing::Follower | Standing::Candidate,
-                Standing::PreCandidate,
+                RoleKind::Learner | RoleKind::Follower | RoleKind::Candidate,
+                RoleKind::PreCandidate,
             ) => Some(Self::StartsPreVote),
-            (Standing::PreCandidate, Standing::Follower | Standing::Learner) => {
+            (RoleKind::PreCandidate, RoleKind::Follower | RoleKind::Learner) => {
                 Some(Self::PreVoteEnds)
             }
-            (Standing::Candidate, Standing::Candidate) => Some(Self::NewElection),
-            (Standing::Candidate, Standing::Leader) => Some(Self::WinsElection),
-            (Standing::Candidate, Standing::Follower | Standing::Learner) => {
+            (RoleKind::Candidate, RoleKind::Candidate) => Some(Self::NewElection),
+            (RoleKind::Candidate, RoleKind::Leader) => Some(Self::WinsElection),
+            (RoleKind::Candidate, RoleKind::Follower | RoleKind::Learner) => {
                 Some(Self::CandidateStepsDown)
             }
-            (Standing::Leader, Standing::Follower | Standing::Learner) => {
+            (RoleKind::Leader, RoleKind::Follower | RoleKind::Learner) => {
                 Some(Self::LeaderStepsDown)
             }
             (
-                Standing::Learner
-                | Standing::Follower
-                | Standing::PreCandidate
-                | Standing::Candidate
-                | Standing::Leader,
-                Standing::Down,
+                RoleKind::Learner
+                | RoleKind::Follower
+                | RoleKind::PreCandidate
+                | RoleKind::Candidate
+                | RoleKind::Leader,
+                RoleKind::Down,
             ) => Some(Self::Crashes),
             (
-                Standing::Down,
-                Standing::Down | Standing::PreCandidate | Standing::Candidate | Standing::Leader,
+                RoleKind::Down,
+                RoleKind::Down | RoleKind::PreCandidate | RoleKind::Candidate | RoleKind::Leader,
             )
-            | (Standing::Learner, Standing::Learner | Standing::Leader)
-            | (Standing::Follower, Standing::Follower | Standing::Leader)
-            | (Standing::PreCandidate, Standing::PreCandidate | Standing::Leader)
-            | (Standing::Leader, Standing::PreCandidate | Standing::Candidate | Standing::Leader) => {
+            | (RoleKind::Learner, RoleKind::Learner | RoleKind::Leader)
+            | (RoleKind::Follower, RoleKind::Follower | RoleKind::Leader)
+            | (RoleKind::PreCandidate, RoleKind::PreCandidate | RoleKind::Leader)
+            | (RoleKind::Leader, RoleKind::PreCandidate | RoleKind::Candidate | RoleKind::Leader) => {
                 None
             }
         }
@@ -157,9 +157,9 @@ pub struct RoleChange {
     /// The server.
     pub server: NodeId,
     /// The role before.
-    pub from: Standing,
+    pub from: RoleKind,
     /// The role after.
-    pub to: Standing,
+    pub to: RoleKind,
     /// The term it is in now.
     pub term: Term,
     /// The edge of the role diagram, unless only the term changed.

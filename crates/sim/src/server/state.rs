@@ -3,10 +3,10 @@
 use crate::machine::key_values::KeyValues;
 use crate::machine::state::StateMachine;
 use crate::program::Memory;
-use crate::server::cached::Remembered;
+use crate::server::cached::CachedMachine;
 use crate::server::clock::Clock;
 use crate::server::disk::Disk;
-use crate::server::role_kind::Standing;
+use crate::server::role_kind::RoleKind;
 use crate::server::tally::Tally;
 use crate::time::Time;
 use alloc::vec::Vec;
@@ -24,7 +24,7 @@ pub struct Server {
     /// The number of election timeouts drawn for it.
     pub(crate) elections_drawn: u64,
     /// The state machine of the stopped server.
-    pub(crate) remembered: Option<Remembered>,
+    pub(crate) cached_machine: Option<CachedMachine>,
     /// The memory with which a crashed user server restarts.
     pub(crate) restarts_with: Memory,
 }
@@ -49,9 +49,9 @@ pub struct Running {
     pub(crate) machine: StateMachine,
     /// True if applied entries must be replayed at a restart, because sessions report the rules
     /// that decided.
-    pub(crate) says_more: bool,
+    pub(crate) is_uncacheable: bool,
     /// The clients' requests that wait for more to share a batch.
-    pub(crate) gathered: Vec<Request>,
+    pub(crate) batch: Vec<Request>,
     /// The time since which it is frozen, and the waiting inputs; none while it runs.
     pub(crate) frozen: Option<Frozen>,
     /// The memory of another program.
@@ -129,7 +129,7 @@ impl Server {
             status: Status::Up(Running::default()),
             tally: Tally::default(),
             elections_drawn: 0,
-            remembered: None,
+            cached_machine: None,
             restarts_with: None,
         }
     }
@@ -181,10 +181,10 @@ impl Server {
 
     /// The role, or that the server is down.
     #[must_use]
-    pub fn standing(&self) -> Standing {
+    pub fn standing(&self) -> RoleKind {
         match self.status {
-            Status::Up(_) => Standing::from(&self.node),
-            Status::Down | Status::Refuses(_) => Standing::Down,
+            Status::Up(_) => RoleKind::from(&self.node),
+            Status::Down | Status::Refuses(_) => RoleKind::Down,
         }
     }
 
@@ -196,7 +196,7 @@ impl Server {
 /// The values that are compared before and after each step of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Summary {
-    pub(crate) standing: Standing,
+    pub(crate) standing: RoleKind,
     pub(crate) term: Term,
     pub(crate) voted_for: Option<NodeId>,
     pub(crate) commit: Index,
@@ -209,7 +209,7 @@ impl Summary {
     #[must_use]
     pub fn of(node: &Node) -> Self {
         Self {
-            standing: Standing::from(node),
+            standing: RoleKind::from(node),
             term: node.current_term(),
             voted_for: node.voted_for(),
             commit: node.commit_index(),

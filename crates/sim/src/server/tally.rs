@@ -30,36 +30,36 @@ impl Tally {
     /// The number of recent entries whose time is kept.
     const LAST_ENTRIES: usize = 10;
 
-    pub(crate) fn takes(&mut self, edge: Edge) {
+    pub(crate) fn count_edge(&mut self, edge: Edge) {
         self.taken[edge as usize] += 1;
     }
 
-    pub(crate) fn sends(&mut self, kind: MessageKind, bytes: u32) {
+    pub(crate) fn count_sent(&mut self, kind: MessageKind, bytes: u32) {
         self.sent[kind as usize] += 1;
         self.bytes += u64::from(bytes);
     }
 
     /// Counts a sent message that arrived after this time in flight.
-    pub(crate) fn arrives(&mut self, after: Span) {
+    pub(crate) fn count_arrived(&mut self, after: Span) {
         self.outward = (self.outward.0 + after.0, self.outward.1 + 1);
     }
 
-    pub(crate) fn receives(&mut self, kind: MessageKind, from: NodeId, after: Span, now: Time) {
+    pub(crate) fn count_received(&mut self, kind: MessageKind, from: NodeId, after: Span, now: Time) {
         self.received[kind as usize] += 1;
         self.inward = (self.inward.0 + after.0, self.inward.1 + 1);
         self.heard.insert(from, now);
     }
 
     /// Removes the entries after `last`.
-    pub(crate) fn keeps(&mut self, last: Index) {
+    pub(crate) fn truncate(&mut self, last: Index) {
         while self.appended.back().is_some_and(|(index, _)| last < *index) {
             self.appended.pop_back();
         }
     }
 
     /// Records `count` entries appended after `previous`, in place of those that were there.
-    pub(crate) fn appends(&mut self, previous: Index, count: usize, now: Time) {
-        self.keeps(previous);
+    pub(crate) fn count_appended(&mut self, previous: Index, count: usize, now: Time) {
+        self.truncate(previous);
         let last = previous.0 + count as u64;
         let first = (previous.0 + 1).max(last.saturating_sub(Self::LAST_ENTRIES as u64 - 1));
         self.appended.extend((first..=last).map(|index| (Index(index), now)));

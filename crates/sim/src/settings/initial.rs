@@ -19,9 +19,9 @@ const fn row(id: NodeId) -> usize {
 
 impl InitialLogs {
     /// The number of servers that can have an initial log or term.
-    pub const MOST_SERVERS: usize = SERVERS;
+    pub const MAX_SERVERS: usize = SERVERS;
     /// The most entries of a log.
-    pub const MOST_ENTRIES: usize = ENTRIES;
+    pub const MAX_ENTRIES: usize = ENTRIES;
 
     /// True if no server has an initial entry or term.
     #[must_use]
@@ -40,7 +40,7 @@ impl InitialLogs {
     pub fn set_log(&mut self, id: NodeId, terms: &[u8]) -> bool {
         let log =
             self.logs.get_mut(row(id)).filter(|_| terms.len() <= ENTRIES && !terms.contains(&0));
-        log.map(|log| *log = core::array::from_fn(|place| terms.get(place).copied().unwrap_or(0)))
+        log.map(|log| *log = core::array::from_fn(|position| terms.get(position).copied().unwrap_or(0)))
             .is_some()
     }
 

@@ -43,21 +43,21 @@ impl Default for Link {
 
 impl Link {
     /// The time that a message of this size occupies the link.
-    pub(crate) fn takes(&self, bytes: u32) -> Span {
+    pub(crate) fn transmission_time(&self, bytes: u32) -> Span {
         let us = (u64::from(bytes) * 1_000_000).checked_div(u64::from(self.bandwidth));
         Span(us.unwrap_or(0))
     }
 
     /// The extra latency of a reordered message.
-    pub(crate) const fn held_back(&self) -> SpanRange {
-        let Span(most) = self.latency.most;
-        SpanRange { least: Span(most), most: Span(3 * most) }
+    pub(crate) const fn reorder_delay(&self) -> SpanRange {
+        let Span(max) = self.latency.most;
+        SpanRange { least: Span(max), most: Span(3 * max) }
     }
 }
 
 /// Several links, as a person names them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ways {
+pub struct LinkSelector {
     /// From this server, or from any.
     pub from: Option<NodeId>,
     /// To this server, or to any.
@@ -66,7 +66,7 @@ pub struct Ways {
     pub both: bool,
 }
 
-impl Ways {
+impl LinkSelector {
     /// All links.
     pub const ALL: Self = Self { from: None, to: None, both: false };
 
@@ -112,7 +112,7 @@ impl Ways {
 }
 
 /// `S1->S2`, `S1->all`, `all->S2`, `S1<->S2`, `S1<->all`, `all`.
-impl fmt::Display for Ways {
+impl fmt::Display for LinkSelector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if *self == Self::ALL {
             return f.write_str("all");

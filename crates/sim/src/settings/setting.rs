@@ -5,7 +5,7 @@ use crate::settings::values::Settings;
 use crate::time::{Span, SpanRange};
 use alloc::string::String;
 use core::fmt;
-use raft::{NodeId, NodeSet, RuleSet, Words};
+use raft::{NodeId, NodeSet, RuleSet, StableHash};
 
 /// One setting.
 #[derive(Clone, Copy, Debug)]
@@ -123,8 +123,8 @@ const LONGEST: Span = Span(3_600_000_000);
 /// A heartbeat or an election timeout of nothing would stop the world's clock.
 const SHORTEST: Span = Span(100);
 /// The most entries that a message or the window may hold.
-const MOST_ENTRIES: u32 = 65_536;
-const MOST_BYTES: u32 = 1 << 30;
+const MAX_ENTRIES: u32 = 65_536;
+const MAX_BYTES: u32 = 1 << 30;
 
 /// Writes down every setting once.
 macro_rules! settings {
@@ -154,13 +154,13 @@ macro_rules! settings {
 
 impl Setting {
     /// The most servers a cluster may have.
-    pub const MOST_SERVERS: u8 = 25;
+    pub const MAX_SERVERS: u8 = 25;
 
     /// The server that would join a cluster of these next; none if there are as many as can be.
     #[must_use]
     pub fn next_server(servers: NodeSet) -> Option<NodeId> {
         let next = servers.len() as u8 + 1;
-        NodeId::new(next).filter(|_| next <= Self::MOST_SERVERS)
+        NodeId::new(next).filter(|_| next <= Self::MAX_SERVERS)
     }
 
     /// All of them, in the order in which they are listed.
@@ -171,7 +171,7 @@ impl Setting {
         reason = "a row takes its own kind of value and no other"
     )]
     pub const ALL: &'static [Self] = settings! {
-        1 "servers" Cluster NewRun Number(1, Self::MOST_SERVERS as u32) = 5 => servers;
+        1 "servers" Cluster NewRun Number(1, Self::MAX_SERVERS as u32) = 5 => servers;
         2 "election timeout" Timing Live Range(SHORTEST, LONGEST) = SpanRange::ms(150, 300)
             => election_timeout;
         3 "heartbeat" Timing Live Span(SHORTEST, LONGEST) = Span::ms(50) => heartbeat;
@@ -185,22 +185,22 @@ impl Setting {
         20 "network twice" Network Live Share = 0 => link.twice_ppm;
         15 "network in-order" Network Live Switch = true => link.in_order;
         21 "network overtaken" Network Live Share = 0 => link.overtaken_ppm;
-        22 "network bandwidth" Network Live Number(0, MOST_BYTES) = 0 => link.bandwidth;
+        22 "network bandwidth" Network Live Number(0, MAX_BYTES) = 0 => link.bandwidth;
         6 "disk sync" Disk Live Range(Span::ZERO, LONGEST) = SpanRange::ms(1, 3) => disk_sync;
         33 "disk group-wait" Disk Live Span(Span::ZERO, LONGEST) = Span::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
         40 "raft leader-noop" Log Live Switch = true => leader_noop;
         8 "raft eager-commit" Log Live Switch = false => raft.eager_commit;
-        9 "raft batch" Log Live Number(1, MOST_ENTRIES) = 64 => raft.batch;
-        16 "raft batch-bytes" Log Live Number(1, MOST_BYTES) = 1 << 20 => raft.batch_bytes;
+        9 "raft batch" Log Live Number(1, MAX_ENTRIES) = 64 => raft.batch;
+        16 "raft batch-bytes" Log Live Number(1, MAX_BYTES) = 1 << 20 => raft.batch_bytes;
         34 "raft batch-wait" Log Live Span(Span::ZERO, LONGEST) = Span::ZERO => batch_wait;
         35 "raft parallel-disk" Log Live Switch = true => raft.parallel_disk;
-        10 "raft window" Log Live Number(1, MOST_ENTRIES) = 256 => raft.window;
-        17 "raft uncommitted-bytes" Log Live Number(1, MOST_BYTES) = 1 << 26
+        10 "raft window" Log Live Number(1, MAX_ENTRIES) = 256 => raft.window;
+        17 "raft uncommitted-bytes" Log Live Number(1, MAX_BYTES) = 1 << 26
             => raft.uncommitted_bytes;
-        23 "raft snapshot-every" Log Live Number(0, MOST_ENTRIES) = 0 => raft.snapshot_every;
-        24 "raft snapshot-tail" Log Live Number(0, MOST_ENTRIES) = 0 => raft.snapshot_tail;
-        25 "raft snapshot-chunk" Log Live Number(1, MOST_BYTES) = 16_384 => raft.snapshot_chunk;
+        23 "raft snapshot-every" Log Live Number(0, MAX_ENTRIES) = 0 => raft.snapshot_every;
+        24 "raft snapshot-tail" Log Live Number(0, MAX_ENTRIES) = 0 => raft.snapshot_tail;
+        25 "raft snapshot-chunk" Log Live Number(1, MAX_BYTES) = 16_384 => raft.snapshot_chunk;
         11 "raft pre-vote" Mechanisms Live Switch = false => raft.pre_vote;
         12 "raft check-quorum" Mechanisms Live Switch = false => raft.check_quorum;
         13 "raft stickiness" Mechanisms Live Switch = false => raft.stickiness;
@@ -288,11 +288,11 @@ impl Eq for Setting {}
 impl Bounds {
     fn hold(self, amount: Amount) -> bool {
         match (self, amount) {
-            (Self::Number(least, most), Amount::Number(number)) => (least..=most).contains(&number),
+            (Self::Number(least, max), Amount::Number(number)) => (least..=max).contains(&number),
             (Self::Share, Amount::Share(ppm)) => ppm <= 1_000_000,
-            (Self::Span(least, most), Amount::Span(span)) => (least..=most).contains(&span),
-            (Self::Range(least, most), Amount::Range(range)) => {
-                least <= range.least && range.least <= range.most && range.most <= most
+            (Self::Span(least, max), Amount::Span(span)) => (least..=max).contains(&span),
+            (Self::Range(least, max), Amount::Range(range)) => {
+                least <= range.least && range.least <= range.most && range.most <= max
             }
             (Self::Switch, Amount::Switch(_)) => true,
             (Self::Rules, Amount::Rules(rules)) => rules.iter().all(raft::Rule::can_be_off),
@@ -313,12 +313,12 @@ impl Bounds {
 impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Number(least, most) => write!(f, "a number from {least} to {most}"),
+            Self::Number(least, max) => write!(f, "a number from {least} to {max}"),
             Self::Share => f.write_str("a percentage from 0% to 100%"),
-            Self::Span(least, most) => write!(f, "a time from {least} to {most}"),
-            Self::Range(Span::ZERO, most) => write!(f, "a range of at most {most}, shortest first"),
-            Self::Range(least, most) => {
-                write!(f, "a range from {least} to {most}, shortest first")
+            Self::Span(least, max) => write!(f, "a time from {least} to {max}"),
+            Self::Range(Span::ZERO, max) => write!(f, "a range of at most {max}, shortest first"),
+            Self::Range(least, max) => {
+                write!(f, "a range from {least} to {max}, shortest first")
             }
             Self::Switch => f.write_str("on or off"),
             Self::Rules => f.write_str("rules that can be disabled"),
@@ -334,7 +334,7 @@ impl fmt::Display for OutOfBounds {
 
 impl core::error::Error for OutOfBounds {}
 
-impl Words for Amount {
+impl StableHash for Amount {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Number(number) => (0_u8, *number).words(sink),
@@ -442,13 +442,13 @@ mod tests {
     #[test]
     fn a_setting_out_of_its_bounds_says_what_it_may_be() {
         let mut settings = Settings { servers: 26, ..Settings::default() };
-        let said = |settings: &Settings| settings.check().map_err(|why| alloc::format!("{why}"));
-        assert_eq!(said(&settings), Err("servers: expected a number from 1 to 25".into()));
+        let describe = |settings: &Settings| settings.check().map_err(|why| alloc::format!("{why}"));
+        assert_eq!(describe(&settings), Err("servers: expected a number from 1 to 25".into()));
         settings = Settings { heartbeat: Span(99), ..Settings::default() };
-        assert_eq!(said(&settings), Err("heartbeat: expected a time from 100us to 3600s".into()));
+        assert_eq!(describe(&settings), Err("heartbeat: expected a time from 100us to 3600s".into()));
         settings = Settings::default();
         settings.link.latency = SpanRange::ms(2, 1);
         let expected = "network latency: expected a range of at most 3600s, shortest first";
-        assert_eq!(said(&settings), Err(expected.into()));
+        assert_eq!(describe(&settings), Err(expected.into()));
     }
 }

@@ -98,12 +98,12 @@ impl Settings {
         let (link, sync) = (&self.link, self.disk_sync);
         let round = 2 * link.latency.most.0 + 2 * sync.most.0;
         let is_usual = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
-        let SpanRange { least: Span(least), most: Span(most) } = self.election_timeout;
-        is_usual && least + round <= most && 2 * round < least && self.heartbeat.0 + round < least
+        let SpanRange { least: Span(least), most: Span(max) } = self.election_timeout;
+        is_usual && least + round <= max && 2 * round < least && self.heartbeat.0 + round < least
     }
 
     /// The factor for all bounds of time. Another program may step back by one entry at a time.
-    pub(crate) const fn patience(&self) -> u64 {
+    pub(crate) const fn liveness_factor(&self) -> u64 {
         if self.own.is_some() { 10 } else { 1 }
     }
 

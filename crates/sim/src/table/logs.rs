@@ -180,8 +180,8 @@ impl Logs {
         };
         let mismatch = || {
             forks().find_map(|(pair, same, one, other)| {
-                let place = one.iter().zip(other).position(|(a, b)| a == b)?;
-                Some(Flaw::Mismatch(pair, same + place + 1, same + 1))
+                let position = one.iter().zip(other).position(|(a, b)| a == b)?;
+                Some(Flaw::Mismatch(pair, same + position + 1, same + 1))
             })
         };
         let starts_twice = || {

@@ -10,7 +10,7 @@ use raft::{NodeId, NodeSet};
 
 /// The work of one leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reign {
+pub struct Leadership {
     /// The term.
     pub term: u64,
     /// The leader.
@@ -22,9 +22,9 @@ pub struct Reign {
 }
 
 /// The most terms that one search undoes. Choices between leaders can make it exponential.
-const MOST_STEPS: usize = 5_000;
+const MAX_STEPS: usize = 5_000;
 /// The most different terms in a table, which bounds the recursion.
-const MOST_TERMS: usize = 300;
+const MAX_TERMS: usize = 300;
 
 /// A search that found no history.
 #[derive(Clone, Copy)]
@@ -53,7 +53,7 @@ impl Logs {
     ///
     /// # Errors
     /// The reason why there is none.
-    pub fn history(&self) -> Result<Option<Vec<Reign>>, Flaw> {
+    pub fn history(&self) -> Result<Option<Vec<Leadership>>, Flaw> {
         self.history_until(u64::MAX, &[], &[])
     }
 
@@ -63,12 +63,12 @@ impl Logs {
         term: u64,
         limits: &[u64],
         votes: &[(u64, NodeId)],
-    ) -> Result<Option<Vec<Reign>>, Flaw> {
+    ) -> Result<Option<Vec<Leadership>>, Flaw> {
         if let Some(flaw) = self.flaw() {
             return Err(flaw);
         }
         let terms = self.0.iter().map(|log| log.chunk_by(|a, b| a == b).count()).max();
-        if MOST_TERMS < terms.unwrap_or(0) {
+        if MAX_TERMS < terms.unwrap_or(0) {
             return Ok(None);
         }
         // Each leader after the last entry empties a log, so more of them than servers cannot help.
@@ -154,7 +154,7 @@ impl Search<'_> {
         logs: &Logs,
         term: u64,
         has_emptied: bool,
-    ) -> Result<Vec<Reign>, Failure> {
+    ) -> Result<Vec<Leadership>, Failure> {
         let highest = logs.highest();
         let Some(last) = logs.most_up_to_date().filter(|_| 0 < highest) else {
             return Ok(Vec::new());
@@ -208,9 +208,9 @@ impl Search<'_> {
         leader: NodeId,
         term: u64,
         has_emptied: bool,
-    ) -> Result<Vec<Reign>, Failure> {
+    ) -> Result<Vec<Leadership>, Failure> {
         self.steps += 1;
-        if MOST_STEPS < self.steps {
+        if MAX_STEPS < self.steps {
             return Err(Failure::Exhausted);
         }
         let present = logs.present(term, self.limits);
@@ -221,7 +221,7 @@ impl Search<'_> {
             return Err(Failure::At(term));
         }
         let mut history = self.undo_from(&before, term - 1, has_emptied || !copies.is_empty())?;
-        history.push(Reign { term, leader, appends, copies });
+        history.push(Leadership { term, leader, appends, copies });
         Ok(history)
     }
 }

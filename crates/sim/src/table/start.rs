@@ -1,7 +1,7 @@
 //! The history of a table whose servers also have terms and votes, such as the start of a run.
 
 use super::logs::{Flaw, Logs};
-use super::past::Reign;
+use super::past::Leadership;
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -16,7 +16,7 @@ pub fn history(
     settings: &Settings,
     term: impl Fn(NodeId) -> u64,
     votes: &[(u64, NodeId)],
-) -> Result<Option<Vec<Reign>>, Flaw> {
+) -> Result<Option<Vec<Leadership>>, Flaw> {
     let history = logs.history_until(u64::MAX, &[], votes)?;
     let (servers, highest) = (logs.servers(), logs.highest());
     if let Some(id) =

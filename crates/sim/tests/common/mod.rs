@@ -4,10 +4,10 @@
 
 use raft::{NodeId, NodeSet};
 use sim::{
-    Act, Amount, ClientAct, Command, Cue, Kind, LinkAct, MessageAct, MessageId, Run, Script,
+    Act, Amount, ClientAct, Command, TimedAction, Kind, LinkAct, MessageAct, MessageId, Run, Script,
 };
 use sim::{ServerAct, Setting, Settings, Span, SpanRange, Target, Time, Value, Verb};
-use sim::{Several, Timeline, Ways, Which, World};
+use sim::{Several, Timeline, LinkSelector, Which, World};
 use std::fmt::Write;
 
 /// Dice that fall the same way every time.
@@ -71,8 +71,8 @@ pub(crate) fn both(timeline: &Timeline) -> (NodeId, NodeId) {
     (leader, other.expect("there are others"))
 }
 
-pub(crate) fn act(ms: u64, act: impl Into<Act>) -> Cue {
-    Cue { at: Time::ms(ms), after: 0, act: act.into() }
+pub(crate) fn act(ms: u64, act: impl Into<Act>) -> TimedAction {
+    TimedAction { at: Time::ms(ms), after: 0, act: act.into() }
 }
 
 /// Settings in which nothing is left to chance and much happens at the same microsecond.
@@ -139,7 +139,7 @@ fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> Act {
             Value::Setting(dice.one_of(&[loss, loss, (servers, Amount::Number(3))]))
         }
         Kind::Several => Value::Several(dice.one_of(&[Several::To(one), Several::All])),
-        Kind::Ways => Value::Ways(dice.one_of(&[Ways::around(one), Ways::ALL])),
+        Kind::Ways => Value::Ways(dice.one_of(&[LinkSelector::around(one), LinkSelector::ALL])),
         Kind::Span => Value::Span(Span(dice.one_of(&[0, 900, 50_000]))),
         Kind::Share(..) => Value::Share(dice.one_of(&[900_000, 1_000_000, 1_100_000, 1])),
         Kind::Index => Value::Index(raft::Index(1 + dice.below(20))),
@@ -246,7 +246,7 @@ pub(crate) fn view(world: &World) -> String {
 /// The seed, settings and acts that reproduce a failure.
 pub(crate) fn report(script: &Script) -> String {
     let mut text = format!("seed {}, {:?}", script.seed, script.settings);
-    for Cue { at, after, act } in &script.acts {
+    for TimedAction { at, after, act } in &script.acts {
         write!(text, "\n  [{at} +{after}] {act:?}").expect("a string takes all");
     }
     text

@@ -3,12 +3,12 @@
 use crate::common::{does, on};
 use raft::{NodeId, Rule};
 use sim::{
-    Account, Act, ClientAct, Command, LinkAct, Property, Script, ServerAct, Settings, Span,
-    SpanRange, Step, Target, Time, Timeline, Ways,
+    CausalChain, Act, ClientAct, Command, LinkAct, Property, Script, ServerAct, Settings, Span,
+    SpanRange, Step, Target, Time, Timeline, LinkSelector,
 };
 
 /// The server, what was done to it or else the most telling of its rules, and which rule was missed.
-fn told(account: &Account) -> Vec<String> {
+fn told(account: &CausalChain) -> Vec<String> {
     let step = |step: &Step| {
         let server = step.server.map_or("-".to_owned(), |server| server.to_string());
         let rule = step.record.followed.rules.iter().map(|fired| fired.rule().id());
@@ -24,7 +24,7 @@ fn told(account: &Account) -> Vec<String> {
     account.steps.iter().map(step).collect()
 }
 
-fn account_of(timeline: &Timeline, property: Property) -> Account {
+fn account_of(timeline: &Timeline, property: Property) -> CausalChain {
     let broken = timeline.world().broken();
     let (record, _) = broken.iter().find(|(_, it)| it.property == property).expect("it broke");
     timeline.account(*record).expect("it is known how")
@@ -41,13 +41,13 @@ fn lost() -> Timeline {
     let mut ids = servers.iter();
     let [leader, forgets, other] = [(); 3].map(|()| ids.next().expect("there are three"));
     assert_eq!(timeline.world().leader(), Some(leader));
-    does(&mut timeline, LinkAct::Cut(Ways::between(leader, other)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::between(leader, other)));
     let command = Command::Put { key: "x".into(), value: "7".into() };
     does(&mut timeline, ClientAct::ask(Target::Leader, command));
     on(&mut timeline, 40);
     does(&mut timeline, ServerAct::Crash(forgets));
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Cut(Ways::between(leader, forgets)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::between(leader, forgets)));
     does(&mut timeline, ServerAct::Restart(forgets));
     on(&mut timeline, 3_000);
     timeline
@@ -98,7 +98,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
     let servers = timeline.world().settings().all();
     let mut ids = servers.iter();
     let [one, voter, other] = [(); 3].map(|()| ids.next().expect("there are three"));
-    does(&mut timeline, LinkAct::Cut(Ways::between(one, other)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::between(one, other)));
     does(&mut timeline, ServerAct::ElectionTimeout(one));
     on(&mut timeline, 15);
     does(&mut timeline, ServerAct::ElectionTimeout(other));
@@ -170,7 +170,7 @@ fn of_a_stale_read_the_commit_elsewhere_is_told() {
     let mut timeline = Timeline::new(Script { settings, seed: 7, acts: vec![] });
     timeline.seek(Time::ms(1_000));
     let old = timeline.world().leader().expect("somebody leads");
-    does(&mut timeline, LinkAct::Cut(Ways::around(old)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
     on(&mut timeline, 1_500);
     let command = Command::Put { key: "x".into(), value: "7".into() };
     does(&mut timeline, ClientAct::ask(Target::Leader, command));
@@ -224,7 +224,7 @@ fn whatever_breaks_has_an_account_that_can_be_read() {
             let account = timeline.account(*record).expect("it broke there");
             let numbers: Vec<u64> = account.steps.iter().map(|it| it.record.number).collect();
             assert!(numbers.is_sorted_by(|one, next| one < next), "{numbers:?}");
-            assert!(numbers.len() <= Account::MOST_STEPS);
+            assert!(numbers.len() <= CausalChain::MAX_STEPS);
             assert_eq!(numbers.last(), Some(record));
             assert!(account.steps.iter().all(|it| it.server.is_none_or(|id| known.contains(&id))));
             assert!(known.contains(&violation.server));

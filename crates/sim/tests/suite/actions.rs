@@ -3,11 +3,11 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Act, Action, Amount, Command, Edge, Event, Fate, Life, LinkAct, MessageAct, MessageId,
+    Act, Action, Amount, Command, Edge, Event, Fate, RequestStatus, LinkAct, MessageAct, MessageId,
     MessageKind, Outcome, Property, Record, Setting, SettingAct,
 };
 use sim::{Refusal, Run, Script, ServerAct};
-use sim::{Settings, Span, SpanRange, Standing, Target, Time, World};
+use sim::{Settings, Span, SpanRange, RoleKind, Target, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 const LEADER: Target = Target::Leader;
@@ -40,10 +40,10 @@ fn stage() -> Stage {
         vec![act(500, ask(LEADER, put("x", 1))), act(700, alone), act(700, ServerAct::Crash(down))];
     let world = play(&script, Time::ms(1_200)).world().clone();
     let standing = |id| world.server(id).map(sim::Server::standing);
-    assert_eq!(standing(leader), Some(Standing::Leader));
-    assert_eq!(standing(follower), Some(Standing::Follower));
-    assert_eq!(standing(candidate), Some(Standing::Candidate));
-    assert_eq!(standing(down), Some(Standing::Down));
+    assert_eq!(standing(leader), Some(RoleKind::Leader));
+    assert_eq!(standing(follower), Some(RoleKind::Follower));
+    assert_eq!(standing(candidate), Some(RoleKind::Candidate));
+    assert_eq!(standing(down), Some(RoleKind::Down));
     Stage { world, leader, follower, candidate, down }
 }
 
@@ -54,19 +54,19 @@ fn a_server_can_be_crashed_while_it_is_up_and_restarted_while_it_is_down() {
         assert_eq!(world.allows(&ServerAct::Restart(up).into()), Err(Refusal::Up(up)));
         let crashed = tried(&world, ServerAct::Crash(up));
         let server = crashed.server(up).expect("it is still a server");
-        assert_eq!(server.standing(), Standing::Down);
+        assert_eq!(server.standing(), RoleKind::Down);
         assert_eq!(server.node().commit_index(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().last_applied(), Index::ZERO, "Figure 2: volatile");
         assert_eq!(server.node().log(), &server.disk().durable().log);
         assert!(server.running().is_none(), "neither timers nor a state machine");
         assert_eq!(crashed.allows(&ServerAct::Crash(up).into()), Err(Refusal::Down(up)));
-        assert_eq!(crashed.record().followed.change.map(|change| change.to), Some(Standing::Down));
+        assert_eq!(crashed.record().followed.change.map(|change| change.to), Some(RoleKind::Down));
     }
     assert_eq!(world.allows(&ServerAct::Crash(down).into()), Err(Refusal::Down(down)));
     let restarted = tried(&world, ServerAct::Restart(down));
     let server = restarted.server(down).expect("it is a server");
     let running = server.running().expect("it is up");
-    assert_eq!(server.standing(), Standing::Follower, "§5.2: servers start as followers");
+    assert_eq!(server.standing(), RoleKind::Follower, "§5.2: servers start as followers");
     assert_eq!(server.node().commit_index(), Index::ZERO);
     assert_eq!(running.store().iter().count(), 0);
     assert!(running.runs(Timer::Election).is_some());
@@ -82,7 +82,7 @@ fn a_timer_can_be_made_to_run_out_only_where_it_runs() {
         let after = tried(&world, ServerAct::ElectionTimeout(id));
         let node = after.server(id).expect("a server").node();
         assert_eq!((node.current_term(), node.voted_for()), (term.next(), Some(id)));
-        assert_eq!(after.server(id).map(sim::Server::standing), Some(Standing::Candidate));
+        assert_eq!(after.server(id).map(sim::Server::standing), Some(RoleKind::Candidate));
         let no_timer = Refusal::NoSuchTimer(id, Timer::Heartbeat);
         assert_eq!(refused(id, Timer::Heartbeat), Some(no_timer));
     }
@@ -122,7 +122,7 @@ fn the_leader_is_the_one_of_the_latest_term() {
     let old = play(&script, Time::ms(500)).world().leader().expect("a leader");
     script.acts = vec![act(500, LinkAct::Partition(vec![[old].into_iter().collect()]))];
     let run = play(&script, Time::ms(1_500));
-    let leads = |one: &&sim::Server| one.standing() == Standing::Leader;
+    let leads = |one: &&sim::Server| one.standing() == RoleKind::Leader;
     assert_eq!(run.world().servers().iter().filter(leads).count(), 2);
     let new = run.world().leader().expect("the majority has a leader");
     assert_ne!(new, old);
@@ -358,7 +358,7 @@ fn the_clients_of_a_server_that_crashes_learn_that_nobody_knows() {
     ];
     let run = play(&script, Time::ms(502));
     let ends: Vec<_> = run.world().ended_from(0).map(|request| request.life.clone()).collect();
-    let unknown = Life::Settled { at: Time::ms(502), outcome: Outcome::Unknown };
+    let unknown = RequestStatus::Settled { at: Time::ms(502), outcome: Outcome::Unknown };
     assert_eq!(ends, [unknown.clone(), unknown]);
     assert_eq!(run.world().pending().count(), 0);
     assert_eq!(run.world().record().followed.settled.len(), 2);
@@ -440,7 +440,7 @@ fn no_write_is_durable_before_its_sync_is_over() {
     let mut elected = None;
     while run.world().committed_through() == Index::ZERO {
         let record = run.step(&script, Time::ms(1_000)).expect("a lone server elects itself");
-        if record.followed.change.is_some_and(|change| change.to == Standing::Leader) {
+        if record.followed.change.is_some_and(|change| change.to == RoleKind::Leader) {
             elected = Some(record.time);
         }
     }
@@ -467,7 +467,7 @@ fn a_message_that_finds_a_server_down_has_no_effect() {
         }
     }
     assert!(0 < delivered);
-    assert_eq!(world.server(down).map(sim::Server::standing), Some(Standing::Down));
+    assert_eq!(world.server(down).map(sim::Server::standing), Some(RoleKind::Down));
 }
 
 /// A changed setting applies from then on: to the next draw, and to every server, even one that is
@@ -520,8 +520,8 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
     }
     assert!(15 < held && held <= read, "{held} waited, {read} were read");
     let standing = |id| run.world().server(id).expect("a server").standing();
-    assert_eq!(standing(frozen), Standing::Follower, "it heard its leader");
-    assert_eq!(standing(leader), Standing::Leader, "nobody deposed it");
+    assert_eq!(standing(frozen), RoleKind::Follower, "it heard its leader");
+    assert_eq!(standing(leader), RoleKind::Leader, "nobody deposed it");
     assert_eq!(node(&run, leader).current_term(), before.current_term());
 }
 
@@ -533,13 +533,13 @@ fn a_leader_that_wakes_is_deposed_by_what_it_reads() {
     script.acts = vec![act(500, ServerAct::Pause(old)), act(2_000, ServerAct::Resume(old))];
     let mut run = play(&script, Time::ms(1_999));
     let standing = |run: &Run, id| run.world().server(id).map(sim::Server::standing);
-    assert_eq!(standing(&run, old), Some(Standing::Leader), "it knows nothing yet");
+    assert_eq!(standing(&run, old), Some(RoleKind::Leader), "it knows nothing yet");
     let new = run.world().leader().expect("the others have a leader");
     assert_ne!(new, old);
     let woke = run.step(&script, Time::ms(2_000)).expect("the act is due");
     assert_eq!(woke.followed.rules.len(), 0, "to wake decides nothing");
     while run.step(&script, Time::ms(2_000)).is_some() {}
-    assert_eq!(standing(&run, old), Some(Standing::Follower));
+    assert_eq!(standing(&run, old), Some(RoleKind::Follower));
     assert_eq!(run.world().leader(), Some(new));
     while let Some(record) = run.step(&script, Time::ms(4_000)) {
         assert_eq!(record.followed.violations, []);
@@ -573,7 +573,7 @@ fn a_frozen_server_that_crashes_loses_what_waits_and_keeps_what_its_disk_wrote()
     assert_eq!(crash.followed.cut_off, held);
     while run.step(&script, Time::ms(2_000)).is_some() {}
     let server = run.world().server(frozen).expect("a server");
-    assert_eq!(server.standing(), Standing::Follower);
+    assert_eq!(server.standing(), RoleKind::Follower);
     assert_eq!(server.node().log().last_index(), run.world().committed_through());
 }
 
@@ -709,10 +709,10 @@ fn a_disk_is_replaced_only_while_its_server_is_down() {
     let server = wiped.server(down).expect("it is still a server");
     assert_eq!(
         (server.standing(), server.node().log().last_index()),
-        (Standing::Down, Index::ZERO)
+        (RoleKind::Down, Index::ZERO)
     );
     let back = tried(&wiped, ServerAct::Restart(down));
-    assert_eq!(back.server(down).expect("it is up").standing(), Standing::Follower);
+    assert_eq!(back.server(down).expect("it is up").standing(), RoleKind::Follower);
 }
 
 /// Figure 2: "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry".

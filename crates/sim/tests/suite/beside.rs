@@ -2,8 +2,8 @@
 
 use raft::{NodeId, Rule};
 use sim::{
-    Act, Amount, ClientAct, Cue, LinkAct, NotActed, Parting, Refusal, Run, Script, ServerAct,
-    Setting, Target, Time, Timeline, Ways,
+    Act, Amount, ClientAct, TimedAction, LinkAct, NotActed, DivergenceSearch, Refusal, Run, Script, ServerAct,
+    Setting, Target, Time, Timeline, LinkSelector,
 };
 
 fn setting(name: &str) -> &'static Setting {
@@ -16,10 +16,10 @@ fn id(number: u8) -> NodeId {
 
 /// S5 is cut off from 600 ms to 1 s.
 fn script() -> Script {
-    let ways = |from: u8, to: u8| [Ways::one(id(from), id(to)), Ways::one(id(to), id(from))];
+    let ways = |from: u8, to: u8| [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))];
     let all = || (1..5).flat_map(move |other| ways(5, other));
-    let at = |ms: u64, act: Act| Cue { at: Time::ms(ms), after: 0, act };
-    let mut acts: Vec<Cue> = all().map(|ways| at(600, LinkAct::Cut(ways).into())).collect();
+    let at = |ms: u64, act: Act| TimedAction { at: Time::ms(ms), after: 0, act };
+    let mut acts: Vec<TimedAction> = all().map(|ways| at(600, LinkAct::Cut(ways).into())).collect();
     acts.extend(all().map(|ways| at(1_000, LinkAct::Mend(ways).into())));
     Script { seed: 7, acts, ..Script::default() }
 }
@@ -37,7 +37,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     timeline.seek(Time::ms(300));
     timeline.compare(&[(setting("raft pre-vote"), Amount::Switch(true))], false).unwrap();
     let (other, _) = timeline.beside().unwrap();
-    let mut parting = Parting::new(&timeline, [timeline.current(), other]).unwrap();
+    let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     for ms in 301..1_500 {
         timeline.seek(Time::ms(ms));
         assert!(timeline.follow(usize::MAX));
@@ -72,7 +72,7 @@ fn a_slower_network_alone_is_no_difference_until_a_server_decides_otherwise() {
     timeline.follow(usize::MAX);
     let (other, world) = timeline.beside().unwrap();
     assert_ne!(world.digest(), timeline.world().digest());
-    let mut parting = Parting::new(&timeline, [timeline.current(), other]).unwrap();
+    let mut parting = DivergenceSearch::new(&timeline, [timeline.current(), other]).unwrap();
     parting.go_on(&timeline, Time::ms(1_000), usize::MAX);
     assert_eq!(parting.found(), None);
 }

@@ -126,7 +126,7 @@ fn lines_of_the_journal_are_added_at_its_end_and_asked_for_by_range() {
 #[test]
 fn an_answer_that_is_not_all_says_so() {
     let mut store = KeyValues::default();
-    for _ in 0..Response::MOST_FOUND {
+    for _ in 0..Response::MAX_FOUND {
         store.apply(&push("x"));
     }
     let all = |store: &mut KeyValues| store.apply(&query(1, 99));

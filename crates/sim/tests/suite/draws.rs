@@ -6,10 +6,10 @@
 use crate::common::{Dice, act, ask, do_something, lived, put, report, server};
 use raft::{NodeId, Timer};
 use sim::{
-    Act, Cue, Draws, Flight, LinkAct, MessageId, Purpose, Record, Run, Script, ServerAct, Settings,
+    Act, TimedAction, Draws, Flight, LinkAct, MessageId, Purpose, Record, Run, Script, ServerAct, Settings,
     Span,
 };
-use sim::{SpanRange, Standing, Target, Time};
+use sim::{SpanRange, RoleKind, Target, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 const END: Time = Time::ms(2_000);
@@ -48,7 +48,7 @@ fn an_added_act_changes_nothing_before_it() {
             let (at, after) = run.moment();
             let act = do_something(run.world(), dice, value);
             let mut edited = script.clone();
-            edited.insert(Cue { at, after, act });
+            edited.insert(TimedAction { at, after, act });
             let same = run.world().record().number as usize;
             let after = records(&edited);
             assert_eq!(before[..same], after[..same], "at {at}: {}", report(&edited));
@@ -139,7 +139,7 @@ fn draws_for_one_purpose_or_server_say_nothing_of_another() {
 /// many restarts every millisecond of the interval occurs, for a follower and for a candidate.
 #[test]
 fn every_election_timeout_of_the_interval_occurs() {
-    for standing in [Standing::Follower, Standing::Candidate] {
+    for standing in [RoleKind::Follower, RoleKind::Candidate] {
         let mut seen = [0; 150];
         for seed in 1..=3_000 {
             let script = Script { settings: alone_of_three(), seed, acts: vec![] };

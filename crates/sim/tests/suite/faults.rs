@@ -5,8 +5,8 @@ use raft::{Index, NodeId};
 use sim::{
     Act, Amount, ClientAct, Clock, ClockAct, Command, DiskAct, DiskState, Edge, Fate, Faults,
     Flight, InFlight, Kind, Link, LinkAct, Mark, MessageAct, MessageId, MessageKind, NotActed,
-    Property, Script, ServerAct, Setting, Settings, Several, Span, SpanRange, Standing, Status,
-    Target, Time, Timeline, TroubleAct, Value, Verb, Ways,
+    Property, Script, ServerAct, Setting, Settings, Several, Span, SpanRange, RoleKind, Status,
+    Target, Time, Timeline, TroubleAct, Value, Verb, LinkSelector,
 };
 use std::fmt::Write as _;
 
@@ -91,7 +91,7 @@ fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Act> {
                 Value::Message(world.messages().find(to_it).map_or(message(1, 2, 1), |it| it.id))
             }
             Kind::Several => Value::Several(Several::To(id)),
-            Kind::Ways => Value::Ways(Ways::one(from, id)),
+            Kind::Ways => Value::Ways(LinkSelector::one(from, id)),
             Kind::Span => Value::Span(Span::ms(50)),
             Kind::Share(..) => Value::Share(1_200_000),
             Kind::Index => Value::Index(Index(1)),
@@ -264,7 +264,7 @@ fn all_messages_of_a_kind_or_to_a_server_are_dropped_delayed_copied_or_delivered
 fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, leader) = both(&timeline);
-    let ways = Ways::one(follower, leader);
+    let ways = LinkSelector::one(follower, leader);
     assert_eq!(refused(&timeline, LinkAct::Mend(ways)), "nothing-to-mend");
     does(&mut timeline, LinkAct::Cut(ways));
     assert_eq!(refused(&timeline, LinkAct::Cut(ways)), "nothing-to-cut");
@@ -281,7 +281,7 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
     assert!(sent(&timeline, leader, follower).iter().all(|arrived| *arrived));
     assert!(timeline.world().is_cut(follower, leader));
     assert!(!timeline.world().connects(follower, leader));
-    does(&mut timeline, LinkAct::Mend(Ways::between(leader, follower)));
+    does(&mut timeline, LinkAct::Mend(LinkSelector::between(leader, follower)));
     assert!(timeline.world().connects(follower, leader));
 }
 
@@ -289,8 +289,8 @@ fn a_way_that_is_cut_passes_nothing_and_the_way_back_passes_all() {
 fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let loss = Setting::numbered(5).expect("loss");
-    does(&mut timeline, LinkAct::Cut(Ways::around(server(2))));
-    does(&mut timeline, LinkAct::Turn(Ways::one(server(1), server(3)), (loss, Amount::Share(9))));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(server(2))));
+    does(&mut timeline, LinkAct::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))));
     does(&mut timeline, LinkAct::Heal());
     assert_eq!(refused(&timeline, LinkAct::Heal()), "not-partitioned");
     assert_eq!(timeline.world().link(server(1), server(3)), &Link::default());
@@ -302,7 +302,7 @@ fn a_dial_turns_some_ways_and_stays_when_all_are_set() {
     let (loss, latency) = (Setting::numbered(5), Setting::numbered(4));
     let (loss, latency) = (loss.expect("loss"), latency.expect("latency"));
     let all = Amount::Share(1_000_000);
-    let way = Ways { from: Some(server(1)), to: None, both: false };
+    let way = LinkSelector { from: Some(server(1)), to: None, both: false };
     does(&mut timeline, LinkAct::Turn(way, (loss, all)));
     assert_eq!(refused(&timeline, LinkAct::Turn(way, (loss, all))), "same-dial");
     let servers = (Setting::numbered(1).expect("servers"), Amount::Number(3));
@@ -436,12 +436,12 @@ fn a_write_that_is_torn_leaves_what_was_whole_and_the_server_goes_on_with_that()
     let mut timeline = timeline(Settings::default(), 1_000);
     let (follower, _) = both(&timeline);
     assert_eq!(refused(&timeline, ServerAct::CrashTorn(follower)), "nothing-to-sync");
-    does(&mut timeline, LinkAct::Cut(Ways::around(follower)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(follower)));
     for value in 0..6 {
         put(&mut timeline, value);
     }
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Mend(Ways::around(follower)));
+    does(&mut timeline, LinkAct::Mend(LinkSelector::around(follower)));
     let disk = |timeline: &Timeline| timeline.world().server(follower).expect("it").disk().clone();
     while !disk(&timeline).is_syncing() || disk(&timeline).durable().log.last_index() < Index(1) {
         timeline.step_forward();
@@ -486,7 +486,7 @@ fn a_server_that_finds_a_corrupt_entry_on_its_disk_stops_and_does_not_guess() {
 fn an_entry_that_is_written_anew_is_well_again() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let old = leader(&timeline);
-    does(&mut timeline, LinkAct::Cut(Ways::around(old)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
     let lonely = Command::Put { key: "x".into(), value: "1".into() };
     does(&mut timeline, ClientAct::ask(Target::Server(old), lonely));
     on(&mut timeline, 20);
@@ -528,7 +528,7 @@ fn the_timers_of_a_server_run_by_its_clock() {
     does(&mut timeline, ClockAct::Jump(follower, Span::ms(900)));
     assert_eq!(ends_at(&timeline), now);
     timeline.step_forward();
-    assert_eq!(timeline.world().server(follower).expect("it").standing(), Standing::Candidate);
+    assert_eq!(timeline.world().server(follower).expect("it").standing(), RoleKind::Candidate);
 }
 
 #[test]
@@ -686,7 +686,7 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
         let mut timeline = timeline(settings, 1_000);
         let leader = leader(&timeline);
         let other = settings.all().iter().find(|id| *id != leader).unwrap();
-        does(&mut timeline, LinkAct::Cut(Ways::around(other)));
+        does(&mut timeline, LinkAct::Cut(LinkSelector::around(other)));
         put(&mut timeline, 1);
         put(&mut timeline, 2);
         on(&mut timeline, 500);
@@ -741,8 +741,8 @@ fn no_leader_is_promised_to_servers_that_are_not_up_awake_in_order_and_connected
         |id| ServerAct::Pause(id).into(),
         |id| DiskAct::Becomes(id, DiskState::Stalled).into(),
         |id| ClockAct::Rate(id, 1_000_001).into(),
-        |id| LinkAct::Cut(Ways::around(id)).into(),
-        |id| LinkAct::Cut(Ways { from: Some(id), to: None, both: false }).into(),
+        |id| LinkAct::Cut(LinkSelector::around(id)).into(),
+        |id| LinkAct::Cut(LinkSelector { from: Some(id), to: None, both: false }).into(),
     ];
     for (at, hinders) in hindered.into_iter().enumerate() {
         let mut timeline = timeline(Settings::default(), 1_000);

@@ -4,7 +4,7 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId};
 use sim::{
-    ClientAct, Life, MessageKind, Outcome, Script, ServerAct, Settings, Span, SpanRange, Target,
+    ClientAct, RequestStatus, MessageKind, Outcome, Script, ServerAct, Settings, Span, SpanRange, Target,
     Timeline,
 };
 
@@ -45,7 +45,7 @@ fn what_clients_ask_for_is_gathered_and_taken_in_together() {
     on(&mut timeline, 200);
     let world = timeline.world();
     let done = |it: &&sim::RequestLife| {
-        matches!(it.life, Life::Settled { outcome: Outcome::Acknowledged { .. }, .. })
+        matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. })
     };
     assert_eq!(world.ended_from(0).filter(done).count(), 5);
     // Each knows where it is, as if it had come alone.
@@ -61,7 +61,7 @@ fn what_was_gathered_when_the_server_crashes_was_never_taken_in() {
     does(&mut timeline, ServerAct::Crash(leader));
     on(&mut timeline, 1_500);
     let request = timeline.world().ended_from(0).next().expect("it ended").clone();
-    assert!(matches!(request.life, Life::Settled { outcome: Outcome::Unknown, .. }));
+    assert!(matches!(request.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
     assert_eq!(request.entry, None);
     does(&mut timeline, ServerAct::Restart(leader));
     on(&mut timeline, 1_000);

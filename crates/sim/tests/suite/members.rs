@@ -3,8 +3,8 @@
 use crate::common::{both, does, on, server, set};
 use raft::{Index, Rule};
 use sim::{
-    ClientAct, Command, Edge, Life, LinkAct, MemberAct, NotActed, Outcome, Refusal, Script,
-    ServerAct, Settings, Standing, Target, Time, Timeline, Wish,
+    ClientAct, Command, Edge, RequestStatus, LinkAct, MemberAct, NotActed, Outcome, Refusal, Script,
+    ServerAct, Settings, RoleKind, Target, Time, Timeline, ClientOperation,
 };
 
 fn timeline(servers: u8, catch_up_rounds: u32) -> Timeline {
@@ -21,7 +21,7 @@ fn put(timeline: &mut Timeline, value: u32) {
     on(timeline, 150);
 }
 
-fn standing(timeline: &Timeline, number: u8) -> Standing {
+fn standing(timeline: &Timeline, number: u8) -> RoleKind {
     timeline.world().server(server(number)).expect("it is there").standing()
 }
 
@@ -31,8 +31,8 @@ fn fired(timeline: &Timeline, rule: Rule) -> u32 {
 
 fn last_outcome(timeline: &Timeline) -> Outcome {
     match &timeline.world().ended_from(0).last().expect("one ended").life {
-        Life::Settled { outcome, .. } => outcome.clone(),
-        Life::Pending | Life::Watching(_) => panic!("it ended"),
+        RequestStatus::Settled { outcome, .. } => outcome.clone(),
+        RequestStatus::Pending | RequestStatus::Watching(_) => panic!("it ended"),
     }
 }
 
@@ -45,13 +45,13 @@ fn a_new_server_starts_empty_listens_until_it_has_caught_up_and_then_votes() {
     let act = MemberAct::Add(server(4));
     does(&mut timeline, act);
     assert_eq!(timeline.world().servers().len(), 4);
-    assert_eq!(standing(&timeline, 4), Standing::Learner);
+    assert_eq!(standing(&timeline, 4), RoleKind::Learner);
     assert!(
         !timeline.world().server(server(4)).unwrap().node().configuration().0.is_voter(server(1))
     );
     assert_eq!(fired(&timeline, Rule::BeginsCatchUp), 1);
     on(&mut timeline, 400);
-    assert_eq!(standing(&timeline, 4), Standing::Follower);
+    assert_eq!(standing(&timeline, 4), RoleKind::Follower);
     assert!(0 < fired(&timeline, Rule::EndsCatchUpRound));
     assert!(matches!(last_outcome(&timeline), Outcome::Acknowledged { .. }));
     assert_eq!(timeline.world().members(), set(&[1, 2, 3, 4]));
@@ -72,7 +72,7 @@ fn a_learner_gets_the_log_and_is_not_counted() {
     does(&mut timeline, MemberAct::AddLearner(server(4)));
     on(&mut timeline, 200);
     let (leader, _) = both(&timeline);
-    assert_eq!(standing(&timeline, 4), Standing::Learner);
+    assert_eq!(standing(&timeline, 4), RoleKind::Learner);
     // With one voter and the learner a leader of three commits nothing.
     let others = timeline.world().all().iter().filter(|id| *id != leader && *id != server(4));
     others.for_each(|id| does(&mut timeline, ServerAct::Crash(id)));
@@ -92,7 +92,7 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     does(&mut timeline, MemberAct::Remove(leader));
     on(&mut timeline, 1_000);
     assert_eq!(fired(&timeline, Rule::RemovedLeaderStepsDown), 1);
-    assert_eq!(timeline.world().server(leader).unwrap().standing(), Standing::Learner);
+    assert_eq!(timeline.world().server(leader).unwrap().standing(), RoleKind::Learner);
     assert_eq!(timeline.world().members().len(), 4);
     assert!(!timeline.world().members().contains(leader));
     put(&mut timeline, 1);
@@ -122,7 +122,7 @@ fn the_members_become_any_others_and_both_majorities_decide_until_then() {
     let new = *timeline.world().server(leader).unwrap().node().configuration().0;
     assert!(!new.is_joint());
     assert_eq!((new.voters, new.learners), (all[0], all[1]));
-    assert_eq!(standing(&timeline, 2), Standing::Learner);
+    assert_eq!(standing(&timeline, 2), RoleKind::Learner);
     put(&mut timeline, 1);
     assert!(matches!(last_outcome(&timeline), Outcome::Acknowledged { .. }));
     assert!(timeline.world().broken().is_empty());
@@ -135,11 +135,11 @@ fn what_a_new_server_is_survives_its_crash_and_not_its_disk() {
     on(&mut timeline, 300);
     does(&mut timeline, ServerAct::Crash(server(4)));
     does(&mut timeline, ServerAct::Restart(server(4)));
-    assert_eq!(standing(&timeline, 4), Standing::Follower);
+    assert_eq!(standing(&timeline, 4), RoleKind::Follower);
     does(&mut timeline, ServerAct::Crash(server(4)));
     does(&mut timeline, ServerAct::Wipe(server(4)));
     does(&mut timeline, ServerAct::Restart(server(4)));
-    assert_eq!(standing(&timeline, 4), Standing::Learner);
+    assert_eq!(standing(&timeline, 4), RoleKind::Learner);
 }
 
 /// A new server is on the leader's side of a partition.
@@ -163,7 +163,7 @@ fn a_second_change_waits_until_the_first_is_committed() {
     assert_eq!(last_outcome(&timeline), Outcome::Refused);
     assert_eq!(fired(&timeline, Rule::OneChangeAtATime), 1);
     // The server runs, and nobody knows it.
-    assert_eq!(standing(&timeline, 5), Standing::Learner);
+    assert_eq!(standing(&timeline, 5), RoleKind::Learner);
     on(&mut timeline, 300);
     does(&mut timeline, MemberAct::Add(server(5)));
     on(&mut timeline, 300);
@@ -192,6 +192,6 @@ fn what_cannot_be_asked_says_why() {
         Err(NotActed::Refused(Refusal::NoMember(s(3))))
     );
     let asked = timeline.world().ended_from(0).last().unwrap();
-    assert!(matches!(asked.wish, Wish::Change(_)));
+    assert!(matches!(asked.wish, ClientOperation::Change(_)));
     assert!(Index::ZERO < timeline.world().committed_through());
 }

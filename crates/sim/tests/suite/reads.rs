@@ -3,8 +3,8 @@
 use crate::common::{both, does, on};
 use raft::{Index, NodeId, Rule};
 use sim::{
-    ClientAct, ClockAct, Command, Life, LinkAct, NotActed, Outcome, Property, ReadBy, Refusal,
-    RequestLife, Response, Script, ServerAct, Settings, Target, Time, Timeline, Ways,
+    ClientAct, ClockAct, Command, RequestStatus, LinkAct, NotActed, Outcome, Property, ReadBy, Refusal,
+    RequestLife, Response, Script, ServerAct, Settings, Target, Time, Timeline, LinkSelector,
 };
 
 fn timeline(settings: Settings) -> Timeline {
@@ -30,7 +30,7 @@ fn last(timeline: &Timeline) -> Option<Outcome> {
     let pending = world.pending().map(|request| request.id).max();
     let ended: Option<&RequestLife> = world.ended_from(0).max_by_key(|request| request.id);
     match ended {
-        Some(RequestLife { id, life: Life::Settled { outcome, .. }, .. })
+        Some(RequestLife { id, life: RequestStatus::Settled { outcome, .. }, .. })
             if pending < Some(*id) =>
         {
             Some(outcome.clone())
@@ -82,7 +82,7 @@ fn a_leader_with_a_lease_answers_at_once() {
 fn cut_off(settings: Settings) -> (Timeline, NodeId) {
     let mut timeline = timeline(settings);
     let (old, _) = both(&timeline);
-    does(&mut timeline, LinkAct::Cut(Ways::around(old)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
     on(&mut timeline, 1_500);
     let (new, _) = both(&timeline);
     assert_ne!(old, new);
@@ -124,7 +124,7 @@ fn a_clock_that_is_slower_than_the_bound_makes_a_lease_read_stale() {
     let (old, _) = both(&timeline);
     does(&mut timeline, ClockAct::Rate(old, 100_000));
     on(&mut timeline, 60);
-    does(&mut timeline, LinkAct::Cut(Ways::around(old)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(old)));
     on(&mut timeline, 700);
     let (new, _) = both(&timeline);
     assert_ne!(old, new);

@@ -4,9 +4,9 @@
 use crate::common::{does, on, server};
 use raft::{Index, NodeId, RequestId, Rule, RuleSet};
 use sim::{
-    Applied, Asked, CallerAct, ClientAct, ClientId, ClientSettings, Command, Life, LinkAct,
+    Applied, Asked, CallerAct, ClientAct, ClientId, ClientSettings, Command, RequestStatus, LinkAct,
     NotActed, Outcome, Property, Refusal, RequestLife, Response, Script, Serial, ServerAct,
-    Settings, Span, StateMachine, Target, Timeline, Wish,
+    Settings, Span, StateMachine, Target, Timeline, ClientOperation,
 };
 
 fn cluster(sessions: u32) -> Timeline {
@@ -49,16 +49,16 @@ fn request(timeline: &Timeline, id: RequestId) -> RequestLife {
 /// The last of them that asks for a command.
 fn last(timeline: &Timeline) -> RequestLife {
     let commands = requests(timeline).into_iter();
-    let commands = commands.filter(|request| matches!(request.wish, Wish::Command(_)));
+    let commands = commands.filter(|request| matches!(request.wish, ClientOperation::Command(_)));
     commands.max_by_key(|request| request.id).expect("somebody asked for something")
 }
 
 fn answer(request: &RequestLife) -> Option<Response> {
     match &request.life {
-        Life::Settled { outcome: Outcome::Acknowledged { response, .. }, .. } => {
+        RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. } => {
             Some(response.clone())
         }
-        Life::Settled { .. } | Life::Pending | Life::Watching(_) => None,
+        RequestStatus::Settled { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => None,
     }
 }
 
@@ -92,11 +92,11 @@ fn committed_without_an_answer(timeline: &mut Timeline) -> RequestId {
     while !acknowledged(timeline) {
         timeline.step_forward();
     }
-    assert_eq!(request(timeline, id).life, Life::Pending, "the leader does not know it yet");
+    assert_eq!(request(timeline, id).life, RequestStatus::Pending, "the leader does not know it yet");
     does(timeline, ServerAct::Crash(old));
     on(timeline, 1_500);
     let asked = request(timeline, id);
-    assert!(matches!(asked.life, Life::Settled { outcome: Outcome::Unknown, .. }));
+    assert!(matches!(asked.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }));
     assert_eq!(timeline.world().committed(&asked), entry(timeline), "and yet it is committed");
     id
 }
@@ -139,7 +139,7 @@ fn a_client_registers_once_and_its_requests_go_out_in_order_once_it_has_its_sess
         does(&mut timeline, append(value));
     }
     let sessions = |timeline: &Timeline| {
-        requests(timeline).into_iter().filter(|it| it.wish == Wish::Session).count()
+        requests(timeline).into_iter().filter(|it| it.wish == ClientOperation::Session).count()
     };
     assert_eq!(sessions(&timeline), 1, "the others wait for it");
     on(&mut timeline, 500);
@@ -180,7 +180,7 @@ fn a_session_keeps_the_responses_that_its_client_may_lack_and_no_others() {
 fn what_a_session_keeps_is_bounded_by_what_its_client_gives_up() {
     let mut timeline = cluster(4);
     let lost = committed_without_an_answer(&mut timeline);
-    for _ in 0..sim::Serial::MOST_OPEN {
+    for _ in 0..sim::Serial::MAX_OPEN {
         let can = timeline.world().allows(&retry(lost).into());
         assert_eq!(can, Ok(()));
         does(&mut timeline, append("2"));
@@ -191,7 +191,7 @@ fn what_a_session_keeps_is_bounded_by_what_its_client_gives_up() {
     let running = timeline.world().server(leader(&timeline)).expect("it leads").running();
     let mut sessions = running.expect("it is up").machine().sessions().iter();
     let (_, session) = sessions.next().expect("a session");
-    assert!(session.numbers().count() as u64 <= sim::Serial::MOST_OPEN);
+    assert!(session.numbers().count() as u64 <= sim::Serial::MAX_OPEN);
 }
 
 /// "set an upper bound on the number of sessions and remove entries using an LRU policy", and "reply
@@ -298,7 +298,7 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
     does(&mut timeline, append("1"));
     let id = last(&timeline).id;
     on(&mut timeline, 890);
-    assert_eq!(request(&timeline, id).life, Life::Pending, "it still waits for the old leader");
+    assert_eq!(request(&timeline, id).life, RequestStatus::Pending, "it still waits for the old leader");
     on(&mut timeline, 700);
     let again = last(&timeline);
     assert_eq!(again.again, Some(id));
@@ -320,7 +320,7 @@ fn a_client_asks_again_as_often_as_is_said_and_no_more() {
     let all = requests(&timeline);
     assert_eq!(all.len(), 4);
     assert!(
-        all.iter().all(|it| matches!(it.life, Life::Settled { outcome: Outcome::Unknown, .. }))
+        all.iter().all(|it| matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }))
     );
 }
 
@@ -352,7 +352,7 @@ fn what_waits_for_a_session_ends_with_it() {
     assert!(requests(&timeline).iter().all(|it| it.entry.is_none()), "a follower puts it nowhere");
     let refused = Outcome::Failed { leader: Some(leader(&timeline)) };
     let settled =
-        |it: &RequestLife| matches!(&it.life, Life::Settled { outcome, .. } if *outcome == refused);
+        |it: &RequestLife| matches!(&it.life, RequestStatus::Settled { outcome, .. } if *outcome == refused);
     assert!(requests(&timeline).iter().all(settled), "the session and the command");
     // A leader that crashes takes the session with it.
     does(&mut timeline, append("2"));
@@ -361,7 +361,7 @@ fn what_waits_for_a_session_ends_with_it() {
     does(&mut timeline, ServerAct::Crash(leads));
     let unsent = Outcome::Failed { leader: None };
     assert!(
-        matches!(request(&timeline, waits).life, Life::Settled { outcome, .. } if outcome == unsent)
+        matches!(request(&timeline, waits).life, RequestStatus::Settled { outcome, .. } if outcome == unsent)
     );
     on(&mut timeline, 1_000);
     does(&mut timeline, retry(waits));

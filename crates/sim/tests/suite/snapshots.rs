@@ -5,7 +5,7 @@ use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
     Asked, ClientAct, Command, Faults, Flight, LinkAct, MessageKind, NotActed, Refusal, Script,
-    Serial, ServerAct, Settings, Span, StateMachine, Target, Time, Timeline, TroubleAct, Ways,
+    Serial, ServerAct, Settings, Span, StateMachine, Target, Time, Timeline, TroubleAct, LinkSelector,
 };
 
 fn settings(every: u32, tail: u32, chunk: u32) -> Settings {
@@ -91,14 +91,14 @@ fn a_server_that_starts_again_has_the_state_of_its_snapshot_and_of_what_follows(
 fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() {
     let mut timeline = timeline(settings(0, 0, 8));
     let id = follower(&timeline);
-    does(&mut timeline, LinkAct::Cut(Ways::around(id)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(id)));
     for value in 1..=6 {
         put(&mut timeline, &format!("key-{value}"), value);
     }
     for other in timeline.world().settings().all().iter().filter(|other| *other != id) {
         does(&mut timeline, ServerAct::Compact(other));
     }
-    does(&mut timeline, LinkAct::Mend(Ways::around(id)));
+    does(&mut timeline, LinkAct::Mend(LinkSelector::around(id)));
     on(&mut timeline, 1_500);
     let leader = leader(&timeline);
     assert_ne!(leader, id);

@@ -2,7 +2,7 @@
 
 use crate::common::{does, on};
 use raft::NodeId;
-use sim::{ClientAct, ReadBy, RequestLife, Script, Settings, Span, Spent, Target, Timeline};
+use sim::{ClientAct, ReadBy, RequestLife, Script, Settings, Span, RequestCost, Target, Timeline};
 
 fn cluster(settings: Settings) -> Timeline {
     let settings = Settings { servers: 3, ..settings };
@@ -11,7 +11,7 @@ fn cluster(settings: Settings) -> Timeline {
     timeline
 }
 
-fn spent(timeline: &Timeline) -> Option<Spent> {
+fn spent(timeline: &Timeline) -> Option<RequestCost> {
     let last: &RequestLife = timeline.world().ended_from(0).last().expect("one ended");
     timeline.spent(last)
 }
@@ -32,7 +32,7 @@ fn a_command_costs_a_round_of_messages_and_a_majoritys_writes() {
     let mut timeline = cluster(Settings::default());
     does(&mut timeline, put(1));
     on(&mut timeline, 200);
-    let Spent { messages, bytes, disk_writes, together } = spent(&timeline).expect("it ended");
+    let RequestCost { messages, bytes, disk_writes, together } = spent(&timeline).expect("it ended");
     assert!((3..=4).contains(&messages), "two requests and one or two answers: {messages}");
     assert!((2..=3).contains(&disk_writes), "the leader's and one or two more: {disk_writes}");
     assert_eq!(together, 1);
@@ -62,8 +62,8 @@ fn a_read_costs_the_round_that_confirms_it_a_lease_and_a_local_one_nothing() {
         on(&mut timeline, 300);
         spent(&timeline).expect("it ended")
     };
-    assert_eq!(read(ReadBy::Local, Target::Server(at)), Spent::default());
-    assert_eq!(read(ReadBy::Lease, Target::Leader), Spent::default());
+    assert_eq!(read(ReadBy::Local, Target::Server(at)), RequestCost::default());
+    assert_eq!(read(ReadBy::Lease, Target::Leader), RequestCost::default());
     let leads = read(ReadBy::ReadIndex, Target::Leader);
     assert!((3..=4).contains(&leads.messages), "two heartbeats, one or two answers: {leads:?}");
     assert_eq!(leads.disk_writes, 0, "no disk has anything to write");

@@ -4,9 +4,9 @@
 use crate::common::{Dice, do_something, report};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
-    Act, Amount, Applied, Asked, ClientSettings, Command, Cue, Life, LinkAct, MessageKind, Outcome,
-    ReadBy, Record, Response, Run, Script, ServerAct, Setting, SettingAct, Settings, Standing,
-    StateMachine, Told, Watched, Wish,
+    Act, Amount, Applied, Asked, ClientSettings, Command, TimedAction, RequestStatus, LinkAct, MessageKind, Outcome,
+    ReadBy, Record, Response, Run, Script, ServerAct, Setting, SettingAct, Settings, RoleKind,
+    StateMachine, Told, Watched, ClientOperation,
 };
 use sim::{Clock, ClockAct, DiskAct, DiskState, Span, SpanRange, Time, TroubleAct, World};
 use std::collections::BTreeSet;
@@ -221,7 +221,7 @@ impl Storm {
             self.tally.tails_lost += u64::from(0 < disk.waiting());
         }
         let (at, after) = self.run.moment();
-        self.script.acts.push(Cue { at, after, act });
+        self.script.acts.push(TimedAction { at, after, act });
         let record = self.run.step(&self.script, at).expect("the act is due");
         assert_eq!(record.refused, None, "{}", report(&self.script));
         self.judge_record();
@@ -355,12 +355,12 @@ impl Storm {
         let mut answered = BTreeSet::new();
         let mut seen = Vec::new();
         for request in world.ended_from(0) {
-            let Life::Settled { at, outcome } = &request.life else {
+            let RequestStatus::Settled { at, outcome } = &request.life else {
                 panic!("an ended request that waits: {}", report(script));
             };
             let wished = match &request.wish {
-                Wish::Command(command) => Some(command),
-                Wish::Read(..) | Wish::Watch(_) | Wish::Change(_) | Wish::Session => None,
+                ClientOperation::Command(command) => Some(command),
+                ClientOperation::Read(..) | ClientOperation::Watch(_) | ClientOperation::Change(_) | ClientOperation::Session => None,
             };
             let is_it = |place: usize| asked[place].as_ref().and_then(Asked::command) == wished;
             let done = |place: &usize| applied[*place].as_ref().is_some_and(|it| it.executed);
@@ -384,7 +384,7 @@ impl Storm {
                 // A read saw its value at a moment between its request and its answer.
                 Outcome::Read { as_of, response, is_stale } => {
                     self.tally.read += 1;
-                    let Wish::Read(key, by) = &request.wish else { panic!("{request:?}") };
+                    let ClientOperation::Read(key, by) = &request.wish else { panic!("{request:?}") };
                     assert!(!is_stale || *by == ReadBy::Local, "{request:?}");
                     let mut later = states.iter().skip(as_of.0 as usize);
                     let seen = |state: &StateMachine| state.store().read(key) == *response;
@@ -411,7 +411,7 @@ impl Storm {
 
 impl Tally {
     fn record(&mut self, record: &Record) {
-        let elected = record.followed.change.is_some_and(|change| change.to == Standing::Leader);
+        let elected = record.followed.change.is_some_and(|change| change.to == RoleKind::Leader);
         self.leaders += u64::from(elected);
         for rule in &record.followed.rules {
             self.rules.insert(rule.rule());
@@ -482,7 +482,7 @@ fn members(world: &World) -> impl Iterator<Item = &sim::Server> {
 /// True if there is one leader, all members' logs are equal, committed and applied, and the
 /// configuration is not joint.
 fn has_converged(world: &World) -> bool {
-    let leaders = members(world).filter(|one| one.standing() == Standing::Leader).count();
+    let leaders = members(world).filter(|one| one.standing() == RoleKind::Leader).count();
     let Some(first) = members(world).next().map(sim::Server::node) else { return false };
     leaders == 1
         && !first.configuration().0.is_joint()
@@ -517,7 +517,7 @@ fn judge_watch(watched: &Watched, states: &[StateMachine]) -> u64 {
 fn judge_watches(world: &World, script: &Script, states: &[StateMachine]) -> u64 {
     let mut changes = 0;
     for request in world.pending() {
-        let (Wish::Watch(keys), Life::Watching(watched)) = (&request.wish, &request.life) else {
+        let (ClientOperation::Watch(keys), RequestStatus::Watching(watched)) = (&request.wish, &request.life) else {
             continue;
         };
         changes += judge_watch(watched, states);

@@ -4,7 +4,7 @@ use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, 
 use raft::NodeId;
 use sim::{
     Act, Action, Amount, BranchId, Digest, Event, Flight, LinkAct, Mark, MessageAct, NotActed,
-    Refusal, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange, Standing,
+    Refusal, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange, RoleKind,
     Time, Timeline,
 };
 use std::collections::BTreeMap;
@@ -311,7 +311,7 @@ fn an_act_that_is_not_taken_changes_nothing() {
     let refused = timeline.act(MessageAct::Drop(nobody));
     assert_eq!(refused, Err(NotActed::Refused(Refusal::NoSuchMessage(nobody))));
     assert_eq!(timeline.branches().len(), 1);
-    for _ in 1..Timeline::MOST_BRANCHES {
+    for _ in 1..Timeline::MAX_BRANCHES {
         timeline.seek(Time::ms(1_000));
         let action = do_something(timeline.world(), &mut Dice(1), 0);
         timeline.act(action).expect("the world allowed it");
@@ -322,7 +322,7 @@ fn an_act_that_is_not_taken_changes_nothing() {
     let script = timeline.branch().script().clone();
     let action = do_something(timeline.world(), &mut Dice(1), 0);
     assert_eq!(timeline.act(action), Err(NotActed::TooManyBranches));
-    assert_eq!(timeline.branches().len(), Timeline::MOST_BRANCHES);
+    assert_eq!(timeline.branches().len(), Timeline::MAX_BRANCHES);
     assert_eq!((view(timeline.world()), timeline.branch().script()), (before, &script));
 }
 
@@ -361,9 +361,9 @@ fn a_long_run_keeps_a_bounded_number_of_moments_and_is_travelled_all_the_same() 
     while timeline.record() < RECORDS {
         timeline.play_to(Time::NEVER, 9_973);
         samples.push((timeline.record(), timeline.now(), timeline.world().digest()));
-        assert!(timeline.branch().kept() <= sim::Branch::MOST_KEYFRAMES);
+        assert!(timeline.branch().kept() <= sim::Branch::MAX_KEYFRAMES);
     }
-    assert!(sim::Branch::MOST_KEYFRAMES / 2 < timeline.branch().kept());
+    assert!(sim::Branch::MAX_KEYFRAMES / 2 < timeline.branch().kept());
     for (record, now, digest) in samples.into_iter().rev().step_by(3) {
         timeline.seek_record(record);
         assert_eq!((timeline.now(), timeline.world().digest()), (now, digest));
@@ -395,7 +395,7 @@ fn the_recent_records_are_those_before_the_moment() {
             notable.extend(record.is_notable().then(|| record.clone()));
         }
         let recent: Vec<_> = timeline.recent().cloned().collect();
-        assert_eq!(recent.len(), Timeline::MOST_RECENT);
+        assert_eq!(recent.len(), Timeline::MAX_RECENT);
         assert!(notable.ends_with(&recent), "at {ms} ms");
     }
 }
@@ -497,10 +497,10 @@ fn a_timeline_that_was_kept_comes_back_with_every_branch() {
 #[test]
 fn of_a_run_that_is_too_long_to_be_played_again_as_much_comes_back_as_there_is_time_for() {
     let mut timeline = Timeline::new(Script::default());
-    timeline.play_to(Time::NEVER, Timeline::MOST_RESTORED as usize + 5_000);
+    timeline.play_to(Time::NEVER, Timeline::MAX_RESTORED as usize + 5_000);
     let kept = vec![timeline.branch().keep_for_later()];
     let back = Timeline::restore(kept, BranchId(0)).expect("there is a branch");
-    assert_eq!(back.record(), Timeline::MOST_RESTORED);
+    assert_eq!(back.record(), Timeline::MAX_RESTORED);
     assert!(Timeline::restore(Vec::new(), BranchId(0)).is_none());
 }
 
@@ -556,13 +556,13 @@ fn what_is_remembered_is_found_as_if_all_of_it_were_walked() {
         let mut leads = history.leads().iter();
         for change in history.changes() {
             let before = leading;
-            if change.to == sim::Standing::Leader {
+            if change.to == sim::RoleKind::Leader {
                 leading = Some((change.server, change.term));
             } else if leading.is_some_and(|(leader, _)| leader == change.server) {
                 leading = None;
             }
             let is_older = before.is_some_and(|(_, term)| change.term < term);
-            if is_older && change.to == sim::Standing::Leader {
+            if is_older && change.to == sim::RoleKind::Leader {
                 leading = before;
             }
             if leading != before {
@@ -640,14 +640,14 @@ fn a_setting_that_changes_in_the_past_keeps_what_was_done_later() {
     assert_eq!(timeline.branches()[0].script(), &old);
     assert_eq!(timeline.branch().script().acts.len(), 3);
     timeline.seek(Time::ms(900));
-    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), Standing::Down);
+    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
     // Undo removes the setting alone there.
     timeline.seek(Time::ms(350));
     let (_, record, _) = timeline.last_act().unwrap();
     timeline.take_back(record).unwrap();
     timeline.seek(Time::ms(900));
-    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), Standing::Down);
+    assert_eq!(timeline.world().server(id(2)).unwrap().standing(), RoleKind::Down);
     assert!(timeline.world().settings().raft.pre_vote);
     assert!(!timeline.world().settings().raft.check_quorum);
 }

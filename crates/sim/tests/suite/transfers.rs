@@ -4,7 +4,7 @@ use crate::common::{both, does, on};
 use raft::Rule;
 use sim::{
     ClientAct, Command, DiskAct, DiskState, LinkAct, NotActed, Outcome, Refusal, Script, ServerAct,
-    Settings, Target, Time, Timeline, Ways,
+    Settings, Target, Time, Timeline, LinkSelector,
 };
 
 fn timeline() -> Timeline {
@@ -34,7 +34,7 @@ fn the_leader_brings_the_target_up_to_date_and_has_it_stand_at_once() {
 fn a_target_that_cannot_take_over_is_given_up_after_an_election_timeout() {
     let mut timeline = timeline();
     let (leader, target) = both(&timeline);
-    does(&mut timeline, LinkAct::Cut(Ways::around(target)));
+    does(&mut timeline, LinkAct::Cut(LinkSelector::around(target)));
     // The target lacks an entry by now.
     let put = |value: &str| {
         let command = Command::Put { key: "x".into(), value: value.into() };

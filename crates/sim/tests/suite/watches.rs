@@ -3,7 +3,7 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    CallerAct, ClientAct, Life, NotActed, Outcome, Refusal, RequestLife, Script, ServerAct,
+    CallerAct, ClientAct, RequestStatus, NotActed, Outcome, Refusal, RequestLife, Script, ServerAct,
     Settings, Target, Timeline, Told, Watched,
 };
 
@@ -28,7 +28,7 @@ fn put(timeline: &mut Timeline, key: &str, value: &str) {
     does(timeline, ClientAct::Put(key.into(), value.into(), Target::Leader));
 }
 
-fn life(timeline: &Timeline, id: RequestId) -> Life {
+fn life(timeline: &Timeline, id: RequestId) -> RequestStatus {
     let world = timeline.world();
     let mut all = world.ended_from(0).chain(world.pending());
     all.find(|request: &&RequestLife| request.id == id).expect("somebody asked").life.clone()
@@ -68,7 +68,7 @@ fn a_client_is_told_of_every_change_of_its_key_at_the_server_that_it_watches() {
     does(&mut timeline, ClientAct::Delete("x".into(), Target::Leader));
     let told = told_until(&mut timeline, id, 500);
     assert_eq!(told, [pair("x", Some("1")), pair("x", Some("2")), pair("x", None)]);
-    let Life::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
+    let RequestStatus::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
     let Watched { since, changes, last } = *watched;
     let last = last.expect("it was told");
     assert!(Index::ZERO < since && since < last.index);
@@ -127,7 +127,7 @@ fn after_a_snapshot_a_watch_tells_what_is_otherwise_and_not_each_change() {
     does(&mut timeline, sim::LinkAct::Heal());
     let told = told_until(&mut timeline, id, 3_000);
     assert_eq!(told, [pair("old", None), pair("x", Some("2")), pair("y", Some("1"))]);
-    let Life::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
+    let RequestStatus::Watching(watched) = life(&timeline, id) else { panic!("it goes on") };
     let covered = timeline.world().server(at).expect("it is there").node().log().compacted();
     assert_eq!(watched.last.expect("it was told").index, covered.index);
 }
@@ -144,7 +144,7 @@ fn a_watch_ends_with_its_server_and_can_be_asked_for_again_and_be_ended() {
     };
     assert_eq!(refused(&mut timeline, again(id)), Some(Refusal::Answered(id)));
     does(&mut timeline, ServerAct::Crash(at));
-    let ended = Life::Settled {
+    let ended = RequestStatus::Settled {
         at: timeline.world().now(),
         outcome: Outcome::Closed(Box::new(Watched { since: Index(1), changes: 0, last: None })),
     };
@@ -171,7 +171,7 @@ fn a_watch_outlasts_its_clients_patience() {
     let at = follower(&timeline);
     let id = watch(&mut timeline, "x", at);
     on(&mut timeline, 1_000);
-    assert!(matches!(life(&timeline, id), Life::Watching(_)));
+    assert!(matches!(life(&timeline, id), RequestStatus::Watching(_)));
     let asked = timeline.world().ended_from(0).chain(timeline.world().pending()).count();
     assert_eq!(asked, 1, "it was not asked again");
 }

@@ -18,7 +18,7 @@ use alloc::rc::Rc;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{History, Sorted, Standing, Time};
+use sim::{History, Sorted, RoleKind, Time};
 
 /// The clusters of a log, with the guesses from which they were built.
 #[derive(Clone, Debug, Default)]
@@ -66,7 +66,7 @@ const SMALL: usize = 200;
 /// The most events after a heading that may be the last lines of the previous test.
 const LEFTOVERS: usize = 64;
 /// The most unknown entries that are inserted before known ones, in all clusters together.
-const MOST_MISSING: usize = 2_000_000;
+const MAX_MISSING: usize = 2_000_000;
 
 impl Assembly {
     /// Includes the new reports.
@@ -141,7 +141,7 @@ impl Assembly {
         let events;
         (self.times, events) = Times::of(reader, places, unit.or(reader.unit));
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
-        let mut spare = MOST_MISSING;
+        let mut spare = MAX_MISSING;
         for members in members(reader, events, context.assumed.contains(&Assumption::OneRun)) {
             let (number, is_part) = (members.number as usize, members.is_part);
             let last =
@@ -173,7 +173,7 @@ impl Assembly {
         let is_one = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
         let mut starts =
             if is_one { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
-        let wins = |it: &Report| it.standing == Some(Standing::Leader) && it.basis == Basis::Event;
+        let wins = |it: &Report| it.standing == Some(RoleKind::Leader) && it.basis == Basis::Event;
         let is_leftover = |end: &usize| {
             follows_test && *end <= LEFTOVERS && !events[..*end].iter().map(report).any(wins)
         };

@@ -16,7 +16,7 @@ use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::{Index, Term};
 use sim::internal::{add_change, add_marker};
-use sim::{Edge, History, Mark, Marker, RoleChange, ServerAct, Standing, Time};
+use sim::{Edge, History, Mark, Marker, RoleChange, ServerAct, RoleKind, Time};
 
 /// The parts of a log that all clusters share.
 #[derive(Clone, Copy)]
@@ -39,9 +39,9 @@ pub(crate) struct Builder {
 }
 
 /// The most violations, and the most warnings, that are kept for one property.
-const MOST_SUSPECTS: usize = 20;
+const MAX_SUSPECTS: usize = 20;
 /// The most assumptions of a warning. One that needs more is noise.
-const MOST_ASSUMPTIONS: usize = 2;
+const MAX_ASSUMPTIONS: usize = 2;
 
 impl Builder {
     pub(crate) fn new(roster: Roster, is_paxos: bool) -> Self {
@@ -88,7 +88,7 @@ impl Builder {
         new.term = leads.map_or(new.term, |(term, _)| term);
         if let Some(vote) = report.vote {
             new.vote = vote.and_then(|vote| self.roster.id(vote));
-        } else if new.standing == Standing::Candidate
+        } else if new.standing == RoleKind::Candidate
             && (old.standing, old.term) != (new.standing, new.term)
         {
             // "To begin an election, a follower … votes for itself" (§5.2).
@@ -126,7 +126,7 @@ impl Builder {
         term: Option<Term>,
     ) {
         let own_term = report.own_term().filter(|term| Term(0) < *term);
-        let named = if now.state.standing == Standing::Leader
+        let named = if now.state.standing == RoleKind::Leader
             && report.leader.is_none_or(|it| Some(it) == report.server)
         {
             let name = self.roster.name(now.server).unwrap_or_default();
@@ -136,7 +136,7 @@ impl Builder {
                 || self.leaders.claim(&mut trace.leaders, (name, now), (term.or(own_term), is_win));
             is_stated.then(claim).map(|place| (place, Some(now.server)))
         } else {
-            if now.state.standing != Standing::Leader {
+            if now.state.standing != RoleKind::Leader {
                 self.leaders.resign(now.server);
             }
             // A server that has stepped down may still name itself.
@@ -151,7 +151,7 @@ impl Builder {
                     || !trace.has_own_terms
                     || report.standing.is_some();
                 let name = name.unwrap_or(context.reader.names.get(leader));
-                let hear = || self.leaders.hear(&mut trace.leaders, (name, now), heard);
+                let hear = || self.leaders.record_named_leader(&mut trace.leaders, (name, now), heard);
                 Some((is_useful.then(hear)??, id))
             })
         };
@@ -184,7 +184,7 @@ impl Builder {
             let is_done =
                 |it: &Suspect| it.assumptions.is_empty() && it.broken.violation.term == term;
             if known().any(is_done)
-                || known().filter(|it| it.assumptions.is_empty()).count() == MOST_SUSPECTS
+                || known().filter(|it| it.assumptions.is_empty()).count() == MAX_SUSPECTS
             {
                 continue;
             }
@@ -195,8 +195,8 @@ impl Builder {
             }
             assumptions.retain(|it| !context.assumed.contains(it));
             let is_known = known().any(|it| it.broken.violation.term == term);
-            let is_far = MOST_ASSUMPTIONS < assumptions.len();
-            if !assumptions.is_empty() && (is_known || is_far || MOST_SUSPECTS <= known().count()) {
+            let is_far = MAX_ASSUMPTIONS < assumptions.len();
+            if !assumptions.is_empty() && (is_known || is_far || MAX_SUSPECTS <= known().count()) {
                 continue;
             }
             if assumptions.is_empty() && known().all(|it| !it.assumptions.is_empty()) {
@@ -212,7 +212,7 @@ impl Builder {
 fn count(counts: &mut Counts, report: &Report, starts: bool) {
     counts.roles += usize::from(report.standing.is_some() || report.term.term().is_some());
     counts.votes += usize::from(report.vote.is_some());
-    counts.starts += usize::from(starts || report.standing == Some(Standing::Down));
+    counts.starts += usize::from(starts || report.standing == Some(RoleKind::Down));
     counts.logs += usize::from(report.log.is_some());
     counts.commits += usize::from(report.commit.index().is_some());
 }
@@ -222,7 +222,7 @@ fn mark(history: &mut History, before: Option<&Moment>, now: &Moment) {
     let Moment { record, time, server, state, starts, .. } = *now;
     let from = match before {
         Some(before) if !starts => before.state.standing,
-        Some(_) | None => Standing::Down,
+        Some(_) | None => RoleKind::Down,
     };
     let (to, term) = (state.standing, state.term);
     let old_term = before.map(|before| before.state.term);
@@ -230,13 +230,13 @@ fn mark(history: &mut History, before: Option<&Moment>, now: &Moment) {
     if starts && before.is_some() {
         mark(Mark::Act(ServerAct::Restart(server).into()));
     }
-    if before.is_some() && from != Standing::Down && to == Standing::Down {
+    if before.is_some() && from != RoleKind::Down && to == RoleKind::Down {
         mark(Mark::Act(ServerAct::Crash(server).into()));
     }
-    if to == Standing::Leader && (from != to || old_term != Some(term)) {
+    if to == RoleKind::Leader && (from != to || old_term != Some(term)) {
         mark(Mark::Election(server, term));
     }
-    if to == Standing::Leader && before.is_some_and(|before| before.state.commit < state.commit) {
+    if to == RoleKind::Leader && before.is_some_and(|before| before.state.commit < state.commit) {
         mark(Mark::Commit(server));
     }
     if from != to || old_term != Some(term) {
@@ -247,16 +247,16 @@ fn mark(history: &mut History, before: Option<&Moment>, now: &Moment) {
 
 /// The state after a line but for its vote and its log, and true if the server started there.
 fn next(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
-    let is_up = report.standing.is_some_and(|standing| standing != Standing::Down);
+    let is_up = report.standing.is_some_and(|role| role != RoleKind::Down);
     // Not every program says that it starts, but a follower forgets its commit index only then.
     let forgets = infers_starts
         && report.commit.index() == Some(Index(0))
         && Index(0) < old.commit
-        && report.standing.unwrap_or(old.standing) == Standing::Follower;
+        && report.standing.unwrap_or(old.standing) == RoleKind::Follower;
     let starts = report.starts
         || report.symptom == Some(Symptom::Start)
         || forgets
-        || old.standing == Standing::Down && is_up;
+        || old.standing == RoleKind::Down && is_up;
     let mut new = if starts { old.restarted() } else { *old };
     // A request for votes may be printed after its election is over.
     let is_late = report.basis == Basis::Asks && report.term.term().is_some_and(|it| it < old.term);
@@ -267,16 +267,16 @@ fn next(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
     if let Some(term) = report.term.term().filter(|term| !(starts && *term == Term(0))) {
         if old.term < term {
             new.vote = None;
-            if new.standing == Standing::Leader {
-                new.standing = Standing::Follower;
+            if new.standing == RoleKind::Leader {
+                new.standing = RoleKind::Follower;
             }
         }
         new.term = term;
     }
-    let asks = report.basis == Basis::Asks && new.standing != Standing::Leader;
-    new.standing = report.standing.unwrap_or(if asks { Standing::Candidate } else { new.standing });
-    if new.standing == Standing::Down {
-        new = State { standing: Standing::Down, ..new.restarted() };
+    let asks = report.basis == Basis::Asks && new.standing != RoleKind::Leader;
+    new.standing = report.standing.unwrap_or(if asks { RoleKind::Candidate } else { new.standing });
+    if new.standing == RoleKind::Down {
+        new = State { standing: RoleKind::Down, ..new.restarted() };
     }
     new.commit = report.commit.index().unwrap_or(new.commit);
     new.applied = report.applied.index().unwrap_or(new.applied);

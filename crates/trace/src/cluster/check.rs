@@ -11,7 +11,7 @@ use crate::line::report::Basis;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::{Property, Sorted, Standing, Violation, ascend};
+use sim::{Property, Sorted, RoleKind, Violation, ascend};
 
 /// A property that broke, with the lines that show it.
 #[derive(Clone, Debug, PartialEq)]
@@ -310,7 +310,7 @@ impl Checks {
 
     fn only_appends(&mut self, entries: &Entries, (old, source): (&State, Support), now: &Moment) {
         let new = &now.state;
-        let leads = |state: &State| state.standing == Standing::Leader;
+        let leads = |state: &State| state.standing == RoleKind::Leader;
         if !leads(old) || !leads(new) || old.term != new.term || old.log == Place::EMPTY {
             return;
         }
@@ -338,8 +338,8 @@ impl Checks {
             return;
         }
         self.judge(Property::LogMatching);
-        let parting = entries.parting(old.log, log);
-        let shared = parting.map_or(entries.last(old.log), |index| Index(index.0 - 1));
+        let divergence = entries.parting(old.log, log);
+        let shared = divergence.map_or(entries.last(old.log), |index| Index(index.0 - 1));
         let Some((first, other)) = entries.other(log, shared) else { return };
         let Some(index) = entries.parting(first, other) else { return };
         let (server, record) = entries.get(first).holder;
@@ -366,8 +366,8 @@ impl Checks {
         let both = commit.min(Index(self.committed.len() as u64));
         if let Some(theirs) = both.0.checked_sub(1).map(|place| self.committed[place as usize]) {
             let ours = entries.up_to(entry, both);
-            let parting = entries.parting(theirs.entry, ours).filter(|_| theirs.entry != ours);
-            if let Some(index) = parting {
+            let divergence = entries.parting(theirs.entry, ours).filter(|_| theirs.entry != ours);
+            if let Some(index) = divergence {
                 let first = self.committed[index.0 as usize - 1];
                 let (theirs, ours) =
                     (held(entries, first.entry, index), held(entries, state.log, index));
@@ -396,8 +396,8 @@ impl Checks {
         (now, source): (&Moment, Support),
     ) {
         let log = now.state.log;
-        let is_new = old.standing != Standing::Leader || old.term != now.state.term;
-        if now.state.standing != Standing::Leader || !is_new || log == Place::EMPTY {
+        let is_new = old.standing != RoleKind::Leader || old.term != now.state.term;
+        if now.state.standing != RoleKind::Leader || !is_new || log == Place::EMPTY {
             return;
         }
         let earlier = self.committed.partition_point(|committed| committed.term < now.state.term);

@@ -4,7 +4,7 @@ use crate::cluster::event::Event;
 use crate::line::names::Slot;
 use crate::line::report::{Basis, Report};
 use alloc::vec::Vec;
-use sim::{Sorted, Standing};
+use sim::{Sorted, RoleKind};
 
 /// Clocks that differ by less are left as they are, in microseconds: a follower hears of a commit with
 /// the next heartbeat only.
@@ -14,7 +14,7 @@ const GREATEST: i64 = 26 * 3_600 * 1_000_000;
 /// The least number of shared events that a judgement needs.
 const FEWEST: usize = 3;
 /// The most events of a kind that are compared.
-const MOST: usize = 10_000;
+const MAX: usize = 10_000;
 
 /// Values of a term or a commit index, each with the time of its first line; both ascend.
 type Firsts = Vec<(u64, i64)>;
@@ -30,14 +30,14 @@ pub(crate) fn ahead(all: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
         let (Some(server), report) = (server, &reports[*place as usize]) else { continue };
         // Candidates that do not hear each other reach the same terms at unrelated times.
         let campaigns = matches!(report.basis, Basis::Asks | Basis::Begins)
-            || matches!(report.standing, Some(Standing::Candidate | Standing::PreCandidate));
+            || matches!(report.standing, Some(RoleKind::Candidate | RoleKind::PreCandidate));
         let told = [
             report.term.term().filter(|_| !campaigns).map(|term| term.0),
             report.commit.index().map(|commit| commit.0),
         ];
         for (list, value) in events.entry(*server, Events::default).0.iter_mut().zip(told) {
             let last = list.last().map_or(0, |(last, _)| *last);
-            if let Some(value) = value.filter(|value| last < *value && list.len() < MOST) {
+            if let Some(value) = value.filter(|value| last < *value && list.len() < MAX) {
                 list.push((value, *time));
             }
         }

@@ -56,7 +56,7 @@ pub(crate) struct Doubts {
 /// The last term in which a new cluster elects its first leader, if nothing goes wrong.
 const BOOTSTRAP: Term = Term(2);
 /// The most links that are kept.
-const MOST_LINKS: usize = 512;
+const MAX_LINKS: usize = 512;
 /// The number of records at the start of a test among which lines of the previous test are likely.
 const LEFTOVERS: u64 = 200;
 
@@ -94,7 +94,7 @@ impl Doubts {
         let known = self.streams.entry(server, || Some(stream));
         *known = known.filter(|known| *known == stream);
         for other in [report.vote.flatten(), report.leader, report.peer].into_iter().flatten() {
-            if is_product && other != server && self.links.values().nth(MOST_LINKS).is_none() {
+            if is_product && other != server && self.links.values().nth(MAX_LINKS).is_none() {
                 self.links.insert((server, other), ());
             }
         }

@@ -98,16 +98,16 @@ impl Entries {
     fn first_difference(&self, one: Place, other: Place) -> Option<Index> {
         let shared = self.last(one).min(self.last(other));
         let (mut one, mut other) = (self.up_to(one, shared), self.up_to(other, shared));
-        let mut parting = None;
+        let mut divergence = None;
         while one != other {
-            parting = Some(self.last(one));
+            divergence = Some(self.last(one));
             // Entries of the same index skip as many, so both come to the same index again.
             let (ours, theirs) = (self.get(one), self.get(other));
             let is_beyond = ours.far == theirs.far;
             (one, other) =
                 if is_beyond { (ours.before, theirs.before) } else { (ours.far, theirs.far) };
         }
-        parting
+        divergence
     }
 
     /// The log with one more entry. `text` is what the commands are written in.
@@ -119,11 +119,11 @@ impl Entries {
         text: &str,
     ) -> Place {
         let index = self.last(log).next();
-        let says =
+        let describe =
             |range: &Range<u32>| text.get(range.start as usize..range.end as usize).unwrap_or("");
         let is_it = |place: &Place| {
             let it = self.get(*place);
-            it.before == log && says(&it.command) == says(&command)
+            it.before == log && describe(&it.command) == describe(&command)
         };
         let first = self.first.get(&(index, term)).copied();
         if let Some(known) = first.filter(is_it) {

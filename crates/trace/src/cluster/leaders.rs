@@ -87,7 +87,7 @@ impl Leaders {
     }
 
     /// Notes that a server names its leader, and returns the position of that leadership if it is certain.
-    pub(crate) fn hear(
+    pub(crate) fn record_named_leader(
         &mut self,
         all: &mut Vec<Leadership>,
         (name, now): (&str, &Moment),

@@ -7,7 +7,7 @@ use core::ops::Range;
 use raft::{Index, Term};
 
 /// The longest stretch of entries that may be missing before those that a line names.
-const MOST_MISSING: u64 = 100_000;
+const MAX_MISSING: u64 = 100_000;
 
 /// A server's log, and the text that said it last.
 #[derive(Clone, Debug, Default)]
@@ -36,14 +36,14 @@ impl KnownLog {
         from: Option<Index>,
     ) -> Option<Index> {
         let slice = |range: &Range<u32>| &text[range.start as usize..range.end as usize];
-        let said = slice(range);
-        if let Some(count) = Value(said).number() {
+        let sentence = slice(range);
+        if let Some(count) = Value(sentence).number() {
             return Some(Index(count));
         }
         // Programs that print the whole log print mostly what they printed before.
         let before = self.whole.as_ref().and_then(|range| slice(range).strip_suffix(']'));
         let goes_on = |before: &&str| {
-            let rest = said.strip_prefix(*before).filter(|_| 1 < before.len() && from.is_none());
+            let rest = sentence.strip_prefix(*before).filter(|_| 1 < before.len() && from.is_none());
             rest.is_some_and(|rest| rest.trim_start().starts_with([',', ']']))
         };
         let same = before.map(str::trim_end).filter(goes_on);
@@ -80,7 +80,7 @@ impl KnownLog {
     fn before(&self, entries: &mut Entries, first: Index) -> Option<Place> {
         let end = Index(first.0.saturating_sub(1));
         let missing = end.0.saturating_sub(entries.last(self.place).0);
-        if MOST_MISSING < missing {
+        if MAX_MISSING < missing {
             return None;
         }
         entries.spare = entries.spare.checked_sub(missing as usize)?;

@@ -7,7 +7,7 @@ use crate::line::report::{Basis, Origin, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, Standing};
+use sim::{Sorted, RoleKind};
 
 /// The files and the servers in which a product was recognized.
 ///
@@ -89,7 +89,7 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
         // Servers that are created before the heading of their test print their initial state.
         let is_preamble = has_tests && cluster.test == 0 && parts.name(*cluster).is_none();
         let is_initial = |it: &Report| {
-            it.standing != Some(Standing::Leader) && it.own_term().is_none_or(|it| it.0 == 0)
+            it.standing != Some(RoleKind::Leader) && it.own_term().is_none_or(|it| it.0 == 0)
         };
         if is_preamble && reports.clone().all(is_initial) {
             continue;
@@ -116,7 +116,7 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
 type Split<'a> = Option<Vec<(&'a str, Vec<Event>)>>;
 
 /// The most pairs of a server and its writer that are compared.
-const MOST_PAIRS: usize = 200;
+const MAX_PAIRS: usize = 200;
 
 /// Splits by the kind of container, where several have servers of the same name: `zero1` and `alpha1` each
 /// run a server 1, of two clusters.
@@ -129,7 +129,7 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     for report in events.iter().map(report).filter(|it| it.basis == Basis::Event && !it.is_word) {
         let says = report.standing.is_some() || report.term.term().is_some();
         let pair = report.server.zip(report.writer.filter(is_container)).filter(|_| says);
-        pairs.extend(pair.filter(|pair| pairs.len() < MOST_PAIRS && !pairs.contains(pair)));
+        pairs.extend(pair.filter(|pair| pairs.len() < MAX_PAIRS && !pairs.contains(pair)));
     }
     let differs = |(one, by): &(Slot, Slot)| {
         pairs.iter().any(|(other, writer)| one == other && kind(*by) != kind(*writer))
@@ -159,7 +159,7 @@ fn by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
         if let Some((server, term)) = it.server.zip(it.own_term()).filter(|_| acts && !it.is_word) {
             let (_, servers) = files.entry(stream(event), || (term, Vec::new()));
             servers.extend(
-                (servers.len() < MOST_PAIRS && !servers.contains(&server)).then_some(server),
+                (servers.len() < MAX_PAIRS && !servers.contains(&server)).then_some(server),
             );
         }
     }

@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use raft::{NodeId, Term};
-use sim::{Sorted, Standing, Time};
+use sim::{Sorted, RoleKind, Time};
 
 /// A line and its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -170,8 +170,8 @@ impl Status {
     }
 }
 
-const fn is_campaigning(standing: Standing) -> bool {
-    matches!(standing, Standing::Candidate | Standing::PreCandidate)
+const fn is_campaigning(role: RoleKind) -> bool {
+    matches!(role, RoleKind::Candidate | RoleKind::PreCandidate)
 }
 
 /// The leadership that is in force, or was last.
@@ -204,7 +204,7 @@ const OUTLIVES: u64 = 2_000_000;
 /// The time within which a follower without a leader starts an election, with any usual timeout.
 const LONGEST_TIMEOUT: u64 = 20_000_000;
 /// The most different symptoms that are kept for one period.
-const MOST_FINDINGS: usize = 64;
+const MAX_FINDINGS: usize = 64;
 
 fn open(all: &mut [Outage]) -> Option<&mut Outage> {
     all.last_mut().filter(|it| it.end.is_none())
@@ -239,10 +239,10 @@ impl Outages {
         if let Some(known) = findings.iter_mut().find(|it| it.symptom == symptom && is_pair(it)) {
             known.add(quote);
         } else if symptom < Symptom::Reachable {
-            if findings.len() == MOST_FINDINGS {
+            if findings.len() == MAX_FINDINGS {
                 // Symptoms are ordered by importance. The oldest of the least important one makes room.
                 let rank = |at: &usize| (findings[*at].symptom, Reverse(findings[*at].last));
-                findings.remove((0..MOST_FINDINGS).max_by_key(rank).unwrap_or(0));
+                findings.remove((0..MAX_FINDINGS).max_by_key(rank).unwrap_or(0));
             }
             let (peer, last) = (peer.map(String::from), quote.time);
             let (count, is_over, window) = (1, false, VecDeque::from([quote]));
@@ -300,7 +300,7 @@ impl Outages {
         let opening = self.opening(report, peer, (old, now));
         let ends_leadership = matches!(opening, Some(Opening::SteppedDown | Opening::Stopped));
         let is_quiet =
-            now.state.standing == Standing::Follower && report.symptom != Some(Symptom::Stop);
+            now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
         let quiet = core::mem::replace(&mut self.quiet, is_quiet.then_some(now.time));
         // A follower that times out long after the last election has had a leader meanwhile.
         let is_timeout =
@@ -333,7 +333,7 @@ impl Outages {
                 }
                 (open.server, open.shown_by) = (now.server, quote);
                 open.opening = opening.unwrap_or(open.opening);
-            } else if is_leader && is_unconfirmed && now.state.standing == Standing::Leader {
+            } else if is_leader && is_unconfirmed && now.state.standing == RoleKind::Leader {
                 let misses =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
                 open.is_partial |= misses || open.start.time.0 + OUTLIVES <= now.time.0;
@@ -346,7 +346,7 @@ impl Outages {
                 let is_later =
                     leader.term.zip(report.own_term()).is_some_and(|(led, own)| led < own);
                 let gives_up = now.server == open.server
-                    && report.standing == Some(Standing::Follower)
+                    && report.standing == Some(RoleKind::Follower)
                     && !is_later;
                 open.is_partial |= gives_up && open.named.is_some();
                 open.end = gives_up.then_some((quote, leader.place));
@@ -374,7 +374,7 @@ impl Outages {
                 open.disturbed = now.time;
             }
             let is_new_term = Term(0) < old.term && old.term < now.state.term;
-            if now.state.standing == Standing::Follower
+            if now.state.standing == RoleKind::Follower
                 && (is_new_term || is_campaigning(old.standing))
             {
                 open.followed = Some(now.time);
@@ -426,10 +426,10 @@ impl Outages {
         if is_leader {
             let stops = report.starts
                 || report.symptom == Some(Symptom::Start)
-                || new.standing == Standing::Down
+                || new.standing == RoleKind::Down
                 || report.symptom == Some(Symptom::Stop);
-            let has_left = old.standing == Standing::Leader || age.is_some_and(|age| age.is_gt());
-            let steps_down = has_left && new.standing != Standing::Leader;
+            let has_left = old.standing == RoleKind::Leader || age.is_some_and(|age| age.is_gt());
+            let steps_down = has_left && new.standing != RoleKind::Leader;
             return stops
                 .then_some(Opening::Stopped)
                 .or(steps_down.then_some(Opening::SteppedDown));
@@ -442,15 +442,15 @@ impl Outages {
             Some(_) | None => false,
         };
         let campaigns = match report.standing {
-            Some(Standing::PreCandidate) => age.is_none_or(|age| age.is_ge()),
-            Some(Standing::Candidate) => age.is_none_or(|age| age.is_gt()),
+            Some(RoleKind::PreCandidate) => age.is_none_or(|age| age.is_ge()),
+            Some(RoleKind::Candidate) => age.is_none_or(|age| age.is_gt()),
             // The term is the one before or after the start of the election, and both are past the leader's.
             None if report.basis == Basis::Begins => term.is_some() && term < report.term.term(),
             Some(_) | None => report.basis == Basis::Asks && age.is_some_and(|age| age.is_gt()),
         };
         let is_asked = leader.is_none() && report.symptom == Some(Symptom::HigherVote);
         let is_later =
-            is_asked || new.standing != Standing::Leader && age.is_some_and(|age| age.is_gt());
+            is_asked || new.standing != RoleKind::Leader && age.is_some_and(|age| age.is_gt());
         let asks = report.symptom == Some(Symptom::Asked) && leader.is_none();
         let openings = [
             (campaigns || asks, Opening::Election),
@@ -470,12 +470,12 @@ impl Outages {
         let had_term = self.has_term.insert(now.server, has_term).unwrap_or(true);
         let is_event = report.basis == Basis::Event;
         match (old.standing, now.state.standing) {
-            (Standing::PreCandidate, Standing::Candidate) => false,
-            (Standing::PreCandidate, _) => is_event,
-            (Standing::Candidate, Standing::Candidate) if has_term => {
+            (RoleKind::PreCandidate, RoleKind::Candidate) => false,
+            (RoleKind::PreCandidate, _) => is_event,
+            (RoleKind::Candidate, RoleKind::Candidate) if has_term => {
                 had_term && old.term < now.state.term
             }
-            (Standing::Candidate, Standing::Candidate) => is_event,
+            (RoleKind::Candidate, RoleKind::Candidate) => is_event,
             _ => true,
         }
     }

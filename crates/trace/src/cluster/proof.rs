@@ -4,7 +4,7 @@ use crate::cluster::event::Event;
 use crate::cluster::state::{Moment, State};
 use crate::line::report::{Basis, Origin, Report};
 use raft::Term;
-use sim::Standing;
+use sim::RoleKind;
 
 /// A condition that the lines of a log do not state. A violation that needs one is only a warning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -144,21 +144,21 @@ impl Sources {
             }
             (Basis::Asks, _) => self.candidacy = term.map(|term| (term, before)),
             // `bump term to 3`, `enter candidate state`, `enter leader state`.
-            (_, Some(Standing::Candidate)) => {
+            (_, Some(RoleKind::Candidate)) => {
                 self.candidacy = term.map(|it| (it, before)).or(self.alone)
             }
-            (_, Some(Standing::Leader)) => self.candidacy = self.candidacy.or(self.alone),
+            (_, Some(RoleKind::Leader)) => self.candidacy = self.candidacy.or(self.alone),
             (_, Some(_)) => self.candidacy = None,
             (_, None) => {}
         }
         let says_more =
             report.standing.is_some() || report.vote.is_some() || report.leader.is_some();
-        let goes_on = matches!(report.standing, None | Some(Standing::Candidate));
+        let goes_on = matches!(report.standing, None | Some(RoleKind::Candidate));
         let alone = term.map(|term| (term, here.assuming(true, Assumption::Unchanged)));
         let is_alone = !says_more && report.basis == Basis::Event;
         self.alone = if is_alone { alone.or(self.alone) } else { self.alone.filter(|_| goes_on) };
         self.greatest = self.greatest.max(term.unwrap_or_default());
-        if report.standing != Some(Standing::Leader) {
+        if report.standing != Some(RoleKind::Leader) {
             return None;
         }
         let candidacy = self.candidacy.take();
@@ -177,11 +177,11 @@ impl Sources {
     ) -> Proof {
         let (new, is_record) = (&now.state, report.origin == Origin::Record);
         let support = Support::certain(now.record);
-        let leads = new.standing == Standing::Leader;
+        let leads = new.standing == RoleKind::Leader;
         let here = Source { support, index: event.index, time: event.time, term: new.term, leads };
         // If the file and the timestamps disagree, the order of two lines is unknown.
         let is_before = |it: &Source| it.index < event.index && !event.is_set_back;
-        if now.starts || new.standing == Standing::Down {
+        if now.starts || new.standing == RoleKind::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
             self.logs_starts |= report.starts;
@@ -196,7 +196,7 @@ impl Sources {
             term.filter(|_| is_record).map(|it| it.assuming(!is_complete, Assumption::Unchanged));
         // "To begin an election, a follower … votes for itself" (§5.2).
         let stands = report.basis == Basis::State
-            && new.standing == Standing::Candidate
+            && new.standing == RoleKind::Candidate
             && (old.standing, old.term) != (new.standing, new.term);
         if report.vote.is_some() || stands {
             let vote = if is_record && report.vote.is_some() { term } else { carried };
@@ -215,7 +215,7 @@ impl Sources {
                     || it.leads && leads && it.term == new.term
             };
             // A restarted server may print its state before it prints that it has started.
-            let is_fresh = !is_complete && new.commit.0 == 0 && new.standing == Standing::Follower;
+            let is_fresh = !is_complete && new.commit.0 == 0 && new.standing == RoleKind::Follower;
             let before = source.filter(is_before);
             *proof = before
                 .map(|it| it.support.assuming(is_fresh || !is_up(&it), Assumption::NoRestart));
@@ -245,7 +245,7 @@ impl Sources {
         is_complete: bool,
     ) -> Option<(Term, Support)> {
         // A crash may lose a term that was not yet on the disk, but not one in which the server led.
-        let is_down = now.state.standing == Standing::Down;
+        let is_down = now.state.standing == RoleKind::Down;
         if now.starts && report.symptom.is_none() || is_down {
             self.term = self.led.filter(|_| !is_complete);
         }

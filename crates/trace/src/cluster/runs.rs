@@ -13,7 +13,7 @@ use crate::line::names::Slot;
 use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, Standing};
+use sim::{Sorted, RoleKind};
 
 /// The most events after a possible boundary that are examined.
 const AHEAD: usize = 2_000;
@@ -55,7 +55,7 @@ impl Restart {
     fn of(report: &Report) -> Option<Self> {
         let is_stated = report.starts || report.symptom == Some(Symptom::Start);
         let is_possible =
-            report.standing == Some(Standing::Follower) && report.own_term().is_none();
+            report.standing == Some(RoleKind::Follower) && report.own_term().is_none();
         is_stated.then_some(Self::Stated).or(is_possible.then_some(Self::Possible))
     }
 
@@ -135,7 +135,7 @@ pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
     let report = |event: &Event| &reports[event.place as usize];
     let is_first = |it: &Report| it.own_term().is_some_and(|term| term <= first_term(it));
     let (events, _) = events.split_at_mut(events.len().min(AHEAD));
-    let leads = |event: &Event| report(event).standing == Some(Standing::Leader);
+    let leads = |event: &Event| report(event).standing == Some(RoleKind::Leader);
     let elections = || events.iter().filter(|it| is_election(report(it)) && is_first(report(it)));
     let is_repeated = |win: &Event| {
         let own = events.iter().filter(|it| it.server == win.server && win.index < it.index);
@@ -154,7 +154,7 @@ pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
 
 /// True if the line is about a candidacy, a vote or a victory.
 pub(crate) fn is_election(report: &Report) -> bool {
-    let campaigns = matches!(report.standing, Some(Standing::Candidate | Standing::Leader));
+    let campaigns = matches!(report.standing, Some(RoleKind::Candidate | RoleKind::Leader));
     report.basis == Basis::Asks
         || report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some())
 }
@@ -184,7 +184,7 @@ impl Run {
             self.restarts.remove(&server);
         }
         let is_new = self.leaders.len() < MAX_LEADERS && !self.leaders.contains(&(term, server));
-        if report.standing == Some(Standing::Leader) && is_new {
+        if report.standing == Some(RoleKind::Leader) && is_new {
             self.leaders.push((term, server));
         }
     }
@@ -205,7 +205,7 @@ impl Run {
                 future.blank += usize::from(blank.insert(server, ()).is_none());
                 continue;
             }
-            if report.standing == Some(Standing::Leader) && term <= self.top {
+            if report.standing == Some(RoleKind::Leader) && term <= self.top {
                 future.leads_again = true;
                 future.has_rival |= self.leaders.iter().any(|it| it.0 == term && it.1 != server);
             }

@@ -13,7 +13,7 @@ use crate::line::names::{Names, Roster, Slot, are_alike, numbered};
 use crate::line::report::{Basis, Number, Origin, Report};
 use crate::text::words::{has_digit, is_number, is_one_of};
 use alloc::vec::Vec;
-use sim::{Sorted, Standing};
+use sim::{Sorted, RoleKind};
 
 /// The names in a line, and how it uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,14 +42,14 @@ impl Usage {
 }
 
 /// The most different usages in a cluster. More need more servers than are allowed.
-const MOST_USAGES: usize = 8_192;
+const MAX_USAGES: usize = 8_192;
 
 /// True if plain words are names: they differ within a file and between files, or nothing else can name a
 /// server, not even a file.
 fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
     /// The most plain words that are compared. A cluster has fewer servers.
-    const MOST_WORDS: usize = 64;
-    let words = || usages.iter().filter(|it| it.is_word).take(MOST_WORDS);
+    const MAX_WORDS: usize = 64;
+    let words = || usages.iter().filter(|it| it.is_word).take(MAX_WORDS);
     let Some(first) = words().next() else { return true };
     let is_shared =
         |one: &Usage| words().any(|it| it.server == one.server && it.writer != one.writer);
@@ -110,7 +110,7 @@ impl Speakers {
                 speakers.usages.insert(usage, ());
                 usages.push(usage);
             }
-            if MOST_USAGES < usages.len() {
+            if MAX_USAGES < usages.len() {
                 return Err(Limit::Servers);
             }
         }
@@ -226,7 +226,7 @@ impl Speakers {
         report.vote = report.vote.map(|vote| vote.map(|vote| self.server(vote)));
         if subject.is_some() && subject != own {
             report.leader =
-                subject.filter(|_| report.standing == Some(Standing::Leader)).or(report.leader);
+                subject.filter(|_| report.standing == Some(RoleKind::Leader)).or(report.leader);
             (report.standing, report.vote, report.log) = (None, None, None);
             (report.commit, report.applied) = (Number::default(), Number::default());
             report.basis = Basis::Mention;
@@ -254,7 +254,7 @@ impl Speakers {
             let ends = reader.messages_of(event.place).iter().flat_map(|message| message.ends());
             for other in report.vote.flatten().map(|vote| self.server(vote)).into_iter().chain(ends)
             {
-                if servers.values().nth(MOST_USAGES).is_none() {
+                if servers.values().nth(MAX_USAGES).is_none() {
                     servers.entry(other, || false);
                 }
             }
@@ -357,7 +357,7 @@ mod tests {
         for (writer, subject, verb) in lines {
             let basis = if *verb == "is" { Basis::Description } else { Basis::Event };
             let (writer, server) = (slot(writer), slot(subject));
-            let standing = Some(Standing::Leader);
+            let standing = Some(RoleKind::Leader);
             reports.push(Report { writer, server, basis, standing, ..Report::default() });
         }
         let speakers = Speakers::of(reports.iter(), &reader).expect("few servers");

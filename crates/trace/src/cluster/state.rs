@@ -2,13 +2,13 @@
 
 use crate::cluster::entries::Place;
 use raft::{Index, NodeId, Term};
-use sim::{Standing, Time};
+use sim::{RoleKind, Time};
 
 /// The known state of a server at a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct State {
     /// The role, or that the server is down.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// `currentTerm`.
     pub term: Term,
     /// `votedFor`.
@@ -26,7 +26,7 @@ pub struct State {
 impl State {
     /// A server of which nothing was said.
     pub(crate) const UNKNOWN: Self = Self {
-        standing: Standing::Follower,
+        standing: RoleKind::Follower,
         term: Term(0),
         vote: None,
         commit: Index(0),
@@ -37,7 +37,7 @@ impl State {
 
     /// The state after a start: what was in memory is lost.
     pub(crate) const fn restarted(self) -> Self {
-        Self { standing: Standing::Follower, commit: Index(0), applied: Index(0), ..self }
+        Self { standing: RoleKind::Follower, commit: Index(0), applied: Index(0), ..self }
     }
 }
 

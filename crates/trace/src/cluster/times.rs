@@ -101,7 +101,7 @@ impl Times {
                 Written::Number(it) => {
                     (count, fractions) = (count + 1, fractions || it.has_fraction());
                     range =
-                        Some(range.map_or((it, it), |(least, most)| (least.min(it), most.max(it))));
+                        Some(range.map_or((it, it), |(least, max)| (least.min(it), max.max(it))));
                 }
                 Written::Seconds(it) if it.is_unix() => anchor = anchor.or(Some(it)),
                 Written::Again(it, _) => first_cyclic = first_cyclic.or(Some(it)),
@@ -112,7 +112,7 @@ impl Times {
         let range = range.filter(|_| all <= 2 * count);
         Self {
             unit: range
-                .map(|(least, most)| unit.unwrap_or(Unit::of(least, most, count, fractions))),
+                .map(|(least, max)| unit.unwrap_or(Unit::of(least, max, count, fractions))),
             is_unit_guessed: unit.is_none() && range.is_some_and(|(least, _)| !least.is_unix()),
             is_timeless: all == 0,
             first_cyclic: first_cyclic.map(|it| it.microseconds(Unit::Seconds)),

@@ -8,7 +8,7 @@ use crate::cluster::state::Moment;
 use crate::file::{File, LeftOut, Limit};
 use crate::format::pattern::Pattern;
 use crate::format::suggest::suggest;
-use crate::line::values::MOST_DEPTH;
+use crate::line::values::MAX_DEPTH;
 use crate::text::field::Field;
 use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::Unit;
@@ -134,7 +134,7 @@ impl Trace {
     }
 
     /// The longest text that a caller should give, in bytes: about five times as much memory is needed.
-    pub const MOST_BYTES: usize = Limit::Bytes.most();
+    pub const MAX_BYTES: usize = Limit::Bytes.most();
 
     /// The number of records: of lines that were read, in the order of time.
     #[must_use]
@@ -178,8 +178,8 @@ impl Trace {
     /// The state of a server after this record; none before its first line.
     #[must_use]
     pub fn state(&self, server: NodeId, record: u64) -> Option<&Moment> {
-        let life = self.life(server);
-        life.get(life.partition_point(|moment| moment.record <= record).checked_sub(1)?)
+        let status = self.life(server);
+        status.get(status.partition_point(|moment| moment.record <= record).checked_sub(1)?)
     }
 
     /// The entry of a log at this index.
@@ -289,7 +289,7 @@ fn place_in<'a>(
 ) -> Option<(&'a str, &'a str)> {
     for (name, value) in members {
         let found = match value.members() {
-            Some(mut inner) if depth < MOST_DEPTH && !value.0.starts_with("{\"$date\"") => {
+            Some(mut inner) if depth < MAX_DEPTH && !value.0.starts_with("{\"$date\"") => {
                 place_in(&mut inner, field, depth + 1)
             }
             Some(_) | None => (Field::named(name) == Some(field)).then_some((name, value.0)),

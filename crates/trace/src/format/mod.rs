@@ -8,12 +8,12 @@ pub(crate) mod shape;
 pub(crate) mod suggest;
 pub(crate) mod symptom;
 
-use crate::format::pattern::{Captured, MOST_MATCHED, Pattern};
+use crate::format::pattern::{Captured, MAX_MATCHED, Pattern};
 use crate::text::words::start;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
-use shape::{MOST_AROUND, Way};
+use shape::{MAX_AROUND, Way};
 
 /// The files, in the order in which their patterns are tried.
 const FILES: [&str; 28] = [
@@ -110,7 +110,7 @@ impl Formats {
 
     /// The patterns that a line and its print fit.
     pub(crate) fn way(&self, line: &str, print: &str) -> Way {
-        let mut around = [None; MOST_AROUND];
+        let mut around = [None; MAX_AROUND];
         for (room, (place, _)) in around.iter_mut().zip(self.around.fitting(line)) {
             *room = Some(place);
         }
@@ -167,7 +167,7 @@ impl Patterns {
     /// The patterns that this line fits, each with the meaning of its words.
     fn fitting<'a>(&self, line: &'a str) -> impl Iterator<Item = (u16, Captured<'a>)> {
         let mut places: Vec<u16> = Vec::new();
-        let line = start(line, MOST_MATCHED);
+        let line = start(line, MAX_MATCHED);
         let words =
             line.split(|it: char| !it.is_ascii_alphanumeric()).filter(|word| 1 < word.len());
         // A few patterns have no word that stands alone.
@@ -210,7 +210,7 @@ mod tests {
                 let example = text.replace("{role}", "leader").replace("{role=", "");
                 let example = example.split("{event=").next().unwrap_or_default();
                 assert!(
-                    crate::line::prose::may_tell(example)
+                    crate::line::prose::may_have_event(example)
                         || !text.contains("{ro") && !text.contains("{event="),
                     "{text}"
                 );

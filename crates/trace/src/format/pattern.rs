@@ -9,7 +9,7 @@ use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
-use sim::Standing;
+use sim::RoleKind;
 
 /// A pattern for lines that a program prints for people. Its words stand anywhere in the line; a field
 /// in braces stands for one word.
@@ -31,7 +31,7 @@ enum Part {
     /// Any words, up to the text that follows.
     Words,
     /// The role that the line tells without naming it. It stands for no word.
-    Role(Standing),
+    Role(RoleKind),
     /// The symptom that the line reports. It stands for no word.
     Symptom(Symptom),
     /// The group that the line implies. It stands for no word.
@@ -63,7 +63,7 @@ impl Part {
 /// The group that NATS names only in its debug lines.
 const META: &str = "_meta_";
 /// The number of bytes of a line in which patterns are matched.
-pub(crate) const MOST_MATCHED: usize = 8_192;
+pub(crate) const MAX_MATCHED: usize = 8_192;
 
 /// The meaning of a word in a line that fits a pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -314,7 +314,7 @@ impl Pattern {
         let mut text = String::new();
         for (place, word) in words.iter().enumerate().take(last + 1).skip(server) {
             let plain = plain(word);
-            let (said, field) = match place {
+            let (sentence, field) = match place {
                 _ if place == server => (plain, "{server}"),
                 _ if Some(place) == role => (plain, "{role}"),
                 _ if Some(place) == vote => (plain, "{vote}"),
@@ -325,7 +325,7 @@ impl Pattern {
                 _ => (plain, plain),
             };
             text += if text.is_empty() { "" } else { " " };
-            text += &word.replace('{', "{{").replace('}', "}}").replacen(said, field, 1);
+            text += &word.replace('{', "{{").replace('}', "}}").replacen(sentence, field, 1);
         }
         Self::read(&text).ok()
     }
@@ -340,7 +340,7 @@ impl Pattern {
 
     /// The meaning of the words in this line; none if it does not fit.
     pub(crate) fn captures<'a>(&self, line: &'a str) -> Option<Captured<'a>> {
-        let line = start(line, MOST_MATCHED);
+        let line = start(line, MAX_MATCHED);
         let begins = line.char_indices().scan(' ', |before, (at, letter)| {
             let is_start = !before.is_alphanumeric() || !letter.is_alphanumeric();
             *before = letter;
@@ -354,8 +354,8 @@ impl Pattern {
         for (place, part) in self.parts.iter().enumerate() {
             match part {
                 Part::Text(text) => line = after(line, text)?,
-                Part::Role(standing) => {
-                    found.push((Capture::Field(Field::Role), Value(field::name_of(*standing))));
+                Part::Role(role) => {
+                    found.push((Capture::Field(Field::Role), Value(field::name_of(*role))));
                 }
                 Part::Symptom(symptom) => found.push((Capture::Symptom(*symptom), Value(""))),
                 Part::Group(group) => found.push((Capture::Group, Value(group))),
@@ -472,7 +472,7 @@ impl fmt::Display for Pattern {
             }),
             Part::Word(capture) => write!(f, "{{{}}}", capture.id()),
             Part::Words => f.write_str("{...}"),
-            Part::Role(standing) => write!(f, "{{role={}}}", field::name_of(*standing)),
+            Part::Role(role_kind) => write!(f, "{{role={}}}", field::name_of(*role_kind)),
             Part::Symptom(symptom) => write!(f, "{{event={}}}", symptom.id()),
             Part::Group(group) => write!(f, "{{group={group}}}"),
         })

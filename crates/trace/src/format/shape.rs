@@ -33,11 +33,11 @@ pub(crate) struct Way {
     /// True if neither its words nor its fields say anything.
     pub(crate) says_nothing: bool,
     /// The places of the patterns that fit what stands around the sentence.
-    pub(crate) around: [Option<u16>; MOST_AROUND],
+    pub(crate) around: [Option<u16>; MAX_AROUND],
 }
 
 /// The most patterns that fit what stands around a sentence.
-pub(crate) const MOST_AROUND: usize = 3;
+pub(crate) const MAX_AROUND: usize = 3;
 
 /// The ways of the shapes that were met last.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use crate::text::words::{has_digit, is_number, is_one_of, start, words};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::Standing;
+use sim::RoleKind;
 
 /// Words that make a line a denial, a question or a message rather than a change of role.
 const OTHER: [&str; 29] = [
@@ -23,7 +23,7 @@ const TERMS: [&str; 7] = ["term", "epoch", "round", "t", "view", "ballot", "gene
 /// `wants_leader` is true if other roles are known already.
 pub(crate) fn suggest(lines: &[(u32, &str)], wants_leader: bool) -> Option<(u32, String)> {
     // A line about a leader answers more than one about another role.
-    let about_leaders = lines.iter().filter(|(_, line)| role(line) == Some(Standing::Leader));
+    let about_leaders = lines.iter().filter(|(_, line)| role(line) == Some(RoleKind::Leader));
     let others = lines.iter().filter(|_| !wants_leader);
     about_leaders.take(20).chain(others.take(20)).find_map(|(number, line)| {
         let text = draft(line)?;
@@ -32,7 +32,7 @@ pub(crate) fn suggest(lines: &[(u32, &str)], wants_leader: bool) -> Option<(u32,
 }
 
 /// Returns the role that a line names, unless the line is about something else.
-pub(crate) fn role(line: &str) -> Option<Standing> {
+pub(crate) fn role(line: &str) -> Option<RoleKind> {
     let line = start(line, 300);
     let words = words(line.get(Date::range(line).end..)?);
     let place = words.iter().position(|word| field::role_word(word.text).is_some())?;
@@ -40,7 +40,7 @@ pub(crate) fn role(line: &str) -> Option<Standing> {
     let is_label = place == 0 && words.get(1).is_some_and(|word| has_digit(word.text));
     let is_other = words.iter().any(|word| is_one_of(word.text, &OTHER));
     field::role_word(words[place].text)
-        .filter(|it| *it != Standing::Down && (is_label || !is_other))
+        .filter(|it| *it != RoleKind::Down && (is_label || !is_other))
 }
 
 /// Replaces the server, role and term in a line with placeholders.
@@ -60,7 +60,7 @@ fn draft(line: &str) -> Option<String> {
     };
     let server = (0..role).rfind(is_server).or((role..words.len()).find(is_server))?;
     // Without a term, only a line that ends by naming a leader is worth a pattern.
-    let is_leader = field::role_word(words[role].text) == Some(Standing::Leader);
+    let is_leader = field::role_word(words[role].text) == Some(RoleKind::Leader);
     if term.is_none() && !(is_leader && role + 2 >= words.len()) {
         return None;
     }

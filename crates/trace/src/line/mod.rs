@@ -25,7 +25,7 @@ use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::{Unit, Written};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, Standing};
+use sim::{Sorted, RoleKind};
 
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,7 +59,7 @@ pub(crate) struct Reader {
     /// The number of reports that change a role or a term. Each needs about twice the memory of another.
     pub(crate) changes: usize,
     /// The last role and term of each server, by the place of its name.
-    last: Vec<(Option<Standing>, Number)>,
+    last: Vec<(Option<RoleKind>, Number)>,
     /// The servers that write lines which say nothing of their state, by cluster.
     /// `true` says that only their file names them.
     pub(crate) silent: Sorted<u32, Vec<(Slot, bool)>>,
@@ -72,11 +72,11 @@ pub(crate) struct Reader {
 }
 
 /// The first lines in which servers are sought that say nothing of their state.
-const MOST_NOTICED: u32 = 10_000;
+const MAX_NOTICED: u32 = 10_000;
 /// The most such names that are kept for one cluster.
-const MOST_SILENT: usize = 200;
+const MAX_SILENT: usize = 200;
 /// The fields that tell something about a server.
-const TELLING: [Field; 8] = [
+const STATE_FIELDS: [Field; 8] = [
     Field::Role,
     Field::Term,
     Field::Vote,
@@ -128,7 +128,7 @@ impl Reader {
 
     /// True if lines without an event are still examined. That is too slow for all lines of a long log.
     pub(crate) fn is_noticing(&self) -> bool {
-        self.noticed < MOST_NOTICED
+        self.noticed < MAX_NOTICED
     }
 
     /// Removes the report of a line that seems to be cut within its term: `term 6` after `term 61`. A line that
@@ -177,20 +177,20 @@ impl Reader {
             };
             values.take_all(&mut members);
             // Some loggers print the text first, and its fields as an object behind it.
-            values.print = values.print.or(Some(before).filter(|before| prose::may_tell(before)));
+            values.print = values.print.or(Some(before).filter(|before| prose::may_have_event(before)));
             values.is_structured |= values.print.is_some();
             let print = values.print;
             return (self.take_line(line, &values, print, false), members.behind());
         }
         let shape = Shape::of(text);
-        if MOST_NOTICED <= self.noticed && self.ways.get(shape).is_some_and(|way| way.says_nothing)
+        if MAX_NOTICED <= self.noticed && self.ways.get(shape).is_some_and(|way| way.says_nothing)
         {
             return (Err(Unread::Print), None);
         }
         let (spans, rest) = spans(text, &mut values);
         values.is_structured |= spans;
         let mut has_words = true;
-        if text.contains('=') || spans || prose::may_tell(text) {
+        if text.contains('=') || spans || prose::may_have_event(text) {
             let mut pairs = Pairs::of(rest);
             values.take_all(&mut pairs);
             has_words = pairs.has_words;
@@ -232,7 +232,7 @@ impl Reader {
         {
             return result;
         }
-        let says_state = values.says(&TELLING) || values.has_messages();
+        let says_state = values.says(&STATE_FIELDS) || values.has_messages();
         if !says_state {
             let names_server = values.says(&[Field::Server]) && values.print.is_none();
             self.notice(line, values, print);
@@ -256,7 +256,7 @@ impl Reader {
 
     /// Remembers the server that writes a line about Raft which says nothing of its own state.
     fn notice(&mut self, line: Line<'_>, values: &Values<'_>, print: Option<&str>) {
-        let Some(print) = print.filter(|_| self.noticed < MOST_NOTICED) else { return };
+        let Some(print) = print.filter(|_| self.noticed < MAX_NOTICED) else { return };
         self.noticed += 1;
         let named = values.get(Field::Server).filter(|_| values.is_structured).map(Value::text);
         let name = named.or_else(|| Some(prose::speaker(print, Date::range(print))?.0));
@@ -264,7 +264,7 @@ impl Reader {
         let group = values.group.map(|(_, group)| self.names.slot(group.text()));
         let Some(server) = name.or(self.parts.writer()) else { return };
         let silent = self.silent.entry(self.parts.cluster(group), Vec::new);
-        if silent.len() < MOST_SILENT && !silent.contains(&(server, name.is_none())) {
+        if silent.len() < MAX_SILENT && !silent.contains(&(server, name.is_none())) {
             silent.push((server, name.is_none()));
         }
     }
@@ -383,7 +383,7 @@ impl Reader {
         };
         self.parts.current().above = Some(Above { stamp, group, term: report.term });
         let named = report.server.or(report.writer);
-        let tells = self.take_messages(values, named, report.term.term()) || report.tells();
+        let tells = self.take_messages(values, named, report.term.term()) || report.has_information();
         if !tells && report.symptom.is_none() {
             return Err(Unread::Nothing);
         }
@@ -449,16 +449,16 @@ fn writer_of(line: Line<'_>) -> Option<&str> {
 }
 
 /// The role that the fields of a line name.
-fn standing(values: &Values<'_>) -> Option<Standing> {
+fn standing(values: &Values<'_>) -> Option<RoleKind> {
     if values.get(Field::Stop).is_some_and(Value::is_true) {
-        return Some(Standing::Down);
+        return Some(RoleKind::Down);
     }
     let role = values.get(Field::Role)?;
     field::any_role(role.text()).or(role.number().and_then(counted))
 }
 
 /// The role that a program counts as 0, 1, 2 and so on; etcd has this order, and so have most.
-fn counted(number: u64) -> Option<Standing> {
-    let roles = [Standing::Follower, Standing::Candidate, Standing::Leader, Standing::PreCandidate];
+fn counted(number: u64) -> Option<RoleKind> {
+    let roles = [RoleKind::Follower, RoleKind::Candidate, RoleKind::Leader, RoleKind::PreCandidate];
     roles.get(usize::try_from(number).ok()?).copied()
 }

@@ -5,7 +5,7 @@ use crate::line::names::Slot;
 use crate::text::stamp::Written;
 use core::ops::Range;
 use raft::{Index, Term};
-use sim::Standing;
+use sim::RoleKind;
 
 /// The state that a line reports of one server. A field that it does not mention is none.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Report {
     /// The program, machine or file that wrote the line. It may be the same server under another name,
     /// or have several.
     pub(crate) writer: Option<Slot>,
-    pub(crate) standing: Option<Standing>,
+    pub(crate) standing: Option<RoleKind>,
     pub(crate) term: Number,
     /// The vote; for nobody if the line says so.
     pub(crate) vote: Option<Option<Slot>>,
@@ -72,11 +72,11 @@ impl Report {
 
     /// True if the line reports a symptom and nothing about its server's state.
     pub(crate) fn is_only_symptom(&self) -> bool {
-        self.symptom.is_some() && !self.tells()
+        self.symptom.is_some() && !self.has_information()
     }
 
     /// True if it says anything of its server.
-    pub(crate) fn tells(&self) -> bool {
+    pub(crate) fn has_information(&self) -> bool {
         let numbers = [self.term, self.commit, self.applied];
         self.standing.is_some()
             || numbers.iter().any(|number| *number != Number::default())

@@ -1,6 +1,6 @@
 //! The sentence in a line: matched against the user's patterns, the built-in ones, and then read in general.
 
-use super::{Line, Reader, TELLING, Unread, first_of_two, symptom, writer_of};
+use super::{Line, Reader, STATE_FIELDS, Unread, first_of_two, symptom, writer_of};
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Shape, Way};
@@ -14,7 +14,7 @@ use crate::text::scan::Value;
 use crate::text::words::has_digit;
 
 /// The most patterns that are guessed.
-const MOST_PATTERNS: usize = 8;
+const MAX_PATTERNS: usize = 8;
 
 /// The fields of which a sentence tells. A term alone may be that of a message.
 const OF_SENTENCES: [Field; 4] = [Field::Role, Field::Vote, Field::Commit, Field::Stop];
@@ -94,7 +94,7 @@ impl Reader {
             return way;
         }
         let mut way = Way::default();
-        if prose::may_tell(print) {
+        if prose::may_have_event(print) {
             let formats = self.formats.get_or_insert_with(Formats::known);
             way = formats.way(line.text, print);
             way.is_event =
@@ -109,7 +109,7 @@ impl Reader {
 
     /// Keeps the pattern of a print that was understood without one, to show it to people.
     fn guess(&mut self, print: &str) {
-        if self.guessed.len() < MOST_PATTERNS
+        if self.guessed.len() < MAX_PATTERNS
             && !self.guessed.iter().any(|pattern| pattern.captures(print).is_some())
         {
             self.guessed.extend(Pattern::guess(print));
@@ -152,7 +152,7 @@ impl Reader {
                 | Capture::Nothing => {}
             }
         }
-        let says = all.says(&TELLING) && (own_term.is_none() || all.says(&OF_SENTENCES));
+        let says = all.says(&STATE_FIELDS) && (own_term.is_none() || all.says(&OF_SENTENCES));
         if all.symptom.is_some() {
             // Fields such as `peer` and `id` name the other server here.
             let (own, peer) = symptom::servers(line.text);

@@ -23,7 +23,7 @@ const PERHAPS: [&str; 9] =
 const NEW_ROLES: [&str; 6] = ["to", "new", "newstate", "new_state", "newrole", "new_role"];
 
 /// The deepest nesting of objects that is searched for fields. Each level scans its text again.
-pub(crate) const MOST_DEPTH: usize = 8;
+pub(crate) const MAX_DEPTH: usize = 8;
 
 /// The values of a line, by field, each with the rank of its name.
 #[derive(Clone, Debug, Default)]
@@ -86,7 +86,7 @@ impl<'a> Values<'a> {
         for (inner_name, value) in inner {
             match value.members() {
                 _ if inner_name == "$date" => self.take(name, value),
-                Some(mut deeper) if depth < MOST_DEPTH && !OTHER_OBJECTS.contains(&inner_name) => {
+                Some(mut deeper) if depth < MAX_DEPTH && !OTHER_OBJECTS.contains(&inner_name) => {
                     self.take_inner(inner_name, &mut deeper, depth + 1);
                 }
                 Some(_) => self.take_message(inner_name, value),

@@ -24,19 +24,19 @@ type Day = (u64, u64, Option<u64>);
 
 impl Date {
     /// The most words up to the time of day.
-    const MOST_WORDS: usize = 7;
+    const MAX_WORDS: usize = 7;
 
     /// The time of a line, if one of its first words says it: many loggers put it there.
     pub(crate) fn of_line(line: &str) -> Option<Written> {
         Written::at_start(line).or_else(|| {
-            let words: Vec<&str> = line.split_whitespace().take(Self::MOST_WORDS).collect();
+            let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS).collect();
             Self::find(&words).map(|date| date.time)
         })
     }
 
     /// The part of a line that says its time.
     pub(crate) fn range(line: &str) -> Range<usize> {
-        let words: Vec<&str> = line.split_whitespace().take(Self::MOST_WORDS + 3).collect();
+        let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS + 3).collect();
         let is_clock = |word: &str| {
             let points = word.bytes().filter(|it| *it == b'.').count();
             word.bytes().all(|it| it.is_ascii_digit() || it == b'.') && points < 2
@@ -107,7 +107,7 @@ impl Date {
 
     /// The words of a line that say its time.
     pub(crate) fn place(line: &[&str]) -> Range<usize> {
-        let Some(date) = Self::find(line.get(..Self::MOST_WORDS).unwrap_or(line)) else {
+        let Some(date) = Self::find(line.get(..Self::MAX_WORDS).unwrap_or(line)) else {
             return 0..0;
         };
         let at = |place: usize| line.get(place).copied().unwrap_or_default();

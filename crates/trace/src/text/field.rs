@@ -1,6 +1,6 @@
 //! The fields of a line, by the names that programs give them.
 
-use sim::Standing;
+use sim::RoleKind;
 
 /// A field of a line that says something about a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -185,26 +185,26 @@ impl Key {
 
 /// The words for roles. A word counts if it ends with one of these, such as `StateLeader`; so the longer
 /// come first.
-const ROLES: &[(&str, Standing)] = &[
-    ("precandidate", Standing::PreCandidate),
-    ("candidate", Standing::Candidate),
-    ("leader", Standing::Leader),
-    ("primary", Standing::Leader),
-    ("follower", Standing::Follower),
-    ("secondary", Standing::Follower),
-    ("learner", Standing::Learner),
-    ("observer", Standing::Learner),
-    ("down", Standing::Down),
-    ("dead", Standing::Down),
-    ("crashed", Standing::Down),
-    ("killed", Standing::Down),
-    ("stopped", Standing::Down),
+const ROLES: &[(&str, RoleKind)] = &[
+    ("precandidate", RoleKind::PreCandidate),
+    ("candidate", RoleKind::Candidate),
+    ("leader", RoleKind::Leader),
+    ("primary", RoleKind::Leader),
+    ("follower", RoleKind::Follower),
+    ("secondary", RoleKind::Follower),
+    ("learner", RoleKind::Learner),
+    ("observer", RoleKind::Learner),
+    ("down", RoleKind::Down),
+    ("dead", RoleKind::Down),
+    ("crashed", RoleKind::Down),
+    ("killed", RoleKind::Down),
+    ("stopped", RoleKind::Down),
 ];
 
 /// The role that a word names: `Leader`, `StateLeader`, `PRE_CANDIDATE`.
-pub(crate) fn role(word: &str) -> Option<Standing> {
-    if let Some((_, standing)) = ROLES.iter().find(|(name, _)| *name == word) {
-        return Some(*standing);
+pub(crate) fn role(word: &str) -> Option<RoleKind> {
+    if let Some((_, role_kind)) = ROLES.iter().find(|(name, _)| *name == word) {
+        return Some(*role_kind);
     }
     let letters = || word.bytes().rev().filter(u8::is_ascii_alphabetic);
     let ends = |with: &str| {
@@ -213,14 +213,14 @@ pub(crate) fn role(word: &str) -> Option<Standing> {
             .rev()
             .all(|byte| letters.next().is_some_and(|it| it.eq_ignore_ascii_case(&byte)))
     };
-    ROLES.iter().find(|(name, _)| ends(name)).map(|(_, standing)| *standing)
+    ROLES.iter().find(|(name, _)| ends(name)).map(|(_, role_kind)| *role_kind)
 }
 
 /// The role that a word of a print names: `Leader`, `StateLeader`, `ROLE_LEADER`, `CandidateState`, but
 /// not `cheerleader` or `leadership`.
-pub(crate) fn role_word(word: &str) -> Option<Standing> {
+pub(crate) fn role_word(word: &str) -> Option<RoleKind> {
     let word = TAILS.iter().find_map(|tail| before(word, tail)).unwrap_or(word);
-    let names = |(name, _): &&(&str, Standing)| {
+    let names = |(name, _): &&(&str, RoleKind)| {
         let same = |text: &str| {
             let letters = text.bytes().filter(|it| !matches!(it, b'-' | b'_'));
             letters.map(|it| it.to_ascii_lowercase()).eq(name.bytes())
@@ -232,23 +232,23 @@ pub(crate) fn role_word(word: &str) -> Option<Standing> {
                     && (first.is_ascii_uppercase() || last == Some(b'_'))
             })
     };
-    ROLES.iter().find(names).map(|(_, standing)| *standing)
+    ROLES.iter().find(names).map(|(_, role)| *role)
 }
 
 /// The role that a value or a word of a pattern names.
-pub(crate) fn any_role(word: &str) -> Option<Standing> {
+pub(crate) fn any_role(word: &str) -> Option<RoleKind> {
     role(word).or_else(|| role_word(word))
 }
 
 /// A word for a role, as [`role`] reads it.
-pub(crate) const fn name_of(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Down => "down",
-        Standing::Learner => "learner",
-        Standing::Follower => "follower",
-        Standing::PreCandidate => "pre-candidate",
-        Standing::Candidate => "candidate",
-        Standing::Leader => "leader",
+pub(crate) const fn name_of(role: RoleKind) -> &'static str {
+    match role {
+        RoleKind::Down => "down",
+        RoleKind::Learner => "learner",
+        RoleKind::Follower => "follower",
+        RoleKind::PreCandidate => "pre-candidate",
+        RoleKind::Candidate => "candidate",
+        RoleKind::Leader => "leader",
     }
 }
 
@@ -286,10 +286,10 @@ mod tests {
     #[test]
     fn a_role_is_known_in_many_words() {
         for word in ["Leader", "StateLeader", "LEADER", "raft.Leader", "leader,"] {
-            assert_eq!(role(word), Some(Standing::Leader), "{word}");
+            assert_eq!(role(word), Some(RoleKind::Leader), "{word}");
         }
-        assert_eq!(role("StatePreCandidate"), Some(Standing::PreCandidate));
-        assert_eq!(role("PRE_CANDIDATE"), Some(Standing::PreCandidate));
+        assert_eq!(role("StatePreCandidate"), Some(RoleKind::PreCandidate));
+        assert_eq!(role("PRE_CANDIDATE"), Some(RoleKind::PreCandidate));
         assert_eq!(role("leading"), None);
     }
 
@@ -298,9 +298,9 @@ mod tests {
         for word in
             ["Leader", "StateLeader", "LEADER", "ROLE_LEADER", "LeaderState", "leader_state"]
         {
-            assert_eq!(role_word(word), Some(Standing::Leader), "{word}");
+            assert_eq!(role_word(word), Some(RoleKind::Leader), "{word}");
         }
-        assert_eq!(role_word("pre-candidate"), Some(Standing::PreCandidate));
+        assert_eq!(role_word("pre-candidate"), Some(RoleKind::PreCandidate));
         for word in ["cheerleader", "leadership", "newleader", "leaders", "state", "no-leader", ""]
         {
             assert_eq!(role_word(word), None, "{word}");

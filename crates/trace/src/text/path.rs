@@ -99,10 +99,10 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
         return streams.iter().map(|stream| (*stream.last().unwrap_or(&"")).into()).collect();
     };
     let shortest = streams.iter().map(Vec::len).min().unwrap_or(0);
-    let shared = |part: &dyn Fn(&[&str], usize) -> usize, most: usize| {
+    let shared = |part: &dyn Fn(&[&str], usize) -> usize, max: usize| {
         let is_shared =
             |at: &usize| streams.iter().all(|it| it[part(it, *at)] == first[part(first, *at)]);
-        (0..most).take_while(is_shared).count()
+        (0..max).take_while(is_shared).count()
     };
     let start = shared(&|_, at| at, shortest - 1);
     let end = shared(&|stream, at| stream.len() - 1 - at, shortest - 1 - start);

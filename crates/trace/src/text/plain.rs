@@ -102,7 +102,7 @@ const FEW: usize = 20;
 /// The names of what wrote a line.
 const SOURCES: [&str; 6] = ["pod", "container", "container_name", "instance", "host", "hostname"];
 /// The most lines that one object may have.
-const MOST_LINES: usize = 400;
+const MAX_LINES: usize = 400;
 
 fn each_line(text: &str, mut change: impl FnMut(&str) -> String) -> String {
     let mut changed = String::with_capacity(text.len());
@@ -151,7 +151,7 @@ fn joined(text: &str) -> String {
         let begins = line.trim_start_matches([' ', '\t', ',']);
         let mut object = begins.trim_end().to_owned();
         let mut count = 0;
-        while begins.starts_with('{') && end_of(&object).is_none() && count < MOST_LINES {
+        while begins.starts_with('{') && end_of(&object).is_none() && count < MAX_LINES {
             let Some(more) = lines.next() else { break };
             object.push(' ');
             object += more.trim();

@@ -182,7 +182,7 @@ impl<'a> Iterator for Pairs<'a> {
                 self.rest = after;
                 continue;
             };
-            let is_sentence = !self.has_pairs && MOST_WORDS < count_words(skipped);
+            let is_sentence = !self.has_pairs && MAX_WORDS < count_words(skipped);
             self.has_words |=
                 is_sentence || self.has_pairs && skipped.contains(char::is_alphanumeric);
             self.has_pairs = true;
@@ -194,7 +194,7 @@ impl<'a> Iterator for Pairs<'a> {
 }
 
 /// The most words before the first pair of a line that is no sentence: a module, say.
-const MOST_WORDS: usize = 1;
+const MAX_WORDS: usize = 1;
 
 /// The number of words that are no levels, such as `INFO`.
 fn count_words(text: &str) -> usize {

@@ -93,7 +93,7 @@ impl Unit {
     ///
     /// Numbers since 1970 tell it by their size. Others count milliseconds, unless a cluster would then
     /// change only every twenty seconds, or in fractions of a fifth of a millisecond.
-    pub(crate) fn of(least: Stamp, most: Stamp, count: u64, has_fractions: bool) -> Self {
+    pub(crate) fn of(least: Stamp, max: Stamp, count: u64, has_fractions: bool) -> Self {
         const SINCE_1970: [(u64, Unit); 3] = [
             (100_000_000_000_000_000, Unit::Nanoseconds),
             (100_000_000_000_000, Unit::Microseconds),
@@ -102,12 +102,12 @@ impl Unit {
         if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| *from <= least.whole) {
             return unit;
         }
-        let length = most.whole - least.whole;
+        let length = max.whole - least.whole;
         if 1_000_000_000 <= least.whole && length < least.whole / 100 {
             return Self::Seconds;
         }
         let between = length / count.max(1);
-        let finer = [20_000, 20_000_000].into_iter().filter(|most| *most <= between).count();
+        let finer = [20_000, 20_000_000].into_iter().filter(|max| *max <= between).count();
         let is_seconds = has_fractions && length * 5 < count;
         if is_seconds { Self::Seconds } else { Self::ALL[1 + finer] }
     }
@@ -355,7 +355,7 @@ mod tests {
     #[test]
     fn the_unit_is_told_by_the_size_of_the_numbers_and_by_their_distance() {
         let unit =
-            |least, most, count| Unit::of(Stamp::whole(least), Stamp::whole(most), count, false);
+            |least, max, count| Unit::of(Stamp::whole(least), Stamp::whole(max), count, false);
         assert_eq!(unit(1_767_355_200, 1_767_355_260, 100), Unit::Seconds);
         assert_eq!(unit(1_767_355_200_000, 1_767_355_260_000, 100), Unit::Milliseconds);
         assert_eq!(unit(1_767_355_200_000_000, 1_767_355_260_000_000, 100), Unit::Microseconds);

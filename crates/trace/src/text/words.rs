@@ -26,11 +26,11 @@ pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
 }
 
 /// Returns the start of a text: at most `most` bytes, without a cut word at the end.
-pub(crate) fn start(text: &str, most: usize) -> &str {
-    if text.len() <= most {
+pub(crate) fn start(text: &str, max: usize) -> &str {
+    if text.len() <= max {
         return text;
     }
-    let end = text.as_bytes()[..most].iter().rposition(|it| matches!(it, b' ' | b',' | b'\t'));
+    let end = text.as_bytes()[..max].iter().rposition(|it| matches!(it, b' ' | b',' | b'\t'));
     &text[..end.unwrap_or(0)]
 }
 

@@ -1,7 +1,7 @@
 //! Logs as programs write them: what is read of them, and what broke in them.
 
 use raft::{Index, NodeId, Term};
-use sim::{Property, Standing, Time};
+use sim::{Property, RoleKind, Time};
 use trace::{Cause, Fact, Pattern, State, Trace, Unit, Unread};
 
 fn read(text: &str) -> Trace {
@@ -50,7 +50,7 @@ fn a_log_without_a_fault_is_read_whole() {
     let leader = last(&trace, 2);
     assert_eq!(
         (leader.standing, leader.term, leader.commit),
-        (Standing::Leader, Term(1), Index(2))
+        (RoleKind::Leader, Term(1), Index(2))
     );
     assert_eq!(trace.entry(leader.log, Index(2)).expect("an entry").command, "x=1");
     assert_eq!(leader.log, last(&trace, 3).log, "equal logs are one");
@@ -61,7 +61,7 @@ fn a_log_without_a_fault_is_read_whole() {
 }
 
 /// A state without what depends on the text.
-type Told = (Time, NodeId, Standing, Term, Option<NodeId>, Index, Index);
+type Told = (Time, NodeId, RoleKind, Term, Option<NodeId>, Index, Index);
 
 /// The state of each server after each record, and the times.
 fn told(trace: &Trace) -> Vec<Told> {
@@ -185,7 +185,7 @@ fn the_file_of_etcds_state_trace_is_read() {
     let trace = read(&text.concat());
     assert_eq!(trace.left_out(), []);
     let leader = last(&trace, 1);
-    assert_eq!((leader.standing, leader.term, leader.last), (Standing::Leader, Term(1), Index(3)));
+    assert_eq!((leader.standing, leader.term, leader.last), (RoleKind::Leader, Term(1), Index(3)));
     let follower = last(&trace, 2);
     assert_eq!((follower.term, follower.vote), (Term(1), None), "the message is another matter");
     assert_eq!(trace.end(), Time::ms(3), "without times a line is a millisecond");
@@ -199,7 +199,7 @@ fn plain_prints_are_read_by_a_guessed_pattern_or_by_ones_own() {
         2026/01/02 12:00:00.151 [S2] ready: follower @2\n";
     let trace = read(text);
     assert_eq!(trace.patterns().len(), 1);
-    assert_eq!((trace.records(), last(&trace, 1).standing), (2, Standing::Leader));
+    assert_eq!((trace.records(), last(&trace, 1).standing), (2, RoleKind::Leader));
     assert_eq!(trace.moment(2).expect("a record").time, Time::ms(50));
     let left_out = &trace.left_out()[0];
     assert_eq!(
@@ -241,7 +241,7 @@ fn prints_are_read_alike_whatever_their_times_look_like() {
         let names: Vec<&str> = trace.servers().iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(names, ["node1", "node2", "node3"], "{text}");
         assert_eq!((trace.records(), trace.end()), (3, Time::ms(200)), "{text}");
-        assert_eq!(last(&trace, 3).standing, Standing::Leader, "{text}");
+        assert_eq!(last(&trace, 3).standing, RoleKind::Leader, "{text}");
     }
 }
 
@@ -260,7 +260,7 @@ fn a_log_may_pass_midnight() {
         );
         let trace = read(&text);
         assert_eq!(trace.end(), Time::ms(2_000), "{text}");
-        assert_eq!(last(&trace, 1).standing, Standing::Leader, "{text}");
+        assert_eq!(last(&trace, 1).standing, RoleKind::Leader, "{text}");
     }
 }
 
@@ -305,7 +305,7 @@ fn the_log_of_an_etcd_server_is_read() {
         {\"level\":\"info\",\"ts\":\"2026-01-02T12:00:00.103Z\",\"logger\":\"raft\",\
         \"msg\":\"8e9e05c52164694d became leader at term 2\"}\n";
     let trace = read(text);
-    assert_eq!(last(&trace, 1).standing, Standing::Leader);
+    assert_eq!(last(&trace, 1).standing, RoleKind::Leader);
     assert_eq!(trace.servers(), [(server(1), "8e9e05c52164694d".to_owned())]);
     assert_eq!(trace.end(), Time::ms(3));
 }
@@ -338,7 +338,7 @@ fn a_line_may_tell_of_all_servers() {
 {"id":"S2","standing":"down","term":1}]}"#;
     let trace = read(&text.replace("},\n", "},"));
     assert_eq!((trace.records(), trace.left_out().len()), (4, 0));
-    assert_eq!((last(&trace, 1).last, last(&trace, 2).standing), (Index(1), Standing::Down));
+    assert_eq!((last(&trace, 1).last, last(&trace, 2).standing), (Index(1), RoleKind::Down));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::state::user_code::exercise_after;
 use playback::messages::count_broken;
 use playback::{Lesson, OpenLog};
 use scenario::{Language, Word, say};
-use sim::{Standing, World, internal};
+use sim::{RoleKind, World, internal};
 use std::rc::Rc;
 use trace::Trace;
 
@@ -80,7 +80,7 @@ fn words(lesson: &Lesson, language: Language) -> Vec<Word> {
 
 fn has_left(world: &World) -> bool {
     let mut outside =
-        world.servers().iter().filter(|it| it.standing() == Standing::Learner).peekable();
+        world.servers().iter().filter(|it| it.standing() == RoleKind::Learner).peekable();
     outside.peek().is_some()
         && outside.all(|it| !world.configuration().0.members().contains(it.node().id()))
 }

@@ -8,7 +8,7 @@ use trace::Trace;
 
 /// The properties that are checked after every action.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lamps {
+pub struct PropertyBadges {
     /// The properties of Figure 3, and any other one that is broken.
     pub named: Vec<Lamp>,
     /// The others, which hold.
@@ -27,7 +27,7 @@ pub struct Lamp {
 /// The most names for which the row has room.
 const MAX_NAMED: usize = Property::FIGURE_3.len();
 
-impl Lamps {
+impl PropertyBadges {
     /// Names the broken properties, and as many of Figure 3 as there is room for.
     fn new(lamps: impl Iterator<Item = Lamp>) -> Self {
         let lamps: Vec<Lamp> = lamps.collect();
@@ -44,9 +44,9 @@ impl Lamps {
     pub(super) fn of(shown: &Observed<'_>, log: Option<&Trace>, language: Language) -> Self {
         let lamp = |property: &Property| {
             let first = shown.broken(*property);
-            let says =
+            let describe =
                 |(record, violation)| (record, scenario::explain_violation(violation, language));
-            Lamp { property: *property, broken: first.map(says) }
+            Lamp { property: *property, broken: first.map(describe) }
         };
         let judged = Property::ALL.iter().filter(|property| shown.judged.contains(property));
         // A property with a warning neither holds nor is violated.

@@ -8,8 +8,8 @@ use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
 use scenario::say;
 use sim::{
-    Act, CallerAct, ClientId, Command, Life, Outcome, ReadBy, RequestLife, Response, Span, Spent,
-    Target, Told, Watched, Wish,
+    Act, CallerAct, ClientId, Command, RequestStatus, Outcome, ReadBy, RequestLife, Response, Span, RequestCost,
+    Target, Told, Watched, ClientOperation,
 };
 use std::borrow::Cow;
 
@@ -79,8 +79,8 @@ impl Client {
         let ended = world.ended_from(world.ended().saturating_sub(SHOWN));
         let mut lives: Vec<&RequestLife> = ended.chain(world.pending()).collect();
         // A watch goes on, and stays in sight.
-        let watches = |life: &RequestLife| matches!(life.life, Life::Watching(_));
-        sim::ascend(&mut lives, |life| (!watches(life), core::cmp::Reverse(life.id)));
+        let watches = |status: &RequestLife| matches!(status.life, RequestStatus::Watching(_));
+        sim::ascend(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
         lives.truncate(SHOWN);
         Self {
             input: store.console.input.clone(),
@@ -88,7 +88,7 @@ impl Client {
             target: store.console.target,
             reads: (is_get(&store.console.input) && store.code().is_none())
                 .then_some(store.console.reads),
-            requests: lives.into_iter().map(|life| view(store, life)).collect(),
+            requests: lives.into_iter().map(|status| view(store, status)).collect(),
         }
     }
 }
@@ -111,17 +111,17 @@ pub(super) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let language = store.language;
     let mut text = wished(request, language);
     let (state, outcome, took) = match &request.life {
-        Life::Pending => {
+        RequestStatus::Pending => {
             // In steps, so that a request that waits is not drawn anew at every frame.
             let waited = store.timeline().now().since(request.asked_at).0;
             let took = span(Span(waited / STEP * STEP));
             (RequestState::Pending, say!(language, "pending").to_owned(), took)
         }
-        Life::Watching(watched) => {
+        RequestStatus::Watching(watched) => {
             text = with_last(text, watched);
             (RequestState::Watching, told(watched, language), String::new())
         }
-        Life::Settled { at, outcome } => {
+        RequestStatus::Settled { at, outcome } => {
             if let Outcome::Closed(watched) = outcome {
                 text = with_last(text, watched);
             }
@@ -130,13 +130,13 @@ pub(super) fn view(store: &Store, request: &RequestLife) -> RequestView {
             {
                 text = format!("{text} {} {answer}", if is_list(response) { "→" } else { "=" });
             }
-            let (state, told) = ended(store, request, outcome);
+            let (state, sentence) = ended(store, request, outcome);
             let is_answered = matches!(state, RequestState::Acknowledged | RequestState::Stale);
             let took = if is_answered { span(at.since(request.asked_at)) } else { String::new() };
-            (state, told, took)
+            (state, sentence, took)
         }
     };
-    if let Wish::Read(_, by) = request.wish {
+    if let ClientOperation::Read(_, by) = request.wish {
         let by = language.part("choice", by.id(), 0);
         text = say!(language, "read-by", text = text, by = by);
     }
@@ -154,11 +154,11 @@ pub(super) fn view(store: &Store, request: &RequestLife) -> RequestView {
 }
 
 /// The position of the request's entry, and its cost.
-fn detail(request: &RequestLife, spent: Option<Spent>, language: Language) -> String {
+fn detail(request: &RequestLife, spent: Option<RequestCost>, language: Language) -> String {
     let entry = request.entry.map(|LogPosition { term, index }| {
         say!(language, "request-entry", index = index, term = term)
     });
-    let cost = spent.map(|Spent { messages, bytes, disk_writes, together }| {
+    let cost = spent.map(|RequestCost { messages, bytes, disk_writes, together }| {
         let cost = if messages == 0 && disk_writes == 0 {
             say!(language, "request-free").to_owned()
         } else {
@@ -168,18 +168,18 @@ fn detail(request: &RequestLife, spent: Option<Spent>, language: Language) -> St
         let shared = (1 < together).then(|| say!(language, "request-shared", entries = together));
         [Some(cost), shared].into_iter().flatten().collect::<Vec<_>>().join("; ")
     });
-    let told: Vec<String> = entry.into_iter().chain(cost).collect();
-    if !told.is_empty() {
-        return told.join(" · ");
+    let lines: Vec<String> = entry.into_iter().chain(cost).collect();
+    if !lines.is_empty() {
+        return lines.join(" · ");
     }
     match &request.life {
-        Life::Pending => say!(language, "pending").to_owned(),
-        Life::Watching(_)
-        | Life::Settled {
+        RequestStatus::Pending => say!(language, "pending").to_owned(),
+        RequestStatus::Watching(_)
+        | RequestStatus::Settled {
             outcome: Outcome::Failed { .. } | Outcome::Refused | Outcome::Closed(_),
             ..
         } => say!(language, "request-untold").to_owned(),
-        Life::Settled {
+        RequestStatus::Settled {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Unknown,
             ..
         } => say!(language, "request-uncounted").to_owned(),
@@ -209,12 +209,12 @@ fn told(watched: &Watched, language: Language) -> String {
 /// The request as text: `put x 2`, `C2: get x`, `↻ append x 1`.
 fn wished(request: &RequestLife, language: Language) -> String {
     let mut text = match &request.wish {
-        Wish::Command(command @ (Command::Get { .. } | Command::Delete { .. })) => short(command),
-        Wish::Command(command) => command.to_string(),
-        Wish::Read(key, _) => short(&Command::Get { key: key.clone() }),
-        Wish::Watch(key) => format!("watch {key}"),
-        Wish::Change(change) => changed(change),
-        Wish::Session => say!(language, "wants-session").to_owned(),
+        ClientOperation::Command(command @ (Command::Get { .. } | Command::Delete { .. })) => short(command),
+        ClientOperation::Command(command) => command.to_string(),
+        ClientOperation::Read(key, _) => short(&Command::Get { key: key.clone() }),
+        ClientOperation::Watch(key) => format!("watch {key}"),
+        ClientOperation::Change(change) => changed(change),
+        ClientOperation::Session => say!(language, "wants-session").to_owned(),
     };
     if request.client != ClientId::FIRST {
         text = format!("{}: {text}", request.client);
@@ -228,8 +228,8 @@ fn wished(request: &RequestLife, language: Language) -> String {
 /// The outcome in a word or two.
 fn ended(store: &Store, request: &RequestLife, outcome: &Outcome) -> (RequestState, String) {
     let language = store.language;
-    let is_local = matches!(request.wish, Wish::Read(_, ReadBy::Local));
-    let (state, told) = match outcome {
+    let is_local = matches!(request.wish, ClientOperation::Read(_, ReadBy::Local));
+    let (state, text) = match outcome {
         Outcome::Acknowledged { response: Response::NoSession, .. } => {
             (RequestState::Failed, say!(language, "no-session"))
         }
@@ -254,7 +254,7 @@ fn ended(store: &Store, request: &RequestLife, outcome: &Outcome) -> (RequestSta
             None => (RequestState::Unknown, say!(language, "unknown")),
         },
     };
-    (state, told.to_owned())
+    (state, text.to_owned())
 }
 
 /// True if a server has committed another entry in the place of this request's. With a rule off that

@@ -10,7 +10,7 @@ use playback::messages::{self, Concern};
 use playback::{Observed, Seen};
 use raft::{Index, NodeId, NodeSet, Role, Term, VoteResult};
 use scenario::say;
-use sim::{Fate, InFlight, LinkAct, Server, Standing, Status, World};
+use sim::{Fate, InFlight, LinkAct, Server, RoleKind, Status, World};
 
 /// The ring of servers.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -52,7 +52,7 @@ pub struct ServerView {
     /// The server.
     pub id: NodeId,
     /// The role, or that the server is down.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// The current term.
     pub term: Term,
     /// True if the server is a member. One that is not has no vote and receives nothing.
@@ -128,7 +128,7 @@ impl ServerView {
     pub fn role(&self, language: Language) -> &'static str {
         if self.refuses {
             say!(language, "stopped")
-        } else if self.standing == Standing::Learner && !self.is_member {
+        } else if self.standing == RoleKind::Learner && !self.is_member {
             language.part("standing", "no-member", 0)
         } else {
             language.part("standing", self.standing.id(), 0)
@@ -214,9 +214,9 @@ fn joint(world: &World) -> Option<Joint> {
 /// The role of a server in a word or two. A server that was removed has none.
 pub(crate) fn role(world: &World, server: &Server, language: Language) -> &'static str {
     let is_member = world.configuration().0.members().contains(server.node().id());
-    let standing = server.standing();
-    let has_left = standing == Standing::Learner && !is_member;
-    let id = if has_left { "no-member" } else { standing.id() };
+    let role_kind = server.standing();
+    let has_left = role_kind == RoleKind::Learner && !is_member;
+    let id = if has_left { "no-member" } else { role_kind.id() };
     language.part("standing", id, 0)
 }
 
@@ -254,12 +254,12 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     let (members, _) = world.configuration();
     let hears = |other: &&Server| {
         let there = other.node().id();
-        other.standing() != Standing::Down && world.connects(id, there)
+        other.standing() != RoleKind::Down && world.connects(id, there)
     };
     let heard_by = world.servers().iter().filter(hears).map(|other| other.node().id());
     let agreed = configuration.vote_result(heard_by.collect(), NodeSet::EMPTY);
     ServerView {
-        cut_off: server.standing() == Standing::Leader && agreed != VoteResult::Won,
+        cut_off: server.standing() == RoleKind::Leader && agreed != VoteResult::Won,
         is_member: members.members().contains(id),
         in_joint: members
             .is_joint()

@@ -63,7 +63,7 @@ impl Header {
         let others = list(false).into_iter().filter(|what| *what != "paxos on");
         let others =
             others.map(|it| if it == "manual on" { say!(language, "mode-badge") } else { it });
-        let raft = others.fold(raft, |said, what| format!("{said} · {what}"));
+        let raft = others.fold(raft, |text, what| format!("{text} · {what}"));
         let raft = if store.is_start_impossible {
             format!("{} · {raft}", say!(language, "table-start-badge"))
         } else {

@@ -10,7 +10,7 @@ use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
-use sim::{Act, InFlight, LinkAct, MessageAct, Server, ServerAct, Standing, Ways};
+use sim::{Act, InFlight, LinkAct, MessageAct, Server, ServerAct, RoleKind, LinkSelector};
 
 /// The inspector.
 #[derive(Clone, Debug, PartialEq)]
@@ -101,7 +101,7 @@ fn server(store: &Store, server: &Server) -> Inspector {
     let language = store.language;
     let node = server.node();
     let id = node.id();
-    let is_down = server.standing() == Standing::Down;
+    let is_down = server.standing() == RoleKind::Down;
     // Memory is lost in a crash: what a server that is down still knows is on its disk.
     let volatile = |value: String| if is_down { NONE.to_owned() } else { value };
     let disk = server.disk();
@@ -211,12 +211,12 @@ fn list(ids: impl IntoIterator<Item = NodeId>) -> String {
 /// The most frequent acts on a server; the menu has the others.
 fn first(store: &Store, server: &Server) -> Vec<Doing> {
     let id = server.node().id();
-    let is_down = server.standing() == Standing::Down;
+    let is_down = server.standing() == RoleKind::Down;
     let freeze = if server.is_frozen() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
     let acts: Vec<Act> = if is_down {
         vec![ServerAct::Restart(id).into()]
     } else {
-        let ways = Ways::around(id);
+        let ways = LinkSelector::around(id);
         let isolate = LinkAct::Cut(ways).into();
         let cuts = store.timeline().world().allows(&isolate).is_ok();
         let rejoin = LinkAct::Mend(ways).into();

@@ -2,19 +2,19 @@
 
 use crate::frame::{Composer, LessonView, MenuView, QuestionView};
 use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tool};
-use crate::state::msg::{Ask, LessonAsk, Msg};
+use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
-use sim::{LinkAct, MessageAct, MessageId, Server, ServerAct, Standing};
+use sim::{LinkAct, MessageAct, MessageId, Server, ServerAct, RoleKind};
 
 /// The state on which a key's meaning depends.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Situation {
     /// The server in the inspector, with its role.
-    pub server: Option<(NodeId, Standing)>,
+    pub server: Option<(NodeId, RoleKind)>,
     /// True if that server is frozen.
     pub frozen: bool,
     /// The message in the inspector.
@@ -127,14 +127,14 @@ pub const TABLE: &[Row] = &[
         means: line("key-timeout"),
         keys: &["t"],
         message: |_, now| {
-            let (id, standing) = now.server?;
-            let timer = match standing {
-                Standing::Leader => Timer::Heartbeat,
-                Standing::Down
-                | Standing::Learner
-                | Standing::Follower
-                | Standing::PreCandidate
-                | Standing::Candidate => Timer::Election,
+            let (id, role) = now.server?;
+            let timer = match role {
+                RoleKind::Leader => Timer::Heartbeat,
+                RoleKind::Down
+                | RoleKind::Learner
+                | RoleKind::Follower
+                | RoleKind::PreCandidate
+                | RoleKind::Candidate => Timer::Election,
             };
             Some(Msg::Act(ServerAct::timeout(id, timer).into()))
         },
@@ -247,13 +247,13 @@ pub const TABLE: &[Row] = &[
         shown: "v",
         means: line("key-turn"),
         keys: &["v"],
-        message: |_, _| Some(Msg::Drawer(Ask::Turn)),
+        message: |_, _| Some(Msg::Drawer(DrawerMsg::Turn)),
     },
     Row {
         shown: "d",
         means: line("key-difference"),
         keys: &["d"],
-        message: |_, _| Some(Msg::Drawer(Ask::ToDifference)),
+        message: |_, _| Some(Msg::Drawer(DrawerMsg::ToDifference)),
     },
     Row { shown: "k", means: line("key-manual"), keys: &[], message: |_, _| None },
     Row { shown: "↑ ↓, Enter, D", means: line("key-pending"), keys: &[], message: |_, _| None },
@@ -272,7 +272,7 @@ pub const TABLE: &[Row] = &[
         shown: "o",
         means: line("key-settings"),
         keys: &["o"],
-        message: |_, _| Some(Msg::Drawer(Ask::Open(Tool::Settings))),
+        message: |_, _| Some(Msg::Drawer(DrawerMsg::Open(Tool::Settings))),
     },
     Row {
         shown: "Esc",
@@ -380,7 +380,7 @@ impl Situation {
         } else if self.menu.is_some() {
             Some(Msg::Menu(MenuOf::Nothing))
         } else if self.drawer {
-            Some(Msg::Drawer(Ask::Shut))
+            Some(Msg::Drawer(DrawerMsg::Shut))
         } else if self.server.is_some() || self.message.is_some() {
             Some(Msg::Deselect)
         } else {
@@ -436,7 +436,7 @@ mod tests {
     fn a_digit_selects_a_server_and_switches_its_side_while_composing() {
         let quiet = Situation::default();
         assert_eq!(message("3", &quiet), Some(Msg::Select(id(3))));
-        let shown = Situation { server: Some((id(3), Standing::Follower)), ..quiet.clone() };
+        let shown = Situation { server: Some((id(3), RoleKind::Follower)), ..quiet.clone() };
         assert_eq!(message("3", &shown), Some(Msg::Menu(MenuOf::Server(id(3)))));
         let composing = Situation { composing: Some(nothing_yet()), ..quiet.clone() };
         assert_eq!(message("3", &composing), Some(Msg::SwitchSide(id(3))));
@@ -449,7 +449,7 @@ mod tests {
     fn what_needs_a_selected_server_does_nothing_without_one() {
         let quiet = Situation::default();
         assert_eq!(message("c", &quiet), None);
-        let selected = Situation { server: Some((id(2), Standing::Leader)), ..quiet.clone() };
+        let selected = Situation { server: Some((id(2), RoleKind::Leader)), ..quiet.clone() };
         assert_eq!(message("c", &selected), Some(Msg::Act(ServerAct::Crash(id(2)).into())));
         let beat = ServerAct::HeartbeatTimeout(id(2)).into();
         assert_eq!(message("t", &selected), Some(Msg::Act(beat)));
@@ -461,7 +461,7 @@ mod tests {
     #[test]
     fn escape_leaves_what_was_opened_last() {
         let mut now = Situation {
-            server: Some((id(1), Standing::Follower)),
+            server: Some((id(1), RoleKind::Follower)),
             composing: Some(nothing_yet()),
             dialog: true,
             notice: true,

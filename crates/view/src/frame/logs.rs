@@ -9,7 +9,7 @@ use playback::messages::{self, Concern, command, entry};
 use playback::{Observed, OpenLog, Seen};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
-use sim::{Server, Standing, World};
+use sim::{Server, RoleKind, World};
 
 /// The log tables.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,7 @@ pub struct LogRow {
     /// The server.
     pub id: NodeId,
     /// The role, shown as a sign before the name.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// The term, which decides the sign's colour.
     pub term: Term,
     /// Up to where a snapshot took the place of the log, and the term of the last entry in it.
@@ -82,7 +82,7 @@ pub struct Cell {
 }
 
 /// The number of journal lines that are written out, from the newest back.
-const MOST_LINES: u64 = 5;
+const MAX_LINES: u64 = 5;
 /// The number of keys that are written out.
 const MAX_STORED: usize = 6;
 
@@ -154,7 +154,7 @@ fn row(
     let leads = leader.filter(|leader| leader.id() == node.id()).is_some();
     let progress = leader.and_then(|leader| progress(leader, node));
     let rival = leader.filter(|_| !leads).map(Node::log);
-    let is_down = server.standing() == Standing::Down;
+    let is_down = server.standing() == RoleKind::Down;
     let cells = (first.0..first.0 + columns).map(|index| {
         let index = Index(index);
         let entry = node.log().entry(index)?;
@@ -203,7 +203,7 @@ pub(crate) fn compacted(node: &Node) -> LogPosition {
 /// The entries that a log tells of. Those before the first that it names are not known.
 fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Vec<LogRow> {
     let state = |id: NodeId| log.trace.state(id, log.record).map(|moment| moment.state);
-    let leaders = servers.iter().filter(|server| server.standing == Standing::Leader);
+    let leaders = servers.iter().filter(|server| server.standing == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
     // An entry that a crashed server saved is committed if another one knows that.
     let is_saved = |index: Index, place: trace::Place| {
@@ -212,7 +212,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
         places.any(|theirs| theirs.place == place)
     };
     let row = |server: &Seen| {
-        let is_down = server.standing == Standing::Down;
+        let is_down = server.standing == RoleKind::Down;
         let state = state(server.id)?;
         let cell = |index| {
             let entry = log.trace.entry(state.log, Index(index)).filter(|it| Term(0) < it.term)?;
@@ -238,7 +238,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
             cells: (first.0..first.0 + columns).map(cell).collect(),
             next_index: None,
             match_index: None,
-            volatile: (server.standing != Standing::Down).then(|| Volatile {
+            volatile: (server.standing != RoleKind::Down).then(|| Volatile {
                 commit: server.commit,
                 applied: server.applied,
                 store: command::stored(&log.trace, &state),
@@ -276,7 +276,7 @@ pub(super) fn stored(server: &Server, language: Language) -> String {
     let (store, journal) = (running.store(), running.store().journal());
     let keys = store.iter().take(MAX_STORED).map(|(key, value)| format!("{key}={value}"));
     let more = store.iter().nth(MAX_STORED).map(|_| "…".to_owned());
-    let first = Index(journal.last().0.saturating_sub(MOST_LINES - 1).max(1));
+    let first = Index(journal.last().0.saturating_sub(MAX_LINES - 1).max(1));
     let lines = (first.0..).zip(journal.iter_from(first));
     let lines = together(lines.map(|(place, line)| format!("{place}={line}")), " ");
     let sessions = running.machine().sessions().iter().map(|(session, _)| session.to_string());

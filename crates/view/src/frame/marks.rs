@@ -100,29 +100,29 @@ pub(crate) fn clock(server: &Server) -> Option<Mark> {
 
 /// The faults of a server, in words.
 pub(crate) fn troubles(server: &Server, waiting: Option<usize>, language: Language) -> Vec<String> {
-    let mut said = Vec::new();
+    let mut lines = Vec::new();
     match waiting {
-        Some(0) => said.push(say!(language, "frozen").to_owned()),
-        Some(count) => said.push(say!(language, "frozen-with", count = count)),
+        Some(0) => lines.push(say!(language, "frozen").to_owned()),
+        Some(count) => lines.push(say!(language, "frozen-with", count = count)),
         None => {}
     }
     let disk_mark = disk(server).filter(|mark| *mark != Mark::DiskWriting);
     if let Status::Refuses(index) = server.status() {
-        said.push(say!(language, "corrupt-at", index = index));
+        lines.push(say!(language, "corrupt-at", index = index));
     } else if let Some(mark) = disk_mark {
-        said.push(language.part("mark", mark.id(), 0).to_owned());
+        lines.push(language.part("mark", mark.id(), 0).to_owned());
     }
     let clock = server.clock();
     if clock.rate_ppm() != Clock::USUAL {
         let rate = say_amount(Amount::Share(clock.rate_ppm()));
-        said.push(say!(language, "clock-rate", rate = rate));
+        lines.push(say!(language, "clock-rate", rate = rate));
     }
     if clock.jumped() != 0 {
         let sign = if clock.jumped() < 0 { "−" } else { "+" };
         let by = Span(clock.jumped().unsigned_abs());
-        said.push(say!(language, "clock-jump", sign = sign, by = by));
+        lines.push(say!(language, "clock-jump", sign = sign, by = by));
     }
-    said
+    lines
 }
 
 /// A link that is not as most are.
@@ -155,14 +155,14 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
     if cut == (false, false) && dials.0.is_empty() && dials.1.is_empty() {
         return None;
     }
-    let said = |dials: &[(&'static sim::Setting, Amount)]| -> Vec<String> {
+    let describe = |dials: &[(&'static sim::Setting, Amount)]| -> Vec<String> {
         let dial = |(dial, amount): &(&'static sim::Setting, Amount)| {
             let name = language.part("setting", &dial.id(), 0);
             format!("{name} {}", say_amount(*amount))
         };
         dials.iter().map(dial).collect()
     };
-    let (there, back) = (said(dials.0).join(", "), said(dials.1).join(", "));
+    let (there, back) = (describe(dials.0).join(", "), describe(dials.1).join(", "));
     let label = if there == back {
         there
     } else {

@@ -3,7 +3,7 @@
 
 use super::clock::clock;
 use crate::state::choice::Composed;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::state::user_code::lacks;
@@ -12,7 +12,7 @@ use raft::{Index, NodeId, Role, Term, Timer};
 use scenario::{say, say_amount};
 use sim::{
     Act, Amount, Clock, ClockAct, DiskAct, DiskState, InFlight, LinkAct, MemberAct, MessageAct,
-    MessageKind, ServerAct, Setting, Several, Span, SpanRange, Standing, Ways,
+    MessageKind, ServerAct, Setting, Several, Span, SpanRange, RoleKind, LinkSelector,
 };
 
 /// The menu of the selection.
@@ -156,8 +156,8 @@ impl Offer<'_> {
 
     fn server(&self, server: &sim::Server) -> MenuView {
         let (node, language) = (server.node(), self.store.language);
-        let (id, standing) = (node.id(), server.standing());
-        let is_down = standing == Standing::Down;
+        let (id, role) = (node.id(), server.standing());
+        let is_down = role == RoleKind::Down;
         let mut rows = if is_down {
             vec![self.row("r", ServerAct::Restart(id))]
         } else {
@@ -172,7 +172,7 @@ impl Offer<'_> {
         rows.push(self.harm("W", ServerAct::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
-        let state = self.part("standing", standing.id(), 0);
+        let state = self.part("standing", role.id(), 0);
         let mut menu = MenuView {
             title: id.to_string(),
             state: format!("{state} · {}", say!(language, "term", term = node.current_term().0)),
@@ -239,7 +239,7 @@ impl Offer<'_> {
 
     /// Cut off from all, or back among them.
     fn isolate(&self, id: NodeId) -> Row {
-        let ways = Ways::around(id);
+        let ways = LinkSelector::around(id);
         let world = self.store.timeline().world();
         let cut = world.allows(&LinkAct::Cut(ways).into()).is_ok();
         let (act, label) =
@@ -362,10 +362,10 @@ impl Offer<'_> {
     }
 
     fn link(&self, one: NodeId, other: NodeId) -> MenuView {
-        let both = Ways::between(one, other);
+        let both = LinkSelector::between(one, other);
         let way = |from: NodeId, to: NodeId, key| {
             let is_cut = self.store.timeline().world().is_cut(from, to);
-            let ways = Ways::one(from, to);
+            let ways = LinkSelector::one(from, to);
             let open = Item {
                 is_on: !is_cut,
                 refusal: None,
@@ -391,7 +391,7 @@ impl Offer<'_> {
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),
             key: "",
-            message: Msg::Drawer(Ask::Way(one, other)),
+            message: Msg::Drawer(DrawerMsg::Way(one, other)),
             refusal: None,
             is_harm: false,
             is_on: false,
@@ -420,7 +420,7 @@ impl Offer<'_> {
 
     /// The values that a press can give to both directions of a link.
     fn dials(&self, one: NodeId, other: NodeId) -> Vec<Row> {
-        let (both, world) = (Ways::between(one, other), self.store.timeline().world());
+        let (both, world) = (LinkSelector::between(one, other), self.store.timeline().world());
         let usual = world.settings().link.latency;
         let row = |number: u64, amounts: Vec<(String, Amount)>| {
             let dial = Setting::numbered(number)?;
@@ -443,8 +443,8 @@ impl Offer<'_> {
             (say_amount(amount), amount)
         });
         let slower = SLOWER.map(|times| {
-            let SpanRange { least: Span(least), most: Span(most) } = usual;
-            let range = SpanRange { least: Span(least * times), most: Span(most * times) };
+            let SpanRange { least: Span(least), most: Span(max) } = usual;
+            let range = SpanRange { least: Span(least * times), most: Span(max * times) };
             (say_amount(Amount::Range(range)), Amount::Range(range))
         });
         let rows = [row(4, slower.into()), row(5, shares.clone().into()), row(20, shares.into())];

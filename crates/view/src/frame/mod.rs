@@ -43,7 +43,7 @@ pub use crate::tools::share::view::{FilmView, PageFile};
 pub use crate::tools::status::metrics::{Layer, MetricsView, Plot, Series};
 pub use crate::tools::status::view::StatusView;
 pub use annex::{Annex, ClusterRow};
-pub use badges::{Lamp, Lamps};
+pub use badges::{Lamp, PropertyBadges};
 pub use branches::BranchView;
 pub use client::{Client, RequestState, RequestView};
 pub use cluster::{Cluster, Joint, ServerView};
@@ -98,7 +98,7 @@ pub struct Frame {
     /// The log tables.
     pub logs: Logs,
     /// The properties that are checked.
-    pub lamps: Lamps,
+    pub lamps: PropertyBadges,
     /// The client's console.
     pub client: Client,
     /// The timeline.
@@ -152,7 +152,7 @@ impl Frame {
             roles: Roles::of(&shown, language),
             broken: if breaks { BrokenView::of(&store.play, language) } else { None },
             logs: Logs::of(store, &shown),
-            lamps: Lamps::of(&shown, store.open_trace(), language),
+            lamps: PropertyBadges::of(&shown, store.open_trace(), language),
             client: if is_log { Client::default() } else { Client::of(store) },
             timeline: TimelineView::of(store, &shown),
             pair: store.play.pair().and_then(|_| Names::of(store)),

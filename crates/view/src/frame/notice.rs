@@ -5,7 +5,7 @@ use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use scenario::limits::{LONGEST_TEXT, MOST_NOTES};
+use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::say;
 use sim::InitialLogs;
 
@@ -37,15 +37,15 @@ impl NoticeView {
             Notice::BadWord(word) => (true, say!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
             Notice::NoteTooLong => {
-                (true, say!(language, "note-too-long", most = LONGEST_TEXT, notes = MOST_NOTES))
+                (true, say!(language, "note-too-long", most = LONGEST_TEXT, notes = MAX_NOTES))
             }
             Notice::NotCopied => (
                 false,
                 say!(
                     language,
                     "table-not-copied",
-                    servers = InitialLogs::MOST_SERVERS,
-                    entries = InitialLogs::MOST_ENTRIES
+                    servers = InitialLogs::MAX_SERVERS,
+                    entries = InitialLogs::MAX_ENTRIES
                 ),
             ),
             Notice::DraftKept => (false, say!(language, "draft-kept").to_owned()),
@@ -55,8 +55,8 @@ impl NoticeView {
             Notice::LogRefused(limit) => (true, playback::internal::refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
                 let way = if *forward { "later" } else { "before" };
-                let said = language.find("nothing-found", jump.id(), way);
-                (false, said.unwrap_or_default().to_owned())
+                let sentence = language.find("nothing-found", jump.id(), way);
+                (false, sentence.unwrap_or_default().to_owned())
             }
             Notice::Refused(why) => (true, say!(language, "not-done", why = why)),
             Notice::Word(word) => {

@@ -66,7 +66,7 @@ pub(crate) fn named(
             ("", [name(!to), name(to)].map(str::to_owned))
         }
         Change::Setting(setting, amount) => {
-            let says = |amount| match amount {
+            let describe = |amount| match amount {
                 Amount::Switch(on) => switch(on).to_owned(),
                 Amount::Number(_)
                 | Amount::Share(_)
@@ -74,7 +74,7 @@ pub(crate) fn named(
                 | Amount::Range(_)
                 | Amount::Rules(_) => say_amount(amount),
             };
-            (language.part("setting", &setting.id(), 0), [setting.get(settings), amount].map(says))
+            (language.part("setting", &setting.id(), 0), [setting.get(settings), amount].map(describe))
         }
         Change::Profile(profile) => {
             let name = |profile: &Profile| language.part("profile", profile.id, 0).to_owned();
@@ -110,8 +110,8 @@ pub(crate) fn skipped<'a>(
 }
 
 pub(crate) fn renumbered(store: &Store) -> impl Iterator<Item = String> {
-    sim::internal::renumbered(store.timeline()).map(|cue| {
-        let (act, clock) = (written(&cue.act), clock::clock(cue.at));
+    sim::internal::renumbered(store.timeline()).map(|timed| {
+        let (act, clock) = (written(&timed.act), clock::clock(timed.at));
         say!(store.language, "compare-renumbered", act = act, clock = clock)
     })
 }

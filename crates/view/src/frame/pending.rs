@@ -39,7 +39,7 @@ pub struct PendingMessage {
 }
 
 /// The most messages that are listed.
-const MOST: usize = 60;
+const MAX: usize = 60;
 
 /// The messages in flight, the oldest first.
 pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
@@ -92,8 +92,8 @@ impl Pending {
         let is_at_end = store.play.last_moment() <= world.now();
         let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
         Self {
-            messages: all.iter().take(MOST).map(message).collect(),
-            more: all.len().saturating_sub(MOST),
+            messages: all.iter().take(MAX).map(message).collect(),
+            more: all.len().saturating_sub(MAX),
             timers: timers
                 .filter(|it| is_allowed(&ServerAct::timeout(it.0, it.1).into()))
                 .collect(),

@@ -132,14 +132,14 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
 fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
     let (world, pin) = (store.timeline().world(), Pin::Reply(number));
     let all = world.ended_from(0).chain(world.pending());
-    let Some(life) =
+    let Some(status) =
         all.filter(|it| number.is_none_or(|number| it.id.0 == number)).max_by_key(|it| it.id)
     else {
         let ends = say!(store.language, "panel.client").to_owned();
         let state = say!(store.language, "pin-no-request").to_owned();
         return PinnedCard { pin, ends, text: String::new(), state, request: None };
     };
-    let view = client::view(store, life);
-    let ends = format!("{} → {}", life.client, view.server);
+    let view = client::view(store, status);
+    let ends = format!("{} → {}", status.client, view.server);
     PinnedCard { pin, ends, text: view.text, state: view.outcome, request: Some(view.state) }
 }

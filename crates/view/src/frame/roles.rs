@@ -5,13 +5,13 @@ use crate::geometry::Occurs;
 use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::{Language, say};
-use sim::{Edge, RoleChange, Standing};
+use sim::{Edge, RoleChange, RoleKind};
 
 /// The role diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Roles {
     /// The role and the term of each server.
-    pub servers: Vec<(NodeId, Standing, Term)>,
+    pub servers: Vec<(NodeId, RoleKind, Term)>,
     /// The transitions that are drawn, with their counts.
     pub edges: Vec<EdgeView>,
     /// The roles that can occur besides those of the paper.
@@ -63,8 +63,8 @@ impl Roles {
         };
         // The roles of a log are known from its whole length, those of a run from its settings.
         let known = if shown.world.is_some() { here } else { u64::MAX };
-        let occurs = |standing, edge| {
-            shown.servers.iter().any(|server| server.standing == standing)
+        let occurs = |role, edge| {
+            shown.servers.iter().any(|server| server.standing == role)
                 || 0 < history.taken_by(edge, known).0
         };
         let has_pre_vote = shown.world.is_some_and(|world| world.settings().raft.pre_vote);
@@ -72,8 +72,8 @@ impl Roles {
             servers: shown.servers.iter().map(|it| (it.id, it.standing, it.term)).collect(),
             edges: Self::EDGES.into_iter().map(view).collect(),
             occurs: Occurs {
-                pre_vote: has_pre_vote || occurs(Standing::PreCandidate, Edge::StartsPreVote),
-                learners: occurs(Standing::Learner, Edge::BecomesVoter),
+                pre_vote: has_pre_vote || occurs(RoleKind::PreCandidate, Edge::StartsPreVote),
+                learners: occurs(RoleKind::Learner, Edge::BecomesVoter),
             },
             // A log may lack some of its cluster's servers.
             majority: if shown.world.is_some() { shown.majority } else { (0, 0) },

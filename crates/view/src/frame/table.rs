@@ -32,7 +32,7 @@ const LETTER: u32 = 7;
 /// The widths of pinned variables. The stylesheet has a class for each.
 const PINNED: [u32; 3] = [60, 80, 108];
 /// The most columns, and the fewest.
-const MOST: usize = 64;
+const MAX: usize = 64;
 const FEWEST: usize = 3;
 
 impl Table {
@@ -54,13 +54,13 @@ impl Table {
         let Some(width) = layout.log_width else { return table };
         let beside = table.pinned.iter().sum::<u32>().max(COMMIT);
         let count = |beside: u32, cell: u32| {
-            ((width.saturating_sub(NAME + beside) / cell) as usize).clamp(FEWEST, MOST)
+            ((width.saturating_sub(NAME + beside) / cell) as usize).clamp(FEWEST, MAX)
         };
         if !table.pinned.is_empty() {
             table.columns = count(beside, CELL);
         }
         // The next index is shown too.
-        let needed = usize::try_from(last.0).unwrap_or(MOST).saturating_add(1);
+        let needed = usize::try_from(last.0).unwrap_or(MAX).saturating_add(1);
         // Initial entries have no commands to show.
         table.is_crowded =
             table.columns < needed || !store.timeline().world().settings().start.is_empty();

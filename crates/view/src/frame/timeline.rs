@@ -14,7 +14,7 @@ use raft::{NodeId, Term};
 use scenario::say;
 use sim::MessageKind;
 use sim::internal::{is_routine, manual_since, steps, switches_manual};
-use sim::{Act, Cue, Flight, History, Mark, MarkKind, Marker, Span, Standing, Time};
+use sim::{Act, TimedAction, Flight, History, Mark, MarkKind, Marker, Span, RoleKind, Time};
 
 /// The timeline.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,7 +85,7 @@ pub struct Piece {
     /// In which term.
     pub term: Term,
     /// The role.
-    pub standing: Standing,
+    pub standing: RoleKind,
 }
 
 /// A message's line.
@@ -142,7 +142,7 @@ pub enum MarkerKind {
 }
 
 /// The most message lines that are drawn; a wider window shows bands only.
-const MOST_FLIGHTS: usize = 2_500;
+const MAX_FLIGHTS: usize = 2_500;
 
 impl TimelineView {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
@@ -220,14 +220,14 @@ fn band(id: NodeId, history: &History, window: Window, seen: Time) -> Band {
     let first = history.changes_by(id, window.from);
     let last = history.changes_by(id, seen);
     // One that joins later is not there before.
-    let joins = history.change_of(id, 0).is_some_and(|change| change.from == Standing::Down);
+    let joins = history.change_of(id, 0).is_some_and(|change| change.from == RoleKind::Down);
     let state = |number: usize| match number.checked_sub(1) {
-        None => (!joins).then_some((Term(0), Standing::Follower)),
+        None => (!joins).then_some((Term(0), RoleKind::Follower)),
         Some(number) => history.change_of(id, number).map(|change| (change.term, change.to)),
     };
     let begins = |number: usize| history.change_of(id, number).map_or(seen, |change| change.time);
     let mut pieces: Vec<Piece> = Vec::new();
-    let mut add = |from: Time, to: Time, state: Option<(Term, Standing)>| {
+    let mut add = |from: Time, to: Time, state: Option<(Term, RoleKind)>| {
         let Some((term, standing)) = state else { return };
         match pieces.last_mut() {
             Some(piece) if (piece.term, piece.standing) == (term, standing) => piece.to = to,
@@ -269,7 +269,7 @@ fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {
     // them took ended before it too.
     let begins = Time(window.from.since(Time::ZERO + history.longest()).0);
     let (first, last) = (history.sent_before(begins), history.sent_before(window.to()));
-    if MOST_FLIGHTS < last - first {
+    if MAX_FLIGHTS < last - first {
         return Vec::new();
     }
     let sent = history.sent(first..last);
@@ -383,7 +383,7 @@ fn first_difference(store: &Store, window: Window) -> Option<MarkerView> {
     })
 }
 
-fn to_come(store: &Store, it: &Cue) -> MarkerView {
+fn to_come(store: &Store, it: &TimedAction) -> MarkerView {
     let kind = kind(&it.act);
     let label = scenario::mark(&it.act, store.language);
     MarkerView { time: it.at, record: None, is_to_come: true, count: 1, label, kind }

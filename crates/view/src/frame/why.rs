@@ -37,7 +37,7 @@ pub struct Reason {
 }
 
 /// The number of recent records on the page.
-const MOST: usize = 12;
+const MAX: usize = 12;
 
 impl Why {
     /// The recent notable records. While the run stands still, the current record comes first, even
@@ -53,7 +53,7 @@ impl Why {
         let is_told = store.is_moving() || current.number == 0 || current.is_notable();
         let current = (!is_told).then_some(current);
         let records = current.into_iter().chain(store.timeline().recent().rev());
-        let mut all = records.take(MOST).map(|record| why(store, record)).collect();
+        let mut all = records.take(MAX).map(|record| why(store, record)).collect();
         add_console(&mut all, store.timeline().world());
         all
     }
@@ -71,7 +71,7 @@ fn of_steps(store: &Store) -> Vec<Why> {
     let mut all = step_why(store, step)
         .into_iter()
         .chain(earlier.map(|it| why(store, it)))
-        .take(MOST)
+        .take(MAX)
         .collect();
     add_console(&mut all, timeline.world());
     all
@@ -102,7 +102,7 @@ pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
 /// Adds the console output of user servers: to the explanation of its record, or as one of its own.
 fn add_console(all: &mut Vec<Why>, world: &sim::World) {
     let by_record = sim::internal::console(world).chunk_by(|a, b| a.record == b.record);
-    for lines in by_record.rev().take(MOST) {
+    for lines in by_record.rev().take(MAX) {
         let sim::internal::Stamped { record, time, server, .. } = lines[0];
         let printed = lines.iter().fold(server.to_string(), |text, it| text + " › " + &it.value);
         let place = all.partition_point(|it| record < it.record);
@@ -114,7 +114,7 @@ fn add_console(all: &mut Vec<Why>, world: &sim::World) {
             all.insert(place, Why { record, time, term, headline: printed, reasons, detail });
         }
     }
-    all.truncate(MOST);
+    all.truncate(MAX);
 }
 
 fn why(store: &Store, record: &Record) -> Why {
@@ -150,18 +150,18 @@ fn why(store: &Store, record: &Record) -> Why {
 }
 
 /// The most letters of a line that are shown.
-const MOST_LETTERS: usize = 400;
+const MAX_LETTERS: usize = 400;
 
 /// The last lines, each with what it says.
 fn of_log(log: &OpenLog, language: Language) -> Vec<Why> {
-    let records = (1..=log.record).rev().take(MOST);
+    let records = (1..=log.record).rev().take(MAX);
     let view = |moment: &trace::Moment| Why {
         record: moment.record,
         time: clock::brief(moment.time),
         term: moment.state.term,
         headline: messages::says(log, moment, language),
         reasons: Vec::new(),
-        detail: log.trace.line(moment.line).chars().take(MOST_LETTERS).collect(),
+        detail: log.trace.line(moment.line).chars().take(MAX_LETTERS).collect(),
     };
     records.filter_map(|record| log.trace.moment(record)).map(view).collect()
 }

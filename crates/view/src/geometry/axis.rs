@@ -1,7 +1,7 @@
 //! The timeline: where a moment lies, which ticks are marked, which labels have room.
 
 use super::Point;
-use sim::{Span, Standing, Time};
+use sim::{Span, RoleKind, Time};
 
 /// The horizontal axis of time.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -124,13 +124,13 @@ impl Tracks {
 
     /// The thickness of a band for this role; a leader's is the thickest.
     #[must_use]
-    pub fn thickness(&self, standing: Standing) -> f64 {
+    pub fn thickness(&self, role: RoleKind) -> f64 {
         let thick = self.thick();
-        match standing {
-            Standing::Leader => thick,
-            Standing::PreCandidate | Standing::Candidate => 0.7 * thick,
-            Standing::Follower => thick.min(2.6).min(0.3 * self.step),
-            Standing::Learner | Standing::Down => 1.3,
+        match role {
+            RoleKind::Leader => thick,
+            RoleKind::PreCandidate | RoleKind::Candidate => 0.7 * thick,
+            RoleKind::Follower => thick.min(2.6).min(0.3 * self.step),
+            RoleKind::Learner | RoleKind::Down => 1.3,
         }
     }
 

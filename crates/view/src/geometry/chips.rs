@@ -3,7 +3,7 @@
 use super::Rect;
 use super::diagram::Stand;
 use raft::NodeId;
-use sim::Standing;
+use sim::RoleKind;
 
 /// A server in a box.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +26,7 @@ const GAP: f64 = 2.0;
 pub fn chips(stand: Stand, servers: &[NodeId]) -> Vec<Chip> {
     let (rect, count) = (stand.rect, servers.len().max(1));
     // A low box has its name at the left of its chips, the others above.
-    let is_low = matches!(stand.standing, Standing::Down | Standing::Learner);
+    let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
     let room = if is_low { (rect.width - 58.0).clamp(43.0, 64.0) } else { rect.width - 6.0 };
     let digits = if servers.iter().any(|id| 9 < id.number()) { 2.0 } else { 1.0 };
     let width = |rows: usize| WIDEST.min((room + GAP) / count.div_ceil(rows) as f64 - GAP);
@@ -78,7 +78,7 @@ mod tests {
                                 && outer.y <= rect.y
                                 && rect.y + rect.height <= outer.y + outer.height;
                             assert!(is_inside && !label.is_empty(), "{count} in {stand:?}");
-                            assert!(label.starts_with('S') || stand.standing != Standing::Follower);
+                            assert!(label.starts_with('S') || stand.standing != RoleKind::Follower);
                         }
                     }
                 }

@@ -1,7 +1,7 @@
 //! The role diagram (Figure 4): the places of its boxes and lines.
 
 use super::{Anchor, Point, Rect, Size};
-use sim::{Edge, Standing};
+use sim::{Edge, RoleKind};
 
 /// The diagram's shape, in units of its own.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +27,7 @@ pub struct Occurs {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stand {
     /// For which role.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// The place.
     pub rect: Rect,
 }
@@ -92,7 +92,7 @@ struct Rows {
     second: i32,
 }
 
-const fn stand(standing: Standing, x: f64, y: f64, width: f64, height: f64) -> Stand {
+const fn stand(standing: RoleKind, x: f64, y: f64, width: f64, height: f64) -> Stand {
     Stand { standing, rect: Rect { x, y, width, height } }
 }
 
@@ -165,14 +165,14 @@ fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
     let at = Columns::of(occurs);
     let is_full = occurs.pre_vote || occurs.learners;
     let mut stands = vec![
-        stand(Standing::Follower, 1.0, y, at.follower, high),
-        stand(Standing::Candidate, at.candidate.0, y, at.candidate.1, high),
-        stand(Standing::Leader, at.leader.0, y, at.leader.1, high),
+        stand(RoleKind::Follower, 1.0, y, at.follower, high),
+        stand(RoleKind::Candidate, at.candidate.0, y, at.candidate.1, high),
+        stand(RoleKind::Leader, at.leader.0, y, at.leader.1, high),
     ];
     let mut edges = returns(rows, occurs, &at);
     let starts = (at.follower + 1.0, at.candidate.0);
     if occurs.pre_vote {
-        stands.push(stand(Standing::PreCandidate, at.pre_candidate, y, PRE_CANDIDATE, high));
+        stands.push(stand(RoleKind::PreCandidate, at.pre_candidate, y, PRE_CANDIDATE, high));
         let asks = (starts.0, at.pre_candidate);
         edges.push(short(true, along(Edge::StartsPreVote, asks, rows)));
         let wins = (asks.1 + PRE_CANDIDATE, starts.1);
@@ -199,15 +199,15 @@ fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
 
 /// Adds the part above the follower, from which a server starts.
 fn upper_as_in_the_paper(y: f64, stands: &mut Vec<Stand>, edges: &mut Vec<EdgeLine>) {
-    stands.push(stand(Standing::Down, 1.0, 1.0, 124.0, 26.0));
+    stands.push(stand(RoleKind::Down, 1.0, 1.0, 124.0, 26.0));
     let (up, middle) = (format!("M25 27V{}", y - 5.0), f64::midpoint(y, 27.0) + 4.0);
     edges.push(line(Edge::StartsUp, up, 33.0, middle, Anchor::Start));
     edges.push(unbroken(line(Edge::Crashes, "M149 14H131", 155.0, 18.0, Anchor::Start)));
 }
 
 fn upper_with_learners(y: f64, stands: &mut Vec<Stand>, edges: &mut Vec<EdgeLine>) {
-    stands.push(stand(Standing::Learner, 1.0, 1.0, 104.0, 26.0));
-    stands.push(stand(Standing::Down, 206.0, 1.0, 90.0, 26.0));
+    stands.push(stand(RoleKind::Learner, 1.0, 1.0, 104.0, 26.0));
+    stands.push(stand(RoleKind::Down, 206.0, 1.0, 90.0, 26.0));
     let (arrow, middle) = (y - 5.0, f64::midpoint(y, 27.0) + 4.0);
     let votes = line(Edge::BecomesVoter, format!("M25 27V{arrow}"), 33.0, middle, Anchor::Start);
     let up = format!("M206 14H125Q115 14 115 24V{arrow}");
@@ -259,9 +259,9 @@ fn tall(occurs: Occurs) -> Diagram {
     let mut diagram = if occurs.pre_vote { tall_with_pre_vote() } else { tall_as_in_the_paper() };
     if occurs.learners {
         // Down makes room for it.
-        let down = diagram.stands.iter_mut().filter(|stand| stand.standing == Standing::Down);
+        let down = diagram.stands.iter_mut().filter(|stand| stand.standing == RoleKind::Down);
         down.for_each(|stand| (stand.rect.x, stand.rect.width) = (114.0, 104.0));
-        diagram.stands.push(stand(Standing::Learner, 1.0, 1.0, 104.0, 26.0));
+        diagram.stands.push(stand(RoleKind::Learner, 1.0, 1.0, 104.0, 26.0));
         let votes = line(Edge::BecomesVoter, "M20 27V74Q20 84 30 84H88", 26.0, 50.0, Anchor::Start);
         diagram.edges.push(short(true, unbroken(votes)));
     }
@@ -272,10 +272,10 @@ fn tall_as_in_the_paper() -> Diagram {
     Diagram {
         size: Size { width: 346.0, height: 356.0 },
         stands: vec![
-            stand(Standing::Down, 94.0, 1.0, 124.0, 26.0),
-            stand(Standing::Follower, 94.0, 76.0, 124.0, 50.0),
-            stand(Standing::Candidate, 94.0, 190.0, 124.0, 50.0),
-            stand(Standing::Leader, 94.0, 304.0, 124.0, 50.0),
+            stand(RoleKind::Down, 94.0, 1.0, 124.0, 26.0),
+            stand(RoleKind::Follower, 94.0, 76.0, 124.0, 50.0),
+            stand(RoleKind::Candidate, 94.0, 190.0, 124.0, 50.0),
+            stand(RoleKind::Leader, 94.0, 304.0, 124.0, 50.0),
         ],
         edges: vec![
             // First: the labels of the others lie over it.
@@ -302,11 +302,11 @@ fn tall_with_pre_vote() -> Diagram {
     Diagram {
         size: Size { width: 346.0, height: 366.0 },
         stands: vec![
-            stand(Standing::Down, 94.0, 1.0, 124.0, 26.0),
-            stand(Standing::Follower, 94.0, 62.0, 124.0, 44.0),
-            stand(Standing::PreCandidate, 94.0, 148.0, 124.0, 44.0),
-            stand(Standing::Candidate, 94.0, 234.0, 124.0, 44.0),
-            stand(Standing::Leader, 94.0, 320.0, 124.0, 44.0),
+            stand(RoleKind::Down, 94.0, 1.0, 124.0, 26.0),
+            stand(RoleKind::Follower, 94.0, 62.0, 124.0, 44.0),
+            stand(RoleKind::PreCandidate, 94.0, 148.0, 124.0, 44.0),
+            stand(RoleKind::Candidate, 94.0, 234.0, 124.0, 44.0),
+            stand(RoleKind::Leader, 94.0, 320.0, 124.0, 44.0),
         ],
         edges: vec![
             line(Edge::LeaderStepsDown, "M94 346C4 334 4 104 88 96", 86.0, 352.0, Anchor::End),
@@ -407,9 +407,9 @@ mod tests {
             expected.push(Edge::Crashes);
             expected.sort_unstable();
             assert_eq!(edges, expected, "{occurs:?}");
-            let has = |standing| diagram.stands.iter().any(|stand| stand.standing == standing);
-            assert_eq!(has(Standing::PreCandidate), occurs.pre_vote);
-            assert_eq!(has(Standing::Learner), occurs.learners);
+            let has = |role| diagram.stands.iter().any(|stand| stand.standing == role);
+            assert_eq!(has(RoleKind::PreCandidate), occurs.pre_vote);
+            assert_eq!(has(RoleKind::Learner), occurs.learners);
         }
     }
 }

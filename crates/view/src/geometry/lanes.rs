@@ -83,8 +83,8 @@ impl Lanes {
     /// The thickness of a line while there is a leader.
     #[must_use]
     pub fn thick(&self, is_current: bool) -> f64 {
-        let most: f64 = if is_current { 5.0 } else { 3.0 };
-        most.min(self.pitch() * 0.5)
+        let max: f64 = if is_current { 5.0 } else { 3.0 };
+        max.min(self.pitch() * 0.5)
     }
 }
 

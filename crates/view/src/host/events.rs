@@ -117,9 +117,9 @@ impl Teller {
         let here = store.timeline().record();
         let told = self.record.filter(|told| *told <= here);
         let is_new = |record: &&Record| told.is_none_or(|told| told < record.number);
-        let most = if told.is_some() { usize::MAX } else { 1 };
+        let max = if told.is_some() { usize::MAX } else { 1 };
         let mut new: Vec<&Record> =
-            store.timeline().recent().rev().take_while(is_new).take(most).collect();
+            store.timeline().recent().rev().take_while(is_new).take(max).collect();
         new.reverse();
         news.extend(new.into_iter().map(|record| Told::Record {
             time: ms(record.time),

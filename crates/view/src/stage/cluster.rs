@@ -2,12 +2,12 @@
 
 use super::flights::Flight;
 use super::lane::{Lane, column};
-use super::logs::{self, Saved};
+use super::logs::{self, EntryView};
 use crate::frame::{Motion, Moving};
 use crate::state::plan::{Plan, cuts};
 use playback::Playback;
 use raft::{Index, NodeId, Term};
-use sim::{Edge, MessageKind, Span, Standing, Time};
+use sim::{Edge, MessageKind, Span, RoleKind, Time};
 
 /// The picture at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,7 @@ pub struct Actor {
     /// The server.
     pub id: NodeId,
     /// The role.
-    pub standing: Standing,
+    pub standing: RoleKind,
     /// The height at which it stands.
     pub lane: Lane,
     /// The term.
@@ -46,7 +46,7 @@ pub struct Actor {
     /// The number of votes of a candidate.
     pub votes: usize,
     /// The last entries, the oldest first.
-    pub log: Vec<Saved>,
+    pub log: Vec<EntryView>,
     /// The row of its log from which the leader sends, if the text speaks of that.
     pub next_row: Option<usize>,
     /// The ring around it.
@@ -89,7 +89,7 @@ impl Stage {
                 term: seen.term,
                 waited: timer
                     .map(|(_, over)| *over)
-                    .filter(|_| !matches!(seen.standing, Standing::Leader | Standing::Learner)),
+                    .filter(|_| !matches!(seen.standing, RoleKind::Leader | RoleKind::Learner)),
                 votes: votes(seen),
                 log: node.map(|node| logs::shown(world, node, plan)).unwrap_or_default(),
                 next_row: None,
@@ -163,7 +163,7 @@ impl Actor {
 
 /// The votes of a candidate. Its own is among them, also while that is on its way to the disk.
 pub(crate) fn votes(seen: &playback::Seen) -> usize {
-    let is_writing = seen.standing == Standing::Candidate && seen.voted_for == Some(seen.id);
+    let is_writing = seen.standing == RoleKind::Candidate && seen.voted_for == Some(seen.id);
     seen.votes.len().max(usize::from(is_writing))
 }
 

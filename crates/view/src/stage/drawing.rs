@@ -6,13 +6,13 @@
 use super::cluster::{Actor, Ring};
 use super::flights::Flight;
 use super::lane::Lane;
-use super::logs::Saved;
+use super::logs::EntryView;
 use super::members::Members;
 use super::scene::{Place, Scene};
 use crate::text::words::parts;
 use raft::Index;
 use scenario::{Line, key, say};
-use sim::{Edge, Standing};
+use sim::{Edge, RoleKind};
 
 /// A part of the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,7 +67,7 @@ pub enum ServerMark<'a> {
     /// The share of the election timeout that has passed.
     Timer(f32),
     /// The body, which is square for a learner and dotted for a pre-candidate.
-    Body(Standing),
+    Body(RoleKind),
     /// The crown of a leader.
     Crown,
     /// The server's name.
@@ -83,7 +83,7 @@ pub enum ServerMark<'a> {
     /// A few words below the server.
     Note(&'a str),
     /// An entry or a snapshot.
-    Entry(&'a Saved, Vec<EntryMark>),
+    Entry(&'a EntryView, Vec<EntryMark>),
     /// A row without an entry.
     EmptyRow,
     /// The row of the leader's `nextIndex` for this server, its label, and true if the row has an entry.
@@ -229,7 +229,7 @@ fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     all
 }
 
-fn entry(scene: &Scene, entry: &Saved) -> Vec<EntryMark> {
+fn entry(scene: &Scene, entry: &EntryView) -> Vec<EntryMark> {
     let mut all = Vec::new();
     for (is_there, mark) in [
         (!entry.is_safe, EntryMark::Uncommitted),

@@ -1,6 +1,6 @@
 //! The places of servers on the stage.
 
-use sim::Standing;
+use sim::RoleKind;
 
 /// The height at which a server stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,12 +27,12 @@ impl Lane {
         }
     }
 
-    pub(super) const fn of(standing: Standing) -> Self {
-        match standing {
-            Standing::Leader => Self::Leader,
-            Standing::Candidate | Standing::PreCandidate => Self::Candidate,
-            Standing::Follower | Standing::Learner => Self::Follower,
-            Standing::Down => Self::Down,
+    pub(super) const fn of(role: RoleKind) -> Self {
+        match role {
+            RoleKind::Leader => Self::Leader,
+            RoleKind::Candidate | RoleKind::PreCandidate => Self::Candidate,
+            RoleKind::Follower | RoleKind::Learner => Self::Follower,
+            RoleKind::Down => Self::Down,
         }
     }
 }

@@ -9,7 +9,7 @@ use sim::{Asked, Command, World};
 
 /// An entry, or a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Saved {
+pub struct EntryView {
     /// `x = 1`; empty for a snapshot.
     pub text: String,
     /// The index; 0 for a snapshot.
@@ -35,30 +35,30 @@ pub(super) fn first_index(world: &World, plan: Plan) -> Index {
 }
 
 /// The part of a log that is shown.
-pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<Saved> {
+pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
     let leader = world.leader().and_then(|id| world.server(id)).map(sim::Server::node);
     let leader = leader.filter(|leader| leader.current_term() == node.current_term());
-    let cell = |(index, entry): (Index, &Entry)| Saved {
+    let cell = |(index, entry): (Index, &Entry)| EntryView {
         text: text(world, node, (index, entry), if plan.columns < 7 { spaced } else { short }),
         index,
         term: entry.term,
         is_safe: is_safe(world, index, entry.term),
         is_writing: world.settings().own.is_none() && node.durable_index() < index,
         conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
-        ..Saved::default()
+        ..EntryView::default()
     };
     let (log, compacted) = (node.log(), crate::frame::logs::compacted(node));
     if plan.has_indexes {
         let first = first_index(world, plan);
         let covers = compacted.index.next().0.saturating_sub(first.0) as usize;
-        let snapshot = Saved { term: compacted.term, covers, is_safe: true, ..Saved::default() };
+        let snapshot = EntryView { term: compacted.term, covers, is_safe: true, ..EntryView::default() };
         let entries = log.iter_from(first.max(compacted.index.next())).map(cell);
         return (0 < covers).then_some(snapshot).into_iter().chain(entries).collect();
     }
     let entries = (compacted.index.next().0..=log.last_index().0).rev().map(Index);
     let entries = entries.filter_map(|index| Some((index, log.entry(index)?)));
     let commands = entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
-    let mut last: Vec<Saved> = commands.take(plan.rows).map(cell).collect();
+    let mut last: Vec<EntryView> = commands.take(plan.rows).map(cell).collect();
     last.reverse();
     last
 }
@@ -68,7 +68,7 @@ fn text(
     world: &World,
     node: &Node,
     (index, entry): (Index, &Entry),
-    said: fn(&Command) -> String,
+    describe: fn(&Command) -> String,
 ) -> String {
     let others = world
         .servers()
@@ -76,7 +76,7 @@ fn text(
         .map(sim::Server::node)
         .filter(|it| it.log().holds(index, entry.term));
     let mut texts =
-        [node].into_iter().chain(others).map(|it| label(it, index, &entry.payload, said));
+        [node].into_iter().chain(others).map(|it| label(it, index, &entry.payload, describe));
     texts.find(|text| text != UNKNOWN).unwrap_or_else(|| UNKNOWN.to_owned())
 }
 

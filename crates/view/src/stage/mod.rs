@@ -1,7 +1,7 @@
 //! The stage: cluster, roles and logs as one picture. The roles are the room in which the servers stand;
 //! each keeps its column, and its log stands below.
 //!
-//! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be pressed, and a [`Telling`] the
+//! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be pressed, and a [`Narration`] the
 //! text of a lesson. All places are shares of the picture, so that it fits every size without being
 //! measured.
 
@@ -23,9 +23,9 @@ pub(crate) use cluster::votes;
 pub use cluster::{Actor, Ring, Stage};
 pub use flights::Flight;
 pub use lane::Lane;
-pub use logs::{Saved, has, saved};
+pub use logs::{EntryView, has, saved};
 pub use members::Members;
 pub(crate) use narration::wanted_write;
-pub use narration::{Telling, caption};
+pub use narration::{Narration, caption};
 pub use scene::{Button, Kind, Place, Scene};
 pub use texts::unbroken;

@@ -16,7 +16,7 @@ use scenario::{Aim, Note, Pin, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Telling {
+pub struct Narration {
     /// The picture.
     pub scene: Scene,
     /// The number of the lesson in the course; none for a reader's own.
@@ -34,12 +34,12 @@ pub struct Telling {
     pub status: String,
 }
 
-impl Telling {
+impl Narration {
     /// The stage of this store with its frame; none while the laboratory's panels are shown.
     #[must_use]
     pub fn of(store: &Store, frame: &Frame) -> Option<Self> {
         let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
-        let has_room = store.timeline().world().servers().len() <= Plan::MOST_COLUMNS;
+        let has_room = store.timeline().world().servers().len() <= Plan::MAX_COLUMNS;
         let plan = store.staging.plan.filter(|_| is_shown && has_room)?;
         let (play, language) = (&store.play, store.language);
         let (scene, large) = match frame.embed {
@@ -56,7 +56,7 @@ impl Telling {
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         told.number = place.map(|place| place + 1);
         told.word = store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
-        told.tell(lesson, view, play);
+        told.narrate(lesson, view, play);
         if let Some(note) = lesson.scenario.notes.get(lesson.place).filter(|_| play.is_at_note()) {
             mark(&mut told.scene.stage, lesson, note, play.timeline().world());
         }
@@ -69,9 +69,9 @@ impl Telling {
                 (told.above, told.rest) = Default::default();
                 told.large = leadership(&told.scene.stage, language);
             }
-            let last = lesson.scenario.script.acts.iter().rfind(|cue| cue.at <= play.now());
-            let last = last.filter(|cue| passage.until < cue.at + passage.length);
-            told.status = last.map(|cue| scenario::mark(&cue.act, language)).unwrap_or_default();
+            let last = lesson.scenario.script.acts.iter().rfind(|timed| timed.at <= play.now());
+            let last = last.filter(|timed| passage.until < timed.at + passage.length);
+            told.status = last.map(|timed| scenario::mark(&timed.act, language)).unwrap_or_default();
         } else if let Some(last) = frame
             .client
             .requests
@@ -87,11 +87,11 @@ impl Telling {
     /// True if the large sentence is so long that it is set smaller.
     #[must_use]
     pub fn is_long(&self) -> bool {
-        let most = if self.scene.language == Language::KOREAN { 34 } else { 56 };
-        most < self.large.chars().count()
+        let max = if self.scene.language == Language::KOREAN { 34 } else { 56 };
+        max < self.large.chars().count()
     }
 
-    fn tell(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
+    fn narrate(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
         let language = self.scene.language;
         let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
         let asked = asked.map_or("", |it| it.text.read(language));
@@ -215,7 +215,7 @@ fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
     let notes = &lesson.scenario.notes;
     let place = notes.iter().rposition(|note| note.moment.at <= now)?;
     let is_since = |at| notes[place].moment.at < at && at <= now;
-    let is_old = lesson.scenario.script.acts.iter().any(|cue| is_since(cue.at))
+    let is_old = lesson.scenario.script.acts.iter().any(|timed| is_since(timed.at))
         || play.history().changes().iter().any(|change| is_since(change.time));
     let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
     (!is_old && !is_answer).then_some((lesson, &notes[place]))
@@ -241,5 +241,5 @@ fn has_request(lesson: &Lesson) -> bool {
     let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
     let (from, until) = (at(lesson.place.checked_sub(1)), at(Some(lesson.place)));
     let mut acts = lesson.scenario.script.acts.iter();
-    acts.any(|cue| cue.act.asks().is_some() && from < Some(cue.at) && Some(cue.at) <= until)
+    acts.any(|timed| timed.act.asks().is_some() && from < Some(timed.at) && Some(timed.at) <= until)
 }

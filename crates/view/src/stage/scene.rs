@@ -9,7 +9,7 @@ use core::fmt::Display;
 use playback::Playback;
 use raft::{Index, NodeId};
 use scenario::{key, say};
-use sim::Standing;
+use sim::RoleKind;
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,7 +97,7 @@ impl Scene {
             let reached = world.all().iter().filter(|to| *to == id || world.connects(id, *to));
             let note = if !members.contains(id) {
                 language.part("standing", "no-member", 0)
-            } else if matches!(actor.standing, Standing::Learner | Standing::PreCandidate) {
+            } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
                 language.part("standing", actor.standing.id(), 0)
             } else if world
                 .server(id)
@@ -191,7 +191,7 @@ impl Scene {
 
     /// The text of an entry or a snapshot.
     #[must_use]
-    pub fn entry(&self, saved: &super::logs::Saved) -> String {
+    pub fn entry(&self, saved: &super::logs::EntryView) -> String {
         if saved.covers == 0 {
             saved.text.clone()
         } else {

@@ -9,11 +9,11 @@ use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::{Line, key};
-use sim::{Act, ClientAct, Command, LinkAct, Script, ServerAct, Span, Standing, Target, Time};
+use sim::{Act, ClientAct, Command, LinkAct, Script, ServerAct, Span, RoleKind, Target, Time};
 
 /// The sentence, by what it is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Said {
+pub(super) enum Caption {
     /// A leader leads all.
     Calm,
     /// The same, after something broke.
@@ -50,7 +50,7 @@ pub(super) enum Said {
 
 /// The thing to do, which one button offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deed {
+pub(super) enum Offer {
     /// Crash the leader: the first one, one more of two, or the last that may.
     Crash(NodeId, usize),
     /// Bring one server back, or all.
@@ -61,9 +61,9 @@ pub(super) enum Deed {
 #[derive(Clone, Debug)]
 pub(super) struct Live {
     pub(super) play: Playback,
-    pub(super) said: Said,
+    pub(super) caption: Caption,
     /// The sentence that the cluster alone gives, without a client's value.
-    base: Said,
+    base: Caption,
     /// The crashed servers, the first one first.
     gone: Vec<NodeId>,
     returned: Option<NodeId>,
@@ -94,8 +94,8 @@ impl Live {
         play.leap_to(at);
         Self {
             play,
-            said: Said::Calm,
-            base: Said::Calm,
+            caption: Caption::Calm,
+            base: Caption::Calm,
             gone: Vec::new(),
             returned: None,
             was_stuck: false,
@@ -132,9 +132,9 @@ impl Live {
                 return;
             }
             if self.play.record() != record {
-                let said = self.said;
+                let said = self.caption;
                 self.follow();
-                if said != self.said {
+                if said != self.caption {
                     // The next event waits until this was read.
                     self.plan(language);
                     self.owed = 0.0;
@@ -153,10 +153,10 @@ impl Live {
 
     /// The press of the button.
     pub(super) fn act(&mut self, language: Language) {
-        match self.deed() {
+        match self.offer() {
             None => {}
-            Some(Deed::Crash(id, _)) => self.press(id, language),
-            Some(Deed::Return(all)) => {
+            Some(Offer::Crash(id, _)) => self.press(id, language),
+            Some(Offer::Return(all)) => {
                 let back = self.gone.iter().take(if all { usize::MAX } else { 1 });
                 let acts: Vec<_> = back.map(|id| (ServerAct::Restart(*id), *id)).collect();
                 self.was_stuck &= !all;
@@ -184,7 +184,7 @@ impl Live {
     pub(super) fn write(&mut self, language: Language) {
         self.value = self.value % 9 + 1;
         (self.asked, self.entries, self.is_saved) = (None, Vec::new(), false);
-        self.said = if self.ask() { Said::Writing } else { Said::Waiting };
+        self.caption = if self.ask() { Caption::Writing } else { Caption::Waiting };
         self.plan(language);
     }
 
@@ -208,8 +208,8 @@ impl Live {
 
     fn retell(&mut self, language: Language) {
         self.base = self.situation(&self.play);
-        self.said = self.base;
-        self.was_stuck |= self.said == Said::Stuck;
+        self.caption = self.base;
+        self.was_stuck |= self.caption == Caption::Stuck;
         self.plan(language);
     }
 
@@ -217,15 +217,15 @@ impl Live {
     fn follow(&mut self) {
         let now = self.situation(&self.play);
         if now != self.base {
-            (self.base, self.said) = (now, now);
-            self.was_stuck |= now == Said::Stuck;
+            (self.base, self.caption) = (now, now);
+            self.was_stuck |= now == Caption::Stuck;
         }
         if !self.is_saved {
             if self.has_saved(&self.play) {
                 self.is_saved = true;
-                self.said = Said::Written;
+                self.caption = Caption::Written;
             } else if self.ask() {
-                self.said = Said::Writing;
+                self.caption = Caption::Writing;
             }
         }
     }
@@ -248,48 +248,48 @@ impl Live {
             self.play.act([Act::from(ClientAct::ask(Target::Leader, command))]);
         }
         let is_new = self.asked.replace(term) != Some(term);
-        is_new || self.said == Said::Writing
+        is_new || self.caption == Caption::Writing
     }
 
     /// The sentence that the state of a run gives.
-    fn situation(&self, play: &Playback) -> Said {
+    fn situation(&self, play: &Playback) -> Caption {
         let shown = play.shown();
         let (needed, all) = shown.majority;
         let up = all - self.gone.len().min(all);
         if !play.timeline().world().groups().is_empty() {
-            return Said::Cut;
+            return Caption::Cut;
         }
         let Some(leader) = leader(&shown) else {
-            return if up < needed { Said::Stuck } else { self.election(&shown, needed) };
+            return if up < needed { Caption::Stuck } else { self.election(&shown, needed) };
         };
         match (self.gone.as_slice(), self.returned) {
-            ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Said::Returned(id),
-            ([], _) if self.faults == 0 => Said::Calm,
-            ([], _) => Said::Whole,
-            _ if up < needed => Said::Stuck,
-            _ if self.was_stuck => Said::Back,
-            (_, Some(id)) => Said::Returned(id),
-            ([gone], None) if self.led == Some(leader) => Said::Fewer(*gone),
-            ([_], None) => Said::Crowned(leader),
-            _ => Said::Third(leader),
+            ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Caption::Returned(id),
+            ([], _) if self.faults == 0 => Caption::Calm,
+            ([], _) => Caption::Whole,
+            _ if up < needed => Caption::Stuck,
+            _ if self.was_stuck => Caption::Back,
+            (_, Some(id)) => Caption::Returned(id),
+            ([gone], None) if self.led == Some(leader) => Caption::Fewer(*gone),
+            ([_], None) => Caption::Crowned(leader),
+            _ => Caption::Third(leader),
         }
     }
 
-    fn election(&self, shown: &Observed<'_>, needed: usize) -> Said {
-        let asks = |it: &&Seen| it.standing == Standing::Candidate;
+    fn election(&self, shown: &Observed<'_>, needed: usize) -> Caption {
+        let asks = |it: &&Seen| it.standing == RoleKind::Candidate;
         let mut asking: Vec<&Seen> = shown.servers.iter().filter(asks).collect();
         asking.sort_by_key(|it| core::cmp::Reverse((it.term, it.votes.len())));
         match asking[..] {
             [] => match self.gone.last() {
                 Some(gone) if self.returned.is_none() && self.led == Some(*gone) => {
-                    Said::Silence(*gone)
+                    Caption::Silence(*gone)
                 }
-                _ => Said::Waits,
+                _ => Caption::Waits,
             },
             [one, other, ..] if one.term == other.term && is_split(shown, one.term, needed) => {
-                Said::Split(one.id.min(other.id), one.id.max(other.id))
+                Caption::Split(one.id.min(other.id), one.id.max(other.id))
             }
-            [one, ..] => Said::Asks(one.id),
+            [one, ..] => Caption::Asks(one.id),
         }
     }
 
@@ -297,7 +297,7 @@ impl Live {
     fn plan(&mut self, language: Language) {
         let (mut ahead, begin) = (self.clone(), self.play.now());
         let end = begin + Self::AHEAD;
-        while ahead.play.now() < end && ahead.said == self.said && step(&mut ahead.play, end) {
+        while ahead.play.now() < end && ahead.caption == self.caption && step(&mut ahead.play, end) {
             ahead.follow();
         }
         let until = ahead.play.now().since(begin).0 as f64;
@@ -312,18 +312,18 @@ impl Live {
     }
 
     /// The thing to do now; none while an election runs.
-    pub(super) fn deed(&self) -> Option<Deed> {
+    pub(super) fn offer(&self) -> Option<Offer> {
         let shown = self.play.shown();
         let (needed, all) = shown.majority;
         let up = all - self.gone.len().min(all);
         if up < needed {
-            return Some(Deed::Return(false));
+            return Some(Offer::Return(false));
         }
         let leader = leader(&shown)?;
         if self.was_stuck && !self.gone.is_empty() {
-            return Some(Deed::Return(true));
+            return Some(Offer::Return(true));
         }
-        Some(Deed::Crash(leader, self.gone.len()))
+        Some(Offer::Crash(leader, self.gone.len()))
     }
 
     /// The sentence: what happened, and behind ` | ` why it matters.
@@ -344,34 +344,34 @@ impl Live {
             ];
             language.say_of(key, &[&known, values].concat())
         };
-        match self.said {
-            Said::Calm => text(key!("scene.calm"), &[]),
-            Said::Whole => text(key!("scene.whole"), &[]),
-            Said::Silence(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
-            Said::Waits => text(key!("scene.waits"), &[]),
-            Said::Asks(server) => {
+        match self.caption {
+            Caption::Calm => text(key!("scene.calm"), &[]),
+            Caption::Whole => text(key!("scene.whole"), &[]),
+            Caption::Silence(gone) => text(key!("scene.silence"), &[("gone", &gone)]),
+            Caption::Waits => text(key!("scene.waits"), &[]),
+            Caption::Asks(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
                 let votes = votes.map_or(0, crate::stage::votes);
                 let asks = text(key!("scene.asks"), &[("server", &server), ("votes", &votes)]);
                 let mut others = shown.servers.iter().filter(|it| it.id != server);
-                match others.find(|it| it.standing == Standing::Candidate) {
+                match others.find(|it| it.standing == RoleKind::Candidate) {
                     Some(rival) => {
                         format!("{asks} {}", text(key!("scene.asks-too"), &[("server", &rival.id)]))
                     }
                     None => asks,
                 }
             }
-            Said::Split(server, other) => {
+            Caption::Split(server, other) => {
                 text(key!("scene.split"), &[("server", &server), ("other", &other)])
             }
-            Said::Crowned(server) => {
+            Caption::Crowned(server) => {
                 let mut servers = self.play.timeline().world().servers().iter();
                 let is_everywhere = servers.all(|it| has(it.node(), "x", &kept));
                 let keys = [key!("scene.crowned-most"), key!("scene.crowned")];
                 text(keys[usize::from(is_everywhere)], &[("server", &server)])
             }
-            Said::Third(server) => text(key!("scene.third"), &[("server", &server)]),
-            Said::Stuck | Said::Writing if up < needed && leader(&shown).is_some() => {
+            Caption::Third(server) => text(key!("scene.third"), &[("server", &server)]),
+            Caption::Stuck | Caption::Writing if up < needed && leader(&shown).is_some() => {
                 let server = leader(&shown).map(|it| it.to_string()).unwrap_or_default();
                 let key = if self.is_saved {
                     key!("scene.stuck-leader")
@@ -380,22 +380,22 @@ impl Live {
                 };
                 text(key, &[("server", &server)])
             }
-            Said::Stuck if up == 0 => text(key!("scene.stuck-none"), &[]),
-            Said::Stuck if up == 1 => text(key!("scene.stuck-one"), &[]),
-            Said::Stuck => text(key!("scene.stuck"), &[]),
-            Said::Back => text(key!("scene.back"), &[]),
-            Said::Fewer(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),
-            Said::Returned(server) => {
+            Caption::Stuck if up == 0 => text(key!("scene.stuck-none"), &[]),
+            Caption::Stuck if up == 1 => text(key!("scene.stuck-one"), &[]),
+            Caption::Stuck => text(key!("scene.stuck"), &[]),
+            Caption::Back => text(key!("scene.back"), &[]),
+            Caption::Fewer(gone) => text(key!("scene.fewer"), &[("gone", &gone)]),
+            Caption::Returned(server) => {
                 let node = self.play.timeline().world().server(server).map(sim::Server::node);
                 let is_whole = node.is_some_and(|node| has(node, "x", &value.to_string()));
                 let key =
                     if is_whole { key!("scene.returned-whole") } else { key!("scene.returned") };
                 text(key, &[("server", &server)])
             }
-            Said::Writing => text(key!("scene.writing"), &[]),
-            Said::Written => text(key!("scene.written"), &[]),
-            Said::Waiting => text(key!("scene.waiting"), &[]),
-            Said::Cut => text(key!("scene.cut"), &[]),
+            Caption::Writing => text(key!("scene.writing"), &[]),
+            Caption::Written => text(key!("scene.written"), &[]),
+            Caption::Waiting => text(key!("scene.waiting"), &[]),
+            Caption::Cut => text(key!("scene.cut"), &[]),
         }
     }
 }
@@ -409,7 +409,7 @@ fn step(play: &mut Playback, until: Time) -> bool {
 
 /// The leader; of two the one of the newer term.
 fn leader(shown: &Observed<'_>) -> Option<NodeId> {
-    let leaders = shown.servers.iter().filter(|it| it.standing == Standing::Leader);
+    let leaders = shown.servers.iter().filter(|it| it.standing == RoleKind::Leader);
     leaders.max_by_key(|it| it.term).map(|it| it.id)
 }
 
@@ -420,11 +420,11 @@ fn is_up_to_date(shown: &Observed<'_>, id: NodeId, leader: NodeId) -> bool {
 
 /// True if no candidate of this term can win any more.
 fn is_split(shown: &Observed<'_>, term: Term, needed: usize) -> bool {
-    let up = shown.servers.iter().filter(|it| it.standing != Standing::Down);
+    let up = shown.servers.iter().filter(|it| it.standing != RoleKind::Down);
     let voted = |it: &&Seen| it.term == term && it.voted_for.is_some();
     let free = up.clone().filter(|it| !voted(it)).count();
-    let most = shown.servers.iter().map(|candidate| {
+    let max = shown.servers.iter().map(|candidate| {
         up.clone().filter(|it| voted(it) && it.voted_for == Some(candidate.id)).count()
     });
-    most.max().unwrap_or_default() + free < needed
+    max.max().unwrap_or_default() + free < needed
 }

@@ -13,9 +13,9 @@ use crate::state::choice::Theme;
 use crate::text::words::Language;
 use live::Live;
 use playback::{Playback, Visit};
-use questions::{DOORS, Played};
+use questions::{QUESTIONS, Played};
 use raft::NodeId;
-use sim::{Act, ClientAct, Command, Cue, Script, Target, Time};
+use sim::{Act, ClientAct, Command, TimedAction, Script, Target, Time};
 
 /// The fragment of the address.
 pub const ADDRESS: &str = "start";
@@ -78,7 +78,7 @@ enum Room {
 fn greeting(seed: u64) -> Live {
     let command = Command::Put { key: "x".into(), value: "1".into() };
     let act = Act::from(ClientAct::ask(Target::Leader, command));
-    let acts = vec![Cue { at: Time::ms(400), after: 0, act }];
+    let acts = vec![TimedAction { at: Time::ms(400), after: 0, act }];
     // With this seed a press within the first 600 ms of the run elects a leader at the first try.
     Live::new(Script { seed, acts, ..Script::default() }, Time::ms(500))
 }
@@ -126,7 +126,7 @@ impl Start {
                 }
             }
             Msg::Pause => self.is_paused = !self.is_paused,
-            Msg::Again => match self.door.as_ref().map(|door| door.number) {
+            Msg::Again => match self.door.as_ref().map(|question| question.number) {
                 Some(number) => self.open(number),
                 None => self.live = greeting(SEED),
             },
@@ -157,7 +157,7 @@ impl Start {
             None => self.live.tick(ms, self.language),
             Some(Open { room: Room::Free(live), .. }) => live.tick(ms, self.language),
             Some(Open { room: Room::Played(played), number, is_over }) => {
-                let Some((passages, _)) = DOORS.get(*number) else { return };
+                let Some((passages, _)) = QUESTIONS.get(*number) else { return };
                 let was_playing = played.is_playing;
                 played.tick(ms, passages);
                 if was_playing && !played.is_playing && played.done == passages.len() {
@@ -171,24 +171,24 @@ impl Start {
     }
 
     fn act(&mut self) {
-        let Some(door) = &mut self.door else { return self.live.act(self.language) };
-        if door.is_over {
-            let next = (1..4).map(|step| (door.number + step) % 4);
+        let Some(question) = &mut self.door else { return self.live.act(self.language) };
+        if question.is_over {
+            let next = (1..4).map(|step| (question.number + step) % 4);
             let next = next.into_iter().find(|it| !self.answered.get(*it).is_some_and(|it| *it));
             return match next {
                 Some(next) => self.open(next),
                 None => self.door = None,
             };
         }
-        match &mut door.room {
+        match &mut question.room {
             Room::Free(_) => {
-                door.is_over = true;
-                if let Some(answered) = self.answered.get_mut(door.number) {
+                question.is_over = true;
+                if let Some(answered) = self.answered.get_mut(question.number) {
                     *answered = true;
                 }
             }
             Room::Played(played) => {
-                if let Some((passages, _)) = DOORS.get(door.number) {
+                if let Some((passages, _)) = QUESTIONS.get(question.number) {
                     played.press(passages);
                 }
             }
@@ -196,7 +196,7 @@ impl Start {
     }
 
     fn open(&mut self, number: usize) {
-        let Some((passages, _)) = DOORS.get(number) else { return };
+        let Some((passages, _)) = QUESTIONS.get(number) else { return };
         let room = match Played::open(passages) {
             Some(played) => Room::Played(Box::new(played)),
             None => Room::Free(Box::new(greeting(FREE_SEED))),
@@ -210,7 +210,7 @@ impl Start {
     pub fn address(&self) -> String {
         self.door
             .as_ref()
-            .map_or(ADDRESS.to_owned(), |door| format!("{ADDRESS}/{}", door.number + 1))
+            .map_or(ADDRESS.to_owned(), |question| format!("{ADDRESS}/{}", question.number + 1))
     }
 
     /// Opens the question that an address names, or leaves the open one. The open one is not restarted.

@@ -29,7 +29,7 @@ macro_rules! passage {
 }
 
 /// The passages of each question, and the sentence at its end.
-pub(super) const DOORS: [(&[Passage], Line); 4] = [
+pub(super) const QUESTIONS: [(&[Passage], Line); 4] = [
     (
         &[
             passage!("write-a", "write-copied", 616..900),

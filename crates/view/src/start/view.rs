@@ -1,7 +1,7 @@
 //! The contents of the first screen, as plain values.
 
-use super::live::{Deed, Live};
-use super::questions::{CUT, DOORS, LESSONS, Passage};
+use super::live::{Offer, Live};
+use super::questions::{CUT, QUESTIONS, LESSONS, Passage};
 use super::{Open, Room, Start};
 use crate::stage::{Button, Kind, Place, Scene, Stage};
 use crate::state::choice::Theme;
@@ -79,7 +79,7 @@ impl View {
                 )
             }
             Some(open) => {
-                let [question, ..]: [String; 3] = parts(door_text(open.number, language));
+                let [question, ..]: [String; 3] = parts(question_text(open.number, language));
                 let free = live.filter(|_| !open.is_over);
                 ([question, String::new()], free.map(|live| (live.value, live.is_saved())))
             }
@@ -87,7 +87,7 @@ impl View {
         let [happened, matters, label] =
             door.map_or_else(|| parts(&start.live.sentence(language)), |open| told(open, language));
         let button = match door {
-            None => deed(&start.live, language),
+            None => offer_button(&start.live, language),
             Some(open) if is_playing(open) => None,
             Some(open) if open.is_over => {
                 let label =
@@ -148,7 +148,7 @@ impl View {
     }
 }
 
-fn door_text(number: usize, language: Language) -> &'static str {
+fn question_text(number: usize, language: Language) -> &'static str {
     let all =
         [key!("scene.door-1"), key!("scene.door-2"), key!("scene.door-3"), key!("scene.door-4")];
     all.get(number).map_or("", |line| language.say(*line))
@@ -171,7 +171,7 @@ const fn mends(open: &Open) -> bool {
 
 /// The sentence of an open question in its parts, the last one for the button.
 fn told(open: &Open, language: Language) -> [String; 3] {
-    let Some((passages, end)) = DOORS.get(open.number) else { return Default::default() };
+    let Some((passages, end)) = QUESTIONS.get(open.number) else { return Default::default() };
     match &open.room {
         Room::Free(live) if open.is_over => {
             let key = if live.faults == 0 { key!("scene.break-none") } else { *end };
@@ -194,13 +194,13 @@ fn told(open: &Open, language: Language) -> [String; 3] {
     }
 }
 
-fn deed(live: &Live, language: Language) -> Option<(String, Kind)> {
-    let (key, kind, server) = match live.deed()? {
-        Deed::Crash(id, 0) => (key!("scene.do-crash"), Kind::Breaks, Some(id)),
-        Deed::Crash(id, 1) => (key!("scene.do-crash-too"), Kind::Breaks, Some(id)),
-        Deed::Crash(id, _) => (key!("scene.do-crash-more"), Kind::Breaks, Some(id)),
-        Deed::Return(false) => (key!("scene.do-return"), Kind::Mends, None),
-        Deed::Return(true) => (key!("scene.do-return-all"), Kind::Mends, None),
+fn offer_button(live: &Live, language: Language) -> Option<(String, Kind)> {
+    let (key, kind, server) = match live.offer()? {
+        Offer::Crash(id, 0) => (key!("scene.do-crash"), Kind::Breaks, Some(id)),
+        Offer::Crash(id, 1) => (key!("scene.do-crash-too"), Kind::Breaks, Some(id)),
+        Offer::Crash(id, _) => (key!("scene.do-crash-more"), Kind::Breaks, Some(id)),
+        Offer::Return(false) => (key!("scene.do-return"), Kind::Mends, None),
+        Offer::Return(true) => (key!("scene.do-return-all"), Kind::Mends, None),
     };
     let server = server.map(|id| id.to_string()).unwrap_or_default();
     Some((language.say_of(key, &[("server", &server)]), kind))
@@ -209,14 +209,14 @@ fn deed(live: &Live, language: Language) -> Option<(String, Kind)> {
 fn doors(start: &Start) -> Vec<Door> {
     let open = start.door.as_ref().map(|open| open.number);
     let door = |number: usize| {
-        let [question, does, answer] = parts(door_text(number, start.language));
+        let [question, does, answer] = parts(question_text(number, start.language));
         let is_answered = start.answered.get(number).is_some_and(|it| *it);
         let lesson = LESSONS.get(number).copied().unwrap_or_default();
         let place = scenario::lessons::ALL.iter().position(|it| it.name == lesson);
         let place = place.map_or(1, |place| place + 1);
-        let told = say!(start.language, "scene.lesson", n = place);
-        let answer = is_answered.then(|| (answer, format!("#lesson/{lesson}"), told));
+        let text = say!(start.language, "scene.lesson", n = place);
+        let answer = is_answered.then(|| (answer, format!("#lesson/{lesson}"), text));
         Door { question, does, answer, is_open: open == Some(number) }
     };
-    (0..DOORS.len()).map(door).collect()
+    (0..QUESTIONS.len()).map(door).collect()
 }

@@ -146,10 +146,10 @@ fn usage(verb: &Verb) -> String {
     let contents = verb.takes.iter().filter(|kind| **kind == Kind::Content).count();
     let mut named = if contents < 2 { &["VALUE"][..] } else { &["EXPECTED", "VALUE"] }.iter();
     let mut places = ["FIRST", "LAST"].iter();
-    let mut said = verb.name.to_owned();
+    let mut text = verb.name.to_owned();
     let mut say = |word: &str| {
-        said += " ";
-        said += word;
+        text += " ";
+        text += word;
     };
     for kind in verb.takes {
         if *kind == Kind::Key {
@@ -168,7 +168,7 @@ fn usage(verb: &Verb) -> String {
             say(&words.join("|"));
         }
     }
-    said
+    text
 }
 
 #[cfg(test)]

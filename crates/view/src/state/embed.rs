@@ -3,7 +3,7 @@
 
 use crate::state::choice::{Panel, Tab, Theme};
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::player::Player;
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
@@ -176,7 +176,7 @@ impl Embed {
 
     /// True if the message is accepted: its panel exists here, and it changes nothing in a
     /// read-only playground.
-    pub(crate) fn hears(&self, intent: &Intent) -> bool {
+    pub(crate) fn accepts(&self, intent: &Intent) -> bool {
         let Intent::Msg(msg) = intent else {
             let is_log = matches!(intent, Intent::OpenLogs(_) | Intent::Grow(_) | Intent::Load(_));
             return !(is_log
@@ -192,7 +192,7 @@ impl Embed {
                 | Msg::Look
                 | Msg::Stretch(_)
                 | Msg::Drawer(
-                    Ask::Open(_) | Ask::OpenLog(..) | Ask::ShowRule(_) | Ask::Shut | Ask::Widen(_)
+                    DrawerMsg::Open(_) | DrawerMsg::OpenLog(..) | DrawerMsg::ShowRule(_) | DrawerMsg::Shut | DrawerMsg::Widen(_)
                 )
         );
         let has_console = self.panels.contains(&Panel::Tab(Tab::Client));
@@ -350,8 +350,8 @@ mod tests {
 
     #[test]
     fn a_speed_is_the_nearest_that_there_is() {
-        for (said, place) in [("1", 30), ("1/20", 17), ("0.5×", 27), ("1000", 40), ("1/9999", 0)] {
-            assert_eq!(speed(said), Ok(place), "{said}");
+        for (text, place) in [("1", 30), ("1/20", 17), ("0.5×", 27), ("1000", 40), ("1/9999", 0)] {
+            assert_eq!(speed(text), Ok(place), "{text}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, LessonAsk, Msg};
+use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
 use crate::tools::exhaustive::state::SearchMsg;
 use crate::tools::table::state::Edit;
 
@@ -14,7 +14,7 @@ pub(crate) enum Kind {
     /// Concerns something that only a run has, and changes nothing in it.
     Run,
     /// Changes the run.
-    Deed,
+    Changes,
     /// A person opens another run.
     Opens,
     /// The browser opens another run.
@@ -26,15 +26,15 @@ impl Intent {
     #[doc(hidden)]
     #[must_use]
     pub const fn is_deed(&self) -> bool {
-        matches!(self.kind(), Kind::Deed | Kind::Opens)
+        matches!(self.kind(), Kind::Changes | Kind::Opens)
     }
 
     /// True if the intent changes a draft or the pins, which the browser's history keeps.
-    pub(crate) const fn edits(&self) -> bool {
+    pub(crate) const fn edits_draft(&self) -> bool {
         matches!(
             self,
             Self::Msg(Msg::Drawer(
-                Ask::Write(..) | Ask::File(_) | Ask::Correct(_) | Ask::NewLesson | Ask::Reread
+                DrawerMsg::Write(..) | DrawerMsg::File(_) | DrawerMsg::Correct(_) | DrawerMsg::NewLesson | DrawerMsg::Reread
             )) | Self::TypeNote(_)
                 | Self::RestoreDraft
                 | Self::Pin(_)
@@ -45,11 +45,11 @@ impl Intent {
     }
 
     /// True if the intent cancels a long seek. Those that no person sends, or that only explain, do not.
-    pub(crate) const fn interrupts(&self) -> bool {
+    pub(crate) const fn cancels_seek(&self) -> bool {
         !matches!(
             self,
             Self::Msg(
-                Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(Ask::Hear(..))
+                Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(DrawerMsg::Hear(..))
             ) | Self::Explain(_)
                 | Self::LogWidth(_)
                 | Self::Screen(_)
@@ -86,7 +86,7 @@ impl Intent {
                 Kind::Opens
             }
             Self::Edit(_) | Self::Exhaustive(_) => Kind::Run,
-            Self::Press(_) | Self::SaveNote => Kind::Deed,
+            Self::Press(_) | Self::SaveNote => Kind::Changes,
         }
     }
 }
@@ -95,7 +95,7 @@ impl Msg {
     /// True if the message can change the run itself, not only the view of it.
     #[must_use]
     pub const fn is_deed(&self) -> bool {
-        matches!(self.kind(), Kind::Deed | Kind::Opens)
+        matches!(self.kind(), Kind::Changes | Kind::Opens)
     }
 
     pub(crate) const fn kind(&self) -> Kind {
@@ -160,7 +160,7 @@ impl Msg {
             | Self::Branch(_)
             | Self::Undo
             | Self::PlayAgain
-            | Self::Rename(..) => Kind::Deed,
+            | Self::Rename(..) => Kind::Changes,
             Self::OpenLesson(_) | Self::Restart(_) => Kind::Opens,
             Self::Fragment(_) | Self::Return(_) | Self::Reload(_) => Kind::Address,
             Self::Lesson(ask) => ask.kind(),
@@ -175,12 +175,12 @@ impl LessonAsk {
             Self::GoOnWith(_) | Self::OpenOwn(_) => Kind::Opens,
             Self::DropOwn(_) | Self::PutBackOwn => Kind::View,
             Self::Answer(_) => Kind::Run,
-            Self::StartAgain => Kind::Deed,
+            Self::StartAgain => Kind::Changes,
         }
     }
 }
 
-impl Ask {
+impl DrawerMsg {
     const fn kind(&self) -> Kind {
         match self {
             Self::Open(Tool::Log)
@@ -232,7 +232,7 @@ impl Ask {
             | Self::OpenFound
             | Self::Start
             | Self::Run
-            | Self::Compare => Kind::Deed,
+            | Self::Compare => Kind::Changes,
         }
     }
 }

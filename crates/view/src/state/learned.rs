@@ -21,7 +21,7 @@ pub struct Learned {
 
 impl Learned {
     /// The most lessons that are kept. A browser keeps a few megabytes.
-    const MOST: usize = 100;
+    const MAX: usize = 100;
 
     pub(crate) fn has_finished(&self, name: &str) -> bool {
         self.finished.iter().any(|finished| finished == name)
@@ -56,16 +56,16 @@ impl Learned {
             None => self.own.push(text),
         }
         self.is_new = true;
-        let surplus = self.own.len().saturating_sub(Self::MOST);
+        let surplus = self.own.len().saturating_sub(Self::MAX);
         self.own.drain(..surplus);
     }
 
     /// The titles of the reader's own lessons, with their minutes.
     pub(crate) fn titles(&self, language: Language) -> Vec<(String, u32)> {
-        let told = |text: &String| {
+        let describe = |text: &String| {
             let scenario = scenario::parse(text).unwrap_or_default();
             (scenario.title.read(language).to_owned(), scenario.teaching.minutes)
         };
-        self.own.iter().map(told).collect()
+        self.own.iter().map(describe).collect()
     }
 }

@@ -4,12 +4,12 @@ use crate::state::choice::{
     Composed, Jump, Listed, MenuOf, Opening, Place, Shared, Tab, Theme, Tool,
 };
 use crate::text::words::Language;
-use crate::tools::find::finder::{News, Quest};
-use crate::tools::share::animation::Film;
+use crate::tools::find::finder::{News, SearchOptions};
+use crate::tools::share::animation::AnimationOptions;
 use playback::Visit;
 use raft::{Index, NodeId, RequestId, Rule};
 use scenario::{Change, Profile};
-use sim::{Act, Amount, BranchId, Edge, MessageId, ReadBy, Setting, Time, Trouble, Ways};
+use sim::{Act, Amount, BranchId, Edge, MessageId, ReadBy, Setting, Time, RandomFaults, LinkSelector};
 pub use trace::Unit;
 
 /// A message from a person, the clock or the browser.
@@ -86,7 +86,7 @@ pub enum Msg {
     /// Share the moment as this.
     ShareAs(Shared),
     /// Change the choices for a moving picture.
-    Film(Film),
+    Film(AnimationOptions),
     /// Look at this request, or no more.
     OpenRequest(RequestId),
     /// Scroll the logs so that this index is the first column; none follows the end.
@@ -144,7 +144,7 @@ pub enum Msg {
     /// The same run once more, as Raft is written.
     PlayAgain,
     /// To the drawer.
-    Drawer(Ask),
+    Drawer(DrawerMsg),
     /// Give this branch a name; an empty one takes it away.
     Rename(BranchId, String),
 }
@@ -164,7 +164,7 @@ impl Msg {
                 | Self::Lesson(LessonAsk::GoOnWith(_) | LessonAsk::OpenOwn(_))
         ) {
             Some(Place::Lesson)
-        } else if matches!(self, Self::Drawer(Ask::Open(_) | Ask::ShowRule(_))) {
+        } else if matches!(self, Self::Drawer(DrawerMsg::Open(_) | DrawerMsg::ShowRule(_))) {
             Some(Place::Drawer)
         } else {
             None
@@ -191,7 +191,7 @@ pub enum LessonAsk {
 
 /// A message to the drawer.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Ask {
+pub enum DrawerMsg {
     /// Open this tool in the drawer, or close it.
     Open(Tool),
     /// Close the drawer.
@@ -205,9 +205,9 @@ pub enum Ask {
     /// Selects a link; if it is selected already, cuts or restores it.
     Way(NodeId, NodeId),
     /// Changes a setting of some links to a typed value.
-    Dial(Ways, &'static Setting, String),
+    Dial(LinkSelector, &'static Setting, String),
     /// Sets these links like the selected one.
-    Same(Ways),
+    Same(LinkSelector),
     /// Changes every setting of a profile to its value.
     Profile(&'static Profile),
     /// List these rules.
@@ -223,7 +223,7 @@ pub enum Ask {
     /// Search for a run that breaks without this rule; with none, without those that are off.
     Find(Option<Rule>),
     /// Choose what to search for.
-    Quest(Quest),
+    Quest(SearchOptions),
     /// Stop the search.
     StopFinding,
     /// A thread of the search reports, so many milliseconds after the start.
@@ -233,7 +233,7 @@ pub enum Ask {
     /// Show the run of this name that shows something which is no rule.
     RunNamed(&'static str),
     /// Changes the random faults, at once if they are on.
-    Trouble(Trouble),
+    Trouble(RandomFaults),
     /// Changes the average time between random faults, as typed.
     TroubleEvery(String),
     /// The next run's seed.

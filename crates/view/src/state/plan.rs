@@ -19,13 +19,13 @@ pub struct Plan {
 
 impl Plan {
     /// The most servers.
-    pub const MOST_COLUMNS: usize = 9;
+    pub const MAX_COLUMNS: usize = 9;
     const FEWEST_ROWS: usize = 3;
     const MAX_ROWS: usize = 8;
     /// The longest log of a lesson on the stage: at least half of it is in sight.
     const LONGEST_LOG: usize = 2 * Self::MAX_ROWS;
     /// The most records that are played ahead.
-    const MOST_RECORDS: u64 = 50_000;
+    const MAX_RECORDS: u64 = 50_000;
 
     /// The smallest stage for so many servers.
     #[must_use]
@@ -57,7 +57,7 @@ impl Plan {
         let mut run = Run::new(script);
         let (mut shows_all, mut has_joint) = (shows(run.world()), false);
         while let Some(record) = run.step(script, scenario.end) {
-            if Self::MOST_RECORDS < record.number {
+            if Self::MAX_RECORDS < record.number {
                 shows_all = false;
                 break;
             }
@@ -76,7 +76,7 @@ impl Plan {
         let longest = servers.iter().map(length).max().unwrap_or_default();
         let rows = longest.clamp(Self::FEWEST_ROWS, Self::MAX_ROWS);
         let plan = Self { columns: servers.len(), rows, has_indexes, has_joint };
-        (plan.columns <= Self::MOST_COLUMNS)
+        (plan.columns <= Self::MAX_COLUMNS)
             .then_some((plan, shows_all && longest <= Self::LONGEST_LOG))
     }
 }
@@ -106,7 +106,7 @@ fn speaks_of_indexes(scenario: &Scenario) -> bool {
 pub(crate) fn shows(world: &World) -> bool {
     let all = world.all();
     let is_frozen = |server: &Server| server.running().is_some_and(|it| it.frozen().is_some());
-    all.len() <= Plan::MOST_COLUMNS
+    all.len() <= Plan::MAX_COLUMNS
         && world.settings().raft.off.is_empty()
         && !world.settings().manual
         && cuts(world).is_some()

@@ -1,7 +1,7 @@
 //! The request that is open in the client's list, and its cost.
 
 use raft::RequestId;
-use sim::{Life, Spent, Time, Timeline};
+use sim::{RequestStatus, RequestCost, Time, Timeline};
 
 /// The open request.
 #[derive(Clone, Debug)]
@@ -11,7 +11,7 @@ pub(crate) struct Opened {
     /// another time.
     counted: Option<Time>,
     /// The cost, if the request left a trail.
-    pub(crate) spent: Option<Spent>,
+    pub(crate) spent: Option<RequestCost>,
 }
 
 impl Opened {
@@ -29,7 +29,7 @@ impl Opened {
         let world = timeline.world();
         let latest = world.ended_from(world.ended().saturating_sub(Self::LOOKED_THROUGH));
         for request in latest.filter(|request| request.id == self.id) {
-            if let Life::Settled { at, .. } = request.life
+            if let RequestStatus::Settled { at, .. } = request.life
                 && self.counted != Some(at)
             {
                 self.spent = timeline.spent(request);

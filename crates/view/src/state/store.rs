@@ -16,7 +16,7 @@ use crate::state::player::Player;
 use crate::state::request::Opened;
 use crate::state::selection::Selected;
 use crate::state::staging::{Screen, Staging};
-use crate::state::user_code::Foreign;
+use crate::state::user_code::UserCode;
 use crate::state::window::Window;
 use crate::text::words::Language;
 use crate::tools::compare::state::Choosing;
@@ -88,7 +88,7 @@ pub struct Store {
     pub(crate) embedded: Option<Embedded>,
     pub(crate) staging: Staging,
     /// Somebody's code with which the laboratory was opened.
-    pub(crate) foreign: Option<Foreign>,
+    pub(crate) foreign: Option<UserCode>,
 }
 
 /// A request to the browser.

@@ -23,7 +23,7 @@ pub fn exercise_after(lesson: &str) -> Option<String> {
 
 /// The code of a run, as its links and its scenario hold it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Foreign {
+pub struct UserCode {
     /// The fragment of its exercise.
     pub address: String,
     /// The differences from the exercise's template.
@@ -34,7 +34,7 @@ pub struct Foreign {
     pub end: Time,
 }
 
-impl Foreign {
+impl UserCode {
     /// The fragment with the code, this script, and the moment of this world or none.
     ///
     /// # Errors

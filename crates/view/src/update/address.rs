@@ -190,7 +190,7 @@ mod tests {
     use super::*;
     use crate::frame::Frame;
     use crate::state::choice::{MenuOf, Theme};
-    use crate::state::msg::{Ask, Msg};
+    use crate::state::msg::{DrawerMsg, Msg};
     use crate::text::words::Language;
 
     fn open(fragment: &str) -> Store {
@@ -204,7 +204,7 @@ mod tests {
         assert_eq!(store.shared_link(), store.link());
         store.update(Msg::Select(NodeId::new(2).unwrap()));
         store.update(Msg::Show(Tab::Roles));
-        store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
+        store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
         let link = store.shared_link().unwrap();
         assert!(link.ends_with(";S2;roles;rules"), "{link}");
         let other = open(&link);
@@ -219,7 +219,7 @@ mod tests {
     fn the_link_of_a_lesson_never_opens_its_text() {
         for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
             let mut store = open(run);
-            store.update(Msg::Drawer(Ask::Open(Tool::Text)));
+            store.update(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
             assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
         }
     }

@@ -41,7 +41,7 @@ impl Store {
             intent
         };
         let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
-        if self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.hears(&intent))
+        if self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&intent))
             || needs_run && self.embed_error().is_some()
         {
             return None;
@@ -50,7 +50,7 @@ impl Store {
             match intent.kind() {
                 Kind::View => {}
                 // A log has no engine.
-                Kind::Run | Kind::Deed => return None,
+                Kind::Run | Kind::Changes => return None,
                 Kind::Opens | Kind::Address => self.close_log(),
             }
         }
@@ -60,13 +60,13 @@ impl Store {
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Request> {
         let (kind, mut requests) = (intent.kind(), Vec::new());
-        let (deeds, previous) = (self.past.deeds, self.standing_place());
+        let (actions, previous) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let (edits, asked) = (intent.edits(), self.entry);
+        let (edits, asked) = (intent.edits_draft(), self.entry);
         let preferences = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let draft = self.draft_at_risk(&intent);
-        let is_stopped = intent.interrupts() && self.play.stop();
+        let is_stopped = intent.cancels_seek() && self.play.stop();
         // Play/Pause during a long seek cancels the seek.
         if is_stopped && intent == Msg::PlayOrPause.into() {
             self.player.pause();
@@ -75,9 +75,9 @@ impl Store {
         }
         draft.into_iter().for_each(|it| self.keep_draft(it));
         // The browser has taken its step in the history already.
-        let is_done = self.past.deeds != deeds && kind != Kind::Address;
+        let is_done = self.past.deeds != actions && kind != Kind::Address;
         if self.play.log().is_none() {
-            self.follow_run(self.past.deeds == deeds && kind != Kind::Address);
+            self.follow_run(self.past.deeds == actions && kind != Kind::Address);
         }
         self.play.translate_lesson(self.language);
         self.follow_stage();
@@ -94,7 +94,7 @@ impl Store {
             self.entry = None;
         }
         let is_elsewhere = current.is_some() && current != previous;
-        if self.past.deeds != deeds || is_elsewhere {
+        if self.past.deeds != actions || is_elsewhere {
             self.note_link();
         }
         if is_done {

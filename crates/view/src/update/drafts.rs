@@ -2,7 +2,7 @@
 
 use crate::state::intent::Intent;
 use crate::state::kind::Kind;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 
@@ -16,7 +16,7 @@ impl Store {
         let continues = matches!(
             intent,
             Intent::RestoreDraft
-                | Intent::Msg(Msg::Drawer(Ask::Write(..) | Ask::Correct(_) | Ask::Run))
+                | Intent::Msg(Msg::Drawer(DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run))
         );
         (!continues && intent.kind() != Kind::View).then(|| draft.text.clone())
     }

@@ -1,72 +1,72 @@
 //! The messages about the drawer, and the tools to which they go.
 
 use crate::state::choice::{Place, Tool};
-use crate::state::msg::{Ask, Copied, Msg};
+use crate::state::msg::{DrawerMsg, Copied, Msg};
 use crate::state::store::{Request, Store};
 use crate::tools::handler::ToolId;
 use scenario::Scenario;
 
 impl Store {
-    pub(crate) fn handle_drawer_msg(&mut self, msg: Ask) -> Option<Request> {
+    pub(crate) fn handle_drawer_msg(&mut self, msg: DrawerMsg) -> Option<Request> {
         let mut delegate = |id, msg| self.delegate(id, Msg::Drawer(msg));
         match msg {
-            Ask::Open(tool) => self.toggle_tool(tool),
-            Ask::Shut => return self.drawer.tool.take().map(|it| Request::Focus(Place::Tool(it))),
-            Ask::Widen(is_wide) => self.drawer.is_wide = is_wide,
-            Ask::Turn => self.turn_pair(),
-            Ask::ToDifference => self.seek_difference(),
-            Ask::EndComparison => self.play.end_comparison(),
-            Ask::ShowBroken(place) => self.show_broken(place),
-            Ask::CloseLog => self.close_log(),
-            Ask::Copy(Copied::Link) => {
+            DrawerMsg::Open(tool) => self.toggle_tool(tool),
+            DrawerMsg::Shut => return self.drawer.tool.take().map(|it| Request::Focus(Place::Tool(it))),
+            DrawerMsg::Widen(is_wide) => self.drawer.is_wide = is_wide,
+            DrawerMsg::Turn => self.turn_pair(),
+            DrawerMsg::ToDifference => self.seek_difference(),
+            DrawerMsg::EndComparison => self.play.end_comparison(),
+            DrawerMsg::ShowBroken(place) => self.show_broken(place),
+            DrawerMsg::CloseLog => self.close_log(),
+            DrawerMsg::Copy(Copied::Link) => {
                 return Some(Request::Copy(format!("{}#{}", self.address, self.visit().fragment)));
             }
-            Ask::Copy(Copied::Trace) => {
+            DrawerMsg::Copy(Copied::Trace) => {
                 let scenario = self.with_code(self.play.judged_scenario());
                 return Some(Request::Copy(scenario::trace(&scenario)));
             }
-            Ask::Copy(Copied::Status) => return delegate(ToolId::Status, msg),
-            Ask::Set(..)
-            | Ask::Type(..)
-            | Ask::Way(..)
-            | Ask::Dial(..)
-            | Ask::Same(_)
-            | Ask::Profile(_)
-            | Ask::List(_)
-            | Ask::Words(_)
-            | Ask::ShowRule(_)
-            | Ask::Fold(_)
-            | Ask::RunWithout(_)
-            | Ask::RunNamed(_)
-            | Ask::Trouble(_)
-            | Ask::TroubleEvery(_)
-            | Ask::Seed(_)
-            | Ask::TypeSeed(_)
-            | Ask::PutBack
-            | Ask::Discard
-            | Ask::Start => return delegate(ToolId::Settings, msg),
-            Ask::Write(..)
-            | Ask::File(_)
-            | Ask::Run
-            | Ask::Correct(_)
-            | Ask::NewLesson
-            | Ask::Reread
-            | Ask::Save
-            | Ask::Copy(Copied::Text) => return delegate(ToolId::Scenario, msg),
-            Ask::Find(_)
-            | Ask::Quest(_)
-            | Ask::StopFinding
-            | Ask::Hear(..)
-            | Ask::OpenFound
-            | Ask::Copy(Copied::Found) => return delegate(ToolId::Find, msg),
-            Ask::Differ(_) | Ask::DifferBy(_) | Ask::DifferFromStart(_) | Ask::Compare => {
+            DrawerMsg::Copy(Copied::Status) => return delegate(ToolId::Status, msg),
+            DrawerMsg::Set(..)
+            | DrawerMsg::Type(..)
+            | DrawerMsg::Way(..)
+            | DrawerMsg::Dial(..)
+            | DrawerMsg::Same(_)
+            | DrawerMsg::Profile(_)
+            | DrawerMsg::List(_)
+            | DrawerMsg::Words(_)
+            | DrawerMsg::ShowRule(_)
+            | DrawerMsg::Fold(_)
+            | DrawerMsg::RunWithout(_)
+            | DrawerMsg::RunNamed(_)
+            | DrawerMsg::Trouble(_)
+            | DrawerMsg::TroubleEvery(_)
+            | DrawerMsg::Seed(_)
+            | DrawerMsg::TypeSeed(_)
+            | DrawerMsg::PutBack
+            | DrawerMsg::Discard
+            | DrawerMsg::Start => return delegate(ToolId::Settings, msg),
+            DrawerMsg::Write(..)
+            | DrawerMsg::File(_)
+            | DrawerMsg::Run
+            | DrawerMsg::Correct(_)
+            | DrawerMsg::NewLesson
+            | DrawerMsg::Reread
+            | DrawerMsg::Save
+            | DrawerMsg::Copy(Copied::Text) => return delegate(ToolId::Scenario, msg),
+            DrawerMsg::Find(_)
+            | DrawerMsg::Quest(_)
+            | DrawerMsg::StopFinding
+            | DrawerMsg::Hear(..)
+            | DrawerMsg::OpenFound
+            | DrawerMsg::Copy(Copied::Found) => return delegate(ToolId::Find, msg),
+            DrawerMsg::Differ(_) | DrawerMsg::DifferBy(_) | DrawerMsg::DifferFromStart(_) | DrawerMsg::Compare => {
                 return delegate(ToolId::Compare, msg);
             }
-            Ask::OpenLog(..)
-            | Ask::Patterns(_)
-            | Ask::LogUnit(_)
-            | Ask::ReadAgain
-            | Ask::SaveLog => return delegate(ToolId::Import, msg),
+            DrawerMsg::OpenLog(..)
+            | DrawerMsg::Patterns(_)
+            | DrawerMsg::LogUnit(_)
+            | DrawerMsg::ReadAgain
+            | DrawerMsg::SaveLog => return delegate(ToolId::Import, msg),
         }
         None
     }

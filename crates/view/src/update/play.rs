@@ -56,7 +56,7 @@ impl Store {
         const SEVERAL: usize = 3;
         let acts = self.timeline().branch().script().acts.iter();
         let within =
-            acts.filter(|cue| cue.at <= passage.until && passage.until < cue.at + passage.length);
+            acts.filter(|timed| timed.at <= passage.until && passage.until < timed.at + passage.length);
         if within.count() < SEVERAL {
             passage
         } else {
@@ -130,7 +130,7 @@ mod tests {
     use crate::state::choice::Theme;
     use crate::state::msg::Msg;
     use crate::text::words::Language;
-    use scenario::limits::MOST_RECORDS;
+    use scenario::limits::MAX_RECORDS;
 
     /// Many messages in every millisecond.
     const BUSY: &str =
@@ -163,7 +163,7 @@ mod tests {
         while store.is_moving() {
             store.update(Msg::Tick(16.0));
         }
-        assert!((MOST_RECORDS..MOST_RECORDS + 10_000).contains(&store.timeline().record()));
+        assert!((MAX_RECORDS..MAX_RECORDS + 10_000).contains(&store.timeline().record()));
         assert!(matches!(store.notices.shown, Some(Notice::Run(Remark::TooFar))));
     }
 

@@ -10,7 +10,7 @@ use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use raft::NodeId;
 use scenario::{Choice, Word};
-use sim::{Act, ClientAct, Command, ServerAct, Standing, Target};
+use sim::{Act, ClientAct, Command, ServerAct, RoleKind, Target};
 
 impl Store {
     /// The place in which the run is shown.
@@ -109,7 +109,7 @@ impl Store {
             return Some(Msg::Lesson(LessonAsk::Answer(place)));
         }
         let server = self.timeline().world().server(id).filter(|_| self.takes_faults())?;
-        let is_down = server.standing() == Standing::Down;
+        let is_down = server.standing() == RoleKind::Down;
         Some(self.act_and_play(
             if is_down { ServerAct::Restart(id) } else { ServerAct::Crash(id) }.into(),
         ))

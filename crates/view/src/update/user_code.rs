@@ -3,7 +3,7 @@
 use crate::state::choice::Theme;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
-use crate::state::user_code::{Foreign, lacks};
+use crate::state::user_code::{UserCode, lacks};
 use crate::text::words::Language;
 use crate::tools::handler::Toolbox;
 use playback::Playback;
@@ -16,25 +16,25 @@ impl Store {
     pub fn foreign(
         address: &str,
         play: Playback,
-        foreign: Foreign,
+        user_code: UserCode,
         language: Language,
         theme: Theme,
     ) -> Self {
-        Self::foreign_with(address, (play, foreign), language, theme, Toolbox::all())
+        Self::user_code_with(address, (play, user_code), language, theme, Toolbox::all())
     }
 
     /// The same with only these tools.
     #[doc(hidden)]
     #[must_use]
-    pub fn foreign_with(
+    pub fn user_code_with(
         address: &str,
-        (play, foreign): (Playback, Foreign),
+        (play, user_code): (Playback, UserCode),
         language: Language,
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
         let mut store = Self::playing(play, address.to_owned(), language, theme, tools);
-        store.foreign = Some(foreign);
+        store.foreign = Some(user_code);
         store.player.pause();
         store.dispatch(Msg::Fit);
         // Most failures come within the first election, which the usual window would squeeze.
@@ -44,14 +44,14 @@ impl Store {
     }
 
     /// The code that the servers of this run have in the place of ours.
-    pub(crate) fn code(&self) -> Option<&Foreign> {
+    pub(crate) fn code(&self) -> Option<&UserCode> {
         self.foreign.as_ref().filter(|_| self.timeline().world().settings().own.is_some())
     }
 
     /// The scenario with the code that its servers run, as `raft-lab` takes it.
     pub(crate) fn with_code(&self, mut scenario: Scenario) -> Scenario {
-        if let Some(foreign) = self.code() {
-            scenario.program.clone_from(&foreign.code);
+        if let Some(user_code) = self.code() {
+            scenario.program.clone_from(&user_code.code);
         }
         scenario
     }

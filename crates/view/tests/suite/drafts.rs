@@ -3,11 +3,11 @@
 use crate::manual::open;
 use view::intent::Intent;
 use view::internal::Page;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
 fn write(store: &mut Store, text: &str) {
-    store.dispatch(Msg::Drawer(Ask::Write(text.into(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
 }
 
 fn restore(store: &mut Store) -> Option<String> {
@@ -19,11 +19,11 @@ fn restore(store: &mut Store) -> Option<String> {
 #[test]
 fn a_draft_that_is_replaced_can_be_restored_even_after_a_reload() {
     for replace in [
-        Msg::Drawer(Ask::NewLesson),
-        Msg::Drawer(Ask::File(b"raft-scenario 1\n".into())),
-        Msg::Drawer(Ask::File(vec![0xff, 0xfe, 0])),
-        Msg::Drawer(Ask::Reread),
-        Msg::Drawer(Ask::Start),
+        Msg::Drawer(DrawerMsg::NewLesson),
+        Msg::Drawer(DrawerMsg::File(b"raft-scenario 1\n".into())),
+        Msg::Drawer(DrawerMsg::File(vec![0xff, 0xfe, 0])),
+        Msg::Drawer(DrawerMsg::Reread),
+        Msg::Drawer(DrawerMsg::Start),
         Msg::OpenLesson("figure-7"),
         Msg::Fragment("servers=5".into()),
     ] {
@@ -44,7 +44,7 @@ fn restoring_cycles_through_the_drafts_and_loses_none() {
     let mut store = open("servers=3");
     for text in ["one", "two"] {
         write(&mut store, text);
-        store.dispatch(Msg::Drawer(Ask::NewLesson));
+        store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
     }
     write(&mut store, "three");
     let seen = [(); 4].map(|()| restore(&mut store).unwrap_or_default());
@@ -54,10 +54,10 @@ fn restoring_cycles_through_the_drafts_and_loses_none() {
 #[test]
 fn typing_running_and_an_untouched_template_leave_nothing_to_restore() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Drawer(Ask::NewLesson));
-    store.dispatch(Msg::Drawer(Ask::Reread));
+    store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
+    store.dispatch(Msg::Drawer(DrawerMsg::Reread));
     write(&mut store, "raft-scenario");
     write(&mut store, "raft-scenario 1\n");
-    store.dispatch(Msg::Drawer(Ask::Run));
+    store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert!(!Page::of(&mut store, false).has_old_draft);
 }

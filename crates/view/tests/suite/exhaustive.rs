@@ -11,7 +11,7 @@ use view::finder::Finder;
 use view::intent::Intent;
 use view::internal::Toolbox;
 use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::{Request, Store};
 
 const ANY: Goal = Goal::Violation(None);
@@ -133,7 +133,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
 #[test]
 fn find_hands_its_rule_to_the_exhaustive_search() {
     let mut store = open("raft-scenario 1\nservers 5\n");
-    store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("vote-on-disk"))));
+    store.dispatch(Msg::Drawer(DrawerMsg::Find(raft::Rule::from_id("vote-on-disk"))));
     search(&mut store, SearchMsg::FromFind, 1.0);
     assert_eq!(safety(&mut store).verdict, Some(("Yes", "in 7 steps.".to_owned())));
 }
@@ -167,15 +167,15 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
 fn an_answer_does_not_outlive_a_change_of_the_run() {
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\n");
     search(&mut store, SearchMsg::Start(ANY), 1_500.0);
-    let quest = view::finder::Quest { is_from_now: true, ..Default::default() };
-    store.dispatch(Msg::Drawer(Ask::Quest(quest)));
-    store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
+    let quest = view::finder::SearchOptions { is_from_now: true, ..Default::default() };
+    store.dispatch(Msg::Drawer(DrawerMsg::Quest(quest)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Find(raft::Rule::from_id("keeps-vote"))));
     store.dispatch(Intent::Exhaustive(SearchMsg::FromFind));
     assert_eq!(safety(&mut store).verdict, None);
 
     // Both runs are at their first record.
     let mut store = open("raft-scenario 1\nservers 3\nmanual on\nlog S1 1\n");
-    store.dispatch(Msg::Drawer(Ask::Find(raft::Rule::from_id("keeps-vote"))));
+    store.dispatch(Msg::Drawer(DrawerMsg::Find(raft::Rule::from_id("keeps-vote"))));
     search(&mut store, SearchMsg::FromFind, 1.0);
     store.dispatch(Msg::Undo);
     store.dispatch(Intent::Exhaustive(SearchMsg::Open));
@@ -246,7 +246,7 @@ fn the_shortest_run_says_how_it_counts_a_restart() {
 fn the_random_search_starts_from_the_moment_with_all_rules_on() {
     let mut store = open("raft-scenario 1\nservers 3\nraft paxos on\n");
     store.dispatch(Msg::Seek(Time::ms(400)));
-    for intent in [Intent::Exhaustive(SearchMsg::Random), Msg::Drawer(Ask::Find(None)).into()] {
+    for intent in [Intent::Exhaustive(SearchMsg::Random), Msg::Drawer(DrawerMsg::Find(None)).into()] {
         let task = store.dispatch(intent).into_iter().find_map(|it| {
             if let Effect::Request(Request::Search(task)) = it { task } else { None }
         });

@@ -6,7 +6,7 @@ use sim::ServerAct;
 use view::choice::{Opening, Theme};
 use view::frame::{Course, Dialog, Frame, LessonView};
 use view::keys::{self, Situation};
-use view::msg::{Ask, LessonAsk, Msg};
+use view::msg::{DrawerMsg, LessonAsk, Msg};
 use view::store::{Request, Store};
 use view::words::Language;
 
@@ -172,10 +172,10 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 #[test]
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     let mut store = open("");
-    store.update(Msg::Drawer(Ask::NewLesson));
+    store.update(Msg::Drawer(DrawerMsg::NewLesson));
     assert!(Frame::of(&store).drawer.is_some(), "the editor opens");
-    store.update(Msg::Drawer(Ask::Write(OWN.to_owned(), String::new())));
-    let requests = store.update(Msg::Drawer(Ask::Run));
+    store.update(Msg::Drawer(DrawerMsg::Write(OWN.to_owned(), String::new())));
+    let requests = store.update(Msg::Drawer(DrawerMsg::Run));
     let kept = requests.into_iter().find_map(|request| match request {
         Request::Keep(learned) => Some(learned),
         Request::Remember(..)

@@ -3,13 +3,13 @@
 use sim::Property;
 use view::choice::Theme;
 use view::frame::Frame;
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
 fn open(text: &str) -> Store {
     let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-    store.update(Msg::Drawer(Ask::OpenLog("lab.log".to_owned(), text.into())));
+    store.update(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), text.into())));
     store
 }
 

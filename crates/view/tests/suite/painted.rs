@@ -2,7 +2,7 @@
 //! is there. `UPDATE=1` writes it anew.
 
 use raft::{NodeId, Timer};
-use sim::{MessageKind, Span, Standing, Time, Timeline};
+use sim::{MessageKind, Span, RoleKind, Time, Timeline};
 use view::choice::Theme;
 use view::shapes::shape_id;
 use view::start::{PAINTED_MS, Start};
@@ -37,7 +37,7 @@ struct Waits {
 fn watch(mut timeline: Timeline) -> (NodeId, Vec<(NodeId, Waits)>) {
     let from = timeline.now();
     let leader = timeline.world().leader().expect("one leads");
-    let is_follower = |it: &&sim::Server| it.standing() == Standing::Follower;
+    let is_follower = |it: &&sim::Server| it.standing() == RoleKind::Follower;
     let followers = timeline.world().servers().iter().filter(is_follower);
     let mut all: Vec<_> = followers.map(|it| (it.node().id(), Waits::default())).collect();
     let end = from + Span(PAINTED_MS as u64 * PACE as u64);

@@ -6,7 +6,7 @@ use scenario::Change;
 use sim::{Amount, ServerAct, Setting, Time};
 use view::choice::{Theme, Tool};
 use view::frame::{CompareView, Content, Frame, PairView, RuleRow};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
@@ -55,7 +55,7 @@ fn pair(store: &Store) -> PairView {
     view(store).pair.expect("two runs")
 }
 
-const TURN: Msg = Msg::Drawer(Ask::Turn);
+const TURN: Msg = Msg::Drawer(DrawerMsg::Turn);
 
 fn setting(name: &str) -> &'static Setting {
     Setting::ALL.iter().find(|setting| setting.name == name).unwrap()
@@ -69,8 +69,8 @@ fn pre_vote() -> Change {
 fn compared(ms: u64) -> Store {
     let mut store = open(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(300))]);
-    tell(&mut store, [pre_vote()].map(|change| Msg::Drawer(Ask::Differ(change))));
-    tell(&mut store, [Msg::Drawer(Ask::Compare), Msg::Seek(Time::ms(ms))]);
+    tell(&mut store, [pre_vote()].map(|change| Msg::Drawer(DrawerMsg::Differ(change))));
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(ms))]);
     store
 }
 
@@ -101,7 +101,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
     tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
     let down = |store: &Store| {
         let servers = Frame::of(store).cluster.servers;
-        servers.iter().filter(|server| server.standing == sim::Standing::Down).count()
+        servers.iter().filter(|server| server.standing == sim::RoleKind::Down).count()
     };
     let digest = |store: &Store| store.timeline().world().digest();
     let (here, own) = (down(&store), digest(&store));
@@ -163,7 +163,7 @@ fn an_act_before_the_runs_differ_moves_that_moment() {
 fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     let mut store = open(RUN);
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
-    tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Drawer(Ask::ShowRule(rule))]);
+    tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Drawer(DrawerMsg::ShowRule(rule))]);
     let row = |store: &Store| -> RuleRow {
         let Content::Rules(rules) = Frame::of(store).drawer.unwrap().content else { panic!() };
         rules
@@ -174,23 +174,23 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
             .unwrap()
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
-    tell(&mut store, [Msg::Drawer(Ask::Differ(Change::Setting(setting_of_rules, off)))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(Change::Setting(setting_of_rules, off)))]);
     assert_eq!(row(&store).choosing.unwrap().title, "Compare with up-to-date-log off");
-    tell(&mut store, [Msg::Drawer(Ask::Compare)]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare)]);
     assert_eq!(pair(&store).names.sides, ["on", "off"]);
 
-    tell(&mut store, [Msg::Drawer(Ask::EndComparison), Msg::Drawer(Ask::Open(Tool::Settings))]);
-    tell(&mut store, [Msg::Drawer(Ask::Open(Tool::Compare))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::EndComparison), Msg::Drawer(DrawerMsg::Open(Tool::Settings))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
     let choices = view(&store).choices;
     let servers =
         choices.iter().flat_map(|(_, of)| of).find(|(_, says)| says == "Servers 7").unwrap();
-    tell(&mut store, [Msg::Drawer(Ask::Differ(servers.0)), Msg::Drawer(Ask::DifferBy("3".into()))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(servers.0)), Msg::Drawer(DrawerMsg::DifferBy("3".into()))]);
     let open = view(&store).choosing.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),
         ("Compare with Servers 3", None, true)
     );
-    tell(&mut store, [Msg::Drawer(Ask::Compare), Msg::Seek(Time::ms(1_500)), TURN]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(1_500)), TURN]);
     assert_eq!(Frame::of(&store).cluster.servers.len(), 3);
     // Nobody can be cut off who is not there.
     let left_out = pair(&store).left_out;
@@ -201,15 +201,15 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
 fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
     let mut store = open(RUN);
     let heartbeat = setting("heartbeat");
-    tell(&mut store, [Msg::Drawer(Ask::Open(Tool::Compare))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
     let own = heartbeat.get(store.timeline().world().settings());
-    tell(&mut store, [Msg::Drawer(Ask::Differ(Change::Setting(heartbeat, own)))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(Change::Setting(heartbeat, own)))]);
     assert!(!view(&store).choosing.unwrap().is_possible);
-    tell(&mut store, [Msg::Drawer(Ask::DifferBy("soon".into()))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferBy("soon".into()))]);
     let open = view(&store).choosing.unwrap();
     assert!(open.is_wrong && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
-    tell(&mut store, [Msg::Drawer(Ask::DifferBy("80".into()))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferBy("80".into()))]);
     assert!(view(&store).choosing.unwrap().is_possible);
 }
 
@@ -219,7 +219,7 @@ fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
     let acts = store.timeline().branch().script().acts.len();
     tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
     let pre_vote = setting("raft pre-vote");
-    tell(&mut store, [Msg::Drawer(Ask::Set(pre_vote, Amount::Switch(true)))]);
+    tell(&mut store, [Msg::Drawer(DrawerMsg::Set(pre_vote, Amount::Switch(true)))]);
     assert_eq!(store.timeline().branches().len(), 2);
     assert_eq!(store.timeline().branch().script().acts.len(), acts + 1);
     tell(&mut store, [Msg::Undo]);

@@ -8,16 +8,16 @@ use view::choice::{Theme, Tool};
 use view::embed::Embed;
 use view::frame::Frame;
 use view::intent::Intent;
-use view::msg::{Ask, Msg};
-use view::stage::{Lane, Press, Ring, Screen, Telling};
+use view::msg::{DrawerMsg, Msg};
+use view::stage::{Lane, Press, Ring, Screen, Narration};
 use view::store::Store;
 
 fn open(run: &str) -> Store {
     Store::open("https://a.example/", run, Language::ENGLISH, Theme::Light)
 }
 
-fn told(store: &Store) -> Telling {
-    Telling::of(store, &Frame::of(store)).unwrap()
+fn told(store: &Store) -> Narration {
+    Narration::of(store, &Frame::of(store)).unwrap()
 }
 
 fn play(store: &mut Store) {
@@ -55,7 +55,7 @@ fn lessons_14_and_20_to_25_open_in_the_lab_and_all_others_keep_one_stage_to_thei
         }
         let plan = told(&store).scene.stage.plan;
         for note in &lesson.scenario().notes {
-            let Telling { scene, large, rest, .. } = told(&store);
+            let Narration { scene, large, rest, .. } = told(&store);
             assert!(
                 format!("{large} {rest}").contains(note.text.read(Language::ENGLISH)),
                 "{large}"
@@ -123,7 +123,7 @@ fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() 
 fn a_tool_opens_the_lab() {
     assert_eq!(open("lesson/snapshots;rules").screen(), Screen::Lab);
     let mut store = open("lesson/snapshots");
-    store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
     assert_eq!(store.screen(), Screen::Lab);
 }
 
@@ -149,7 +149,7 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
     assert_eq!(told(&store).large, "S4 is leader in term 2.");
     assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
     let crowd = embed("servers=12");
-    assert!(Telling::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");
+    assert!(Narration::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");
 }
 
 #[test]
@@ -186,7 +186,7 @@ fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let (index, place) = told(&store).scene.answers[1];
     store.intend(Intent::Press(Press::Answer(place)));
     play(&mut store);
-    let Telling { scene, large, .. } = told(&store);
+    let Narration { scene, large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));
     let shown = |it: &view::stage::Actor| (it.log.iter().position(|it| it.is_lit), it.next_row);
     let shown: Vec<_> = scene.stage.servers.iter().map(shown).collect();
@@ -256,7 +256,7 @@ fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     let run = format!(
         "raft-scenario 1\nservers 3\nseed 7\nat 400ms put x 1\nat 600ms\nnote {sentence} More."
     );
-    let Telling { large, scene, .. } = embed("600ms", &run);
+    let Narration { large, scene, .. } = embed("600ms", &run);
     assert_eq!((large, scene.button), (sentence, None));
     let lit = |scene: &view::stage::Scene| {
         scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_lit).count()

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use raft::NodeId;
-use sim::Standing;
+use sim::RoleKind;
 use view::choice::Theme;
 use view::stage::Lane;
 use view::start::{Kind, Msg, Start, View};
@@ -134,7 +134,7 @@ fn every_sentence_about_a_random_run_is_true() {
                 2 if run % 4 == 1 => {
                     for id in raft::NodeSet::first(5).iter() {
                         let world = start.playback().timeline().world();
-                        if world.server(id).unwrap().standing() != Standing::Down {
+                        if world.server(id).unwrap().standing() != RoleKind::Down {
                             start.update(Msg::Server(id));
                         }
                     }
@@ -166,18 +166,18 @@ fn check(start: &Start, view: &View) {
     let up = view.stage.servers.iter().filter(|it| it.lane != Lane::Down).count();
     if let Some(id) = named(text) {
         if text.contains("is the leader") {
-            assert_eq!(standing(id), Some(Standing::Leader), "{text}");
+            assert_eq!(standing(id), Some(RoleKind::Leader), "{text}");
         } else if text.contains("asks for votes") {
-            assert_eq!(standing(id), Some(Standing::Candidate), "{text}");
+            assert_eq!(standing(id), Some(RoleKind::Candidate), "{text}");
             let votes = view.stage.servers.iter().find(|it| it.id == id).unwrap().votes;
             assert!(0 < votes, "a candidate has voted for itself");
             let candidates = view.stage.servers.iter().filter(|it| it.lane == Lane::Candidate);
             assert_eq!(view.sentence[1].ends_with("asks too."), 1 < candidates.count());
             assert!(view.sentence[1].contains(&format!("and it has {votes}.")), "{text}");
         } else if text.contains("is gone") || text.contains("is down") {
-            assert_eq!(standing(id), Some(Standing::Down), "{text}");
+            assert_eq!(standing(id), Some(RoleKind::Down), "{text}");
         } else if text.contains("is back") {
-            assert_ne!(standing(id), Some(Standing::Down), "{text}");
+            assert_ne!(standing(id), Some(RoleKind::Down), "{text}");
         }
     }
     if text.starts_with("There is no leader") {

@@ -3,14 +3,14 @@
 use raft::{Index, NodeId};
 use scenario::Language;
 use sim::{
-    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, ServerAct, Setting, Span, Standing,
+    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, ServerAct, Setting, Span, RoleKind,
     Time,
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
 use view::frame::{Content, Dialog, Frame, Item, MenuView, Motion, RequestState, StepKind};
 use view::keys::{self, Situation};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::{Request, Store};
 
 const ADDRESS: &str = "https://example.org/raft/";
@@ -33,7 +33,7 @@ fn led() -> Store {
 
 fn leaders(store: &Store) -> Vec<NodeId> {
     let frame = Frame::of(store);
-    let leads = |server: &&view::frame::ServerView| server.standing == Standing::Leader;
+    let leads = |server: &&view::frame::ServerView| server.standing == RoleKind::Leader;
     frame.cluster.servers.iter().filter(leads).map(|server| server.id).collect()
 }
 
@@ -52,7 +52,7 @@ fn a_fresh_page_plays_and_its_cluster_is_electing() {
     assert_eq!(motion.timers.len(), 5);
     let frame = Frame::of(&store);
     assert_eq!(frame.cluster.servers.len(), 5);
-    assert!(frame.cluster.servers.iter().any(|server| server.standing == Standing::Candidate));
+    assert!(frame.cluster.servers.iter().any(|server| server.standing == RoleKind::Candidate));
     assert!(frame.notice.is_none());
 }
 
@@ -72,12 +72,12 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     let frame = Frame::of(&store);
     assert_eq!(frame.timeline.branches.len(), 2);
     assert_eq!(Motion::of(&store).now, Time::ms(300));
-    assert_eq!(frame.cluster.servers[0].standing, Standing::Down);
+    assert_eq!(frame.cluster.servers[0].standing, RoleKind::Down);
     let first = frame.timeline.branches[0].id;
     store.update(Msg::Branch(first));
     store.update(Msg::Seek(Time::ms(600)));
     assert_eq!(Frame::of(&store).header.engine, before);
-    assert_ne!(Frame::of(&store).cluster.servers[0].standing, Standing::Down);
+    assert_ne!(Frame::of(&store).cluster.servers[0].standing, RoleKind::Down);
 }
 
 /// Another act of the first run may stand at the moment where the branch begins.
@@ -192,7 +192,7 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
     shared.update(Msg::NextNote);
     let back = Frame::of(&shared);
     assert!(back.lesson.is_some_and(|lesson| !lesson.is_left && lesson.place == 3));
-    assert_ne!(back.cluster.servers[3].standing, Standing::Down);
+    assert_ne!(back.cluster.servers[3].standing, RoleKind::Down);
 }
 
 #[test]
@@ -375,7 +375,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let mut store = led();
     let downs = |store: &Store| {
         let servers = Frame::of(store).cluster.servers;
-        let down = servers.iter().filter(|one| one.standing == Standing::Down);
+        let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.to_string()).collect::<Vec<_>>().join(" ")
     };
     let item = |store: &Store, key: &str| {
@@ -413,7 +413,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
 fn undo_takes_back_what_was_done_before_the_moment_that_is_shown() {
     let downs = |store: &Store| {
         let servers = Frame::of(store).cluster.servers;
-        let down = servers.iter().filter(|one| one.standing == Standing::Down);
+        let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.number()).collect::<Vec<_>>()
     };
     let crash = |id: u8| sim::Act::from(ServerAct::Crash(server(id)));
@@ -547,7 +547,7 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
     store.update(Msg::Seek(Time::ZERO));
     store.update(Msg::Jump(Jump::Fault, true));
-    assert_eq!(Frame::of(&store).cluster.servers[4].standing, Standing::Down);
+    assert_eq!(Frame::of(&store).cluster.servers[4].standing, RoleKind::Down);
 }
 
 #[test]
@@ -566,7 +566,7 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
         store.update(Msg::PreviousNote);
         assert_eq!(Frame::of(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
         let up = Frame::of(&store).cluster.servers.into_iter();
-        let up = up.rev().find(|server| server.standing != Standing::Down).expect("a server is up");
+        let up = up.rev().find(|server| server.standing != RoleKind::Down).expect("a server is up");
         store.update(Msg::Act(ServerAct::Crash(up.id).into()));
         assert!(Frame::of(&store).lesson.is_some_and(|lesson| lesson.is_left));
         store.update(Msg::NextNote);
@@ -747,8 +747,8 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
     for (name, typed, expected) in rows {
         let mut store = led();
         let setting = Setting::ALL.iter().find(|row| row.name == name).expect("a row");
-        store.update(Msg::Drawer(Ask::Open(Tool::Settings)));
-        store.update(Msg::Drawer(Ask::Type(setting, typed.into())));
+        store.update(Msg::Drawer(DrawerMsg::Open(Tool::Settings)));
+        store.update(Msg::Drawer(DrawerMsg::Type(setting, typed.into())));
         let Some(Content::Settings(view)) = Frame::of(&store).drawer.map(|drawer| drawer.content)
         else {
             panic!("they are open")
@@ -855,8 +855,8 @@ fn servers_are_put_into_any_number_of_groups() {
 #[test]
 fn the_second_digit_of_two_takes_back_what_the_first_did() {
     let mut store = open("");
-    store.update(Msg::Drawer(Ask::Set(Setting::numbered(1).unwrap(), sim::Amount::Number(12))));
-    store.update(Msg::Drawer(Ask::Start));
+    store.update(Msg::Drawer(DrawerMsg::Set(Setting::numbered(1).unwrap(), sim::Amount::Number(12))));
+    store.update(Msg::Drawer(DrawerMsg::Start));
     store.update(Msg::Compose(Composed::Partition));
     store.update(Msg::SwitchSide(server(2)));
     store.update(Msg::SwitchSide(server(1)));
@@ -874,7 +874,7 @@ fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
         inspector.doings.into_iter().map(|doing| doing.label).collect()
     };
     assert_eq!(doings(&store), ["Crash", "Freeze", "Isolate"]);
-    store.update(Msg::Act(LinkAct::Cut(sim::Ways::around(server(2))).into()));
+    store.update(Msg::Act(LinkAct::Cut(sim::LinkSelector::around(server(2))).into()));
     assert_eq!(doings(&store), ["Crash", "Freeze", "Reconnect"]);
 }
 
@@ -890,8 +890,8 @@ fn broken_with(settings: &str) -> Store {
     let text = "raft-scenario 1\ntitle Lost\nservers 3\nseed 7\ndisk sync 60ms..90ms\nSETTINGS\
                 rules off entries-on-disk\nat 1500ms cut S1<->S3\nat 1500ms put x 7\n\
                 at 1540ms crash S2\nat 1600ms cut S1<->S2\nat 1600ms restart S2\n";
-    store.update(Msg::Drawer(Ask::Write(text.replace("SETTINGS", settings), String::new())));
-    store.update(Msg::Drawer(Ask::Run));
+    store.update(Msg::Drawer(DrawerMsg::Write(text.replace("SETTINGS", settings), String::new())));
+    store.update(Msg::Drawer(DrawerMsg::Run));
     play_on(&mut store);
     store
 }
@@ -1037,7 +1037,7 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.update(Msg::Act(MemberAct::Remove(server(3)).into()));
     store.update(Msg::Seek(Time::ms(1_500)));
     store.update(Msg::Select(server(3)));
-    store.update(Msg::Drawer(Ask::Open(Tool::Status)));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
     let frame = Frame::of(&store);
     assert!(view::frame::Annex::of(&store).has_left);
     assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "Not a member");
@@ -1066,8 +1066,8 @@ fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
     store.update(Msg::Close);
-    store.update(Msg::Drawer(Ask::Write(text.into(), String::new())));
-    store.update(Msg::Drawer(Ask::Run));
+    store.update(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
+    store.update(Msg::Drawer(DrawerMsg::Run));
     store.update(Msg::NextNote);
     while store.is_moving() {
         store.update(Msg::Tick(16.0));
@@ -1093,12 +1093,12 @@ fn nothing_behind_a_question_is_seen_before_it_is_answered() {
 #[test]
 fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let mut store = open("");
-    store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
-    store.update(Msg::Drawer(Ask::RunWithout(raft::Rule::LogNotUpToDate)));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+    store.update(Msg::Drawer(DrawerMsg::RunWithout(raft::Rule::LogNotUpToDate)));
     store.update(Msg::Speed(40));
     (0..600).for_each(|_| drop(store.update(Msg::Tick(16.0))));
     assert!(Frame::of(&store).broken.is_some(), "it stopped where it broke");
-    store.update(Msg::Drawer(Ask::Open(Tool::Rules)));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
     let Some(Content::Rules(rules)) = Frame::of(&store).drawer.map(|it| it.content) else {
         panic!("the rules are open")
     };
@@ -1112,8 +1112,8 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     store.update(Msg::SeekRecord(record));
     assert_eq!(Frame::of(&store).timeline.record, record);
     assert!(rules.off.is_some());
-    store.update(Msg::Drawer(Ask::List(view::choice::Listed::CanBeOff)));
-    store.update(Msg::Drawer(Ask::Words("candidate".into())));
+    store.update(Msg::Drawer(DrawerMsg::List(view::choice::Listed::CanBeOff)));
+    store.update(Msg::Drawer(DrawerMsg::Words("candidate".into())));
     let Some(Content::Rules(rules)) = Frame::of(&store).drawer.map(|it| it.content) else {
         panic!("the rules are open")
     };
@@ -1274,9 +1274,9 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
 #[test]
 fn every_mistake_is_shown_and_corrected_by_a_press() {
     let mut store = open("");
-    store.update(Msg::Drawer(Ask::Open(Tool::Text)));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
-    store.update(Msg::Drawer(Ask::Write(text.to_owned(), String::new())));
+    store.update(Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
     let view = |store: &Store| match Frame::of(store).drawer.expect("a drawer").content {
         Content::Text(text) => text,
         Content::Settings(_)
@@ -1294,21 +1294,21 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));
     let mut presses = 0;
     while !view(&store).mistakes.is_empty() {
-        store.update(Msg::Drawer(Ask::Correct(0)));
+        store.update(Msg::Drawer(DrawerMsg::Correct(0)));
         presses += 1;
         assert!(presses < 9, "{:?}", view(&store));
     }
     let text = view(&store).text;
     // A unit that is missing is one that makes sense there.
     assert!(text.ends_with("at 1.5s crash S1\nat 2s heal\nat 2100ms heal\n"), "{text}");
-    store.update(Msg::Drawer(Ask::NewLesson));
+    store.update(Msg::Drawer(DrawerMsg::NewLesson));
     assert!(view(&store).mistakes.is_empty() && view(&store).text.contains("note "));
     // A file of Windows' own editor.
     let file: Vec<u8> =
         [0xff, 0xfe].into_iter().chain("seed".encode_utf16().flat_map(u16::to_le_bytes)).collect();
-    store.update(Msg::Drawer(Ask::File(file)));
+    store.update(Msg::Drawer(DrawerMsg::File(file)));
     assert_eq!(view(&store).text, "seed");
-    store.update(Msg::Drawer(Ask::File(b"note caf\xe9".to_vec())));
+    store.update(Msg::Drawer(DrawerMsg::File(b"note caf\xe9".to_vec())));
     assert!(view(&store).mistakes[0].says.contains("UTF-8"));
 }
 
@@ -1324,7 +1324,7 @@ fn what_was_done_can_be_undone_after_a_reload() {
     again.update(Msg::Reload(Box::new(store.visit())));
     let down = |store: &Store| {
         let frame = Frame::of(store);
-        frame.cluster.servers.iter().filter(|it| it.standing == Standing::Down).count()
+        frame.cluster.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
     };
     assert_eq!(down(&again), 3);
     again.update(Msg::Undo);

@@ -3,7 +3,7 @@
 use view::choice::{Opening, Theme, Tool};
 use view::intent::Intent;
 use view::internal::{Edit, Page, SearchMsg, ToolGroup, Toolbox};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
@@ -21,7 +21,7 @@ fn install(store: &mut Store, group: ToolGroup) {
 #[test]
 fn a_tool_that_arrives_late_shows_the_same_page() {
     let drawer = |msg| Some(Intent::from(Msg::Drawer(msg)));
-    let log = Ask::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
+    let log = DrawerMsg::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
     let mut cases: Vec<(&str, Option<Intent>, ToolGroup)> = vec![
         (";edit.S2.1", None, ToolGroup::Tools),
         (";entry.S1.1", None, ToolGroup::Tools),
@@ -29,13 +29,13 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
         (";search.nothing", None, ToolGroup::Tools),
         (";log", None, ToolGroup::Import),
         ("", drawer(log), ToolGroup::Import),
-        ("", drawer(Ask::NewLesson), ToolGroup::Tools),
+        ("", drawer(DrawerMsg::NewLesson), ToolGroup::Tools),
         ("", Some(Msg::Open(Opening::Share).into()), ToolGroup::Tools),
         ("", Some(Msg::Open(Opening::Lessons).into()), ToolGroup::Tools),
         ("", Some(Intent::Edit(Edit::Open)), ToolGroup::Tools),
         ("", Some(Intent::Exhaustive(SearchMsg::Open)), ToolGroup::Tools),
     ];
-    cases.extend(Tool::ALL.iter().map(|it| ("", drawer(Ask::Open(*it)), ToolGroup::Tools)));
+    cases.extend(Tool::ALL.iter().map(|it| ("", drawer(DrawerMsg::Open(*it)), ToolGroup::Tools)));
     for (words, intent, group) in cases {
         let run = format!("servers=3&at=1s{words}");
         let [mut late, mut whole] = [Toolbox::default(), Toolbox::all()].map(|it| open(&run, it));
@@ -54,7 +54,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
 
 #[test]
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
-    let draft = Msg::Drawer(Ask::Write("half a".into(), String::new()));
+    let draft = Msg::Drawer(DrawerMsg::Write("half a".into(), String::new()));
     for (words, intent) in [
         ("", draft.into()),
         (";edit", Intent::Edit(Edit::Key("1".into()))),

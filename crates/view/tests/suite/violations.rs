@@ -8,7 +8,7 @@ use playback::messages::BrokenView;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
-use sim::{MessageKind, Run, Script, Settings, Span, Standing, Time, World};
+use sim::{MessageKind, Run, Script, Settings, Span, RoleKind, Time, World};
 use std::collections::BTreeSet;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.
@@ -57,7 +57,7 @@ impl History {
         for (old, new) in before.servers().iter().zip(after.servers()) {
             let (number, node) = (new.node().id().number().into(), new.node());
             let led = |it: &sim::Server| {
-                (it.standing() == Standing::Leader).then(|| it.node().current_term().0)
+                (it.standing() == RoleKind::Leader).then(|| it.node().current_term().0)
             };
             self.wins.extend(led(new).filter(|_| led(old) != led(new)).map(|term| (number, term)));
             let is_restored =

@@ -3,7 +3,7 @@
 use sim::{ServerAct, Time};
 use view::choice::{Theme, Tool};
 use view::frame::{Content, Frame};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
@@ -22,9 +22,9 @@ fn text(store: &Store) -> String {
 fn comments_stay_until_the_run_is_another_one() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open("");
-    store.update(Msg::Drawer(Ask::Open(Tool::Text)));
-    store.update(Msg::Drawer(Ask::Write(own.to_owned(), String::new())));
-    store.update(Msg::Drawer(Ask::Run));
+    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+    store.update(Msg::Drawer(DrawerMsg::Write(own.to_owned(), String::new())));
+    store.update(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(text(&store), own);
     store.update(Msg::Seek(Time::ms(3_000)));
     assert_eq!(text(&store), own, "also beyond its end");

@@ -27,8 +27,8 @@ pub(super) fn check() -> Outcome {
 }
 
 fn imports(root: &Path) -> Outcome<Imports> {
-    let told = |why: std::io::Error| format!("{}: {why}", root.display());
-    let entries = fs::read_dir(root.join("crates")).map_err(told)?;
+    let describe_error = |why: std::io::Error| format!("{}: {why}", root.display());
+    let entries = fs::read_dir(root.join("crates")).map_err(describe_error)?;
     let mut folders: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
     folders.push(root.join(PAGE));
     let named = |folder: &Path| folder.file_name().map(|it| it.to_string_lossy().into_owned());

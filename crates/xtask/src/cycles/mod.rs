@@ -1,4 +1,4 @@
-//! Checks that imports form no circle, neither between files nor between the folders of a crate, and
+//! Checks that imports form no cycle, neither between files nor between the folders of a crate, and
 //! prints the longest chain of folders. ARCHITECTURE.md must show the crates as they import each other. Re-exports are followed to the file that defines the name.
 
 mod layers;
@@ -16,7 +16,7 @@ type Module = Vec<String>;
 /// The imports between modules, with the imported names.
 type Edges = BTreeMap<(Module, Module), BTreeSet<String>>;
 
-/// Prints every circle, their number, and the longest chain of folders.
+/// Prints every cycle, their number, and the longest chain of folders.
 pub(crate) fn check() -> Outcome {
     let (mut count, mut longest) = (0, (String::new(), Vec::new()));
     for source in crates()? {
@@ -26,9 +26,9 @@ pub(crate) fn check() -> Outcome {
         files.retain(|(from, to), _| is_tool(from) || !is_tool(to));
         let folders = folders(&files);
         for edges in [&files, &folders] {
-            for circle in circles(edges) {
+            for cycle in cycles(edges) {
                 count += 1;
-                print(&source, &circle, edges);
+                print(&source, &cycle, edges);
             }
         }
         if let Some(chain) = chain(&folders).filter(|chain| chain.len() > longest.1.len()) {
@@ -36,14 +36,14 @@ pub(crate) fn check() -> Outcome {
         }
     }
     println!("longest chain of folders, in {}: {}", longest.0, names(&longest.1, " -> "));
-    println!("{count} circles");
-    if count == 0 { layers::check() } else { Err("expected no circle of imports".into()) }
+    println!("{count} cycles");
+    if count == 0 { layers::check() } else { Err("expected no cycle of imports".into()) }
 }
 
-fn print(source: &Path, circle: &BTreeSet<Module>, edges: &Edges) {
-    println!("{}: {}", source.display(), names(circle, " <-> "));
+fn print(source: &Path, cycle: &BTreeSet<Module>, edges: &Edges) {
+    println!("{}: {}", source.display(), names(cycle, " <-> "));
     for ((from, to), imported) in edges {
-        if circle.contains(from) && circle.contains(to) {
+        if cycle.contains(from) && cycle.contains(to) {
             let imported: Vec<&str> = imported.iter().map(String::as_str).collect();
             println!("    {} -> {}: {}", name(from), name(to), imported.join(", "));
         }
@@ -67,7 +67,7 @@ fn folders(files: &Edges) -> Edges {
     folders
 }
 
-/// The longest chain of folders; none if there is a circle or no import.
+/// The longest chain of folders; none if there is a cycle or no import.
 fn chain(folders: &Edges) -> Option<Vec<Module>> {
     let mut chains: BTreeMap<&Module, Vec<Module>> = BTreeMap::new();
     for _ in 0..=folders.len() {
@@ -104,15 +104,15 @@ fn crates() -> Outcome<Vec<PathBuf>> {
 fn modules(src: &Path) -> Outcome<BTreeMap<Module, Source>> {
     let (mut found, mut folders) = (BTreeMap::new(), vec![src.to_path_buf()]);
     while let Some(folder) = folders.pop() {
-        let told = |why: std::io::Error| format!("{}: {why}", folder.display());
-        for entry in fs::read_dir(&folder).map_err(told)?.flatten() {
+        let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
+        for entry in fs::read_dir(&folder).map_err(describe_error)?.flatten() {
             let file = entry.path();
             if file.is_dir() {
                 folders.push(file);
             } else if file.extension().is_some_and(|kind| kind == "rs")
                 && !file.ends_with("tests.rs")
             {
-                let text = fs::read_to_string(&file).map_err(told)?;
+                let text = fs::read_to_string(&file).map_err(describe_error)?;
                 found.insert(module(src, &file), Source::of(&text));
             }
         }
@@ -174,7 +174,7 @@ fn defined(path: &[String], sources: &BTreeMap<Module, Source>, depth: u8) -> Op
 }
 
 /// Modules that reach each other.
-fn circles(edges: &Edges) -> Vec<BTreeSet<Module>> {
+fn cycles(edges: &Edges) -> Vec<BTreeSet<Module>> {
     let mut reach: BTreeMap<&Module, BTreeSet<&Module>> = BTreeMap::new();
     for (from, to) in edges.keys() {
         reach.entry(from).or_default().insert(to);
@@ -196,9 +196,9 @@ fn circles(edges: &Edges) -> Vec<BTreeSet<Module>> {
     let mut found: Vec<BTreeSet<Module>> = Vec::new();
     for (from, to) in reach.iter().filter(|(from, to)| to.contains(*from)) {
         let back = |other: &&&Module| reach.get(**other).is_some_and(|back| back.contains(from));
-        let circle: BTreeSet<Module> = to.iter().filter(back).map(|one| (*one).clone()).collect();
-        if !found.contains(&circle) {
-            found.push(circle);
+        let cycle: BTreeSet<Module> = to.iter().filter(back).map(|one| (*one).clone()).collect();
+        if !found.contains(&cycle) {
+            found.push(cycle);
         }
     }
     found
@@ -213,13 +213,13 @@ mod tests {
             name.split("::").map(String::from).collect()
         }
         let sources = files.iter().map(|(name, text)| (module(name), Source::of(text)));
-        circles(&edges(&sources.collect()))
+        cycles(&edges(&sources.collect()))
     }
 
     #[test]
     fn two_files_that_import_each_other_are_a_circle_and_a_way_down_is_none() {
-        let circle = [("a", "use crate::b::B;"), ("b", "fn f() -> crate::a::A { todo!() }")];
-        assert_eq!(found(&circle).len(), 1);
+        let cycle = [("a", "use crate::b::B;"), ("b", "fn f() -> crate::a::A { todo!() }")];
+        assert_eq!(found(&cycle).len(), 1);
         assert!(
             found(&[("a", "use crate::b::{B, c::{C, D}};"), ("b", ""), ("b::c", "")]).is_empty()
         );
@@ -247,8 +247,8 @@ mod tests {
             (name.split("::").map(String::from).collect::<Module>(), Source::of(text))
         });
         let files = edges(&sources.collect());
-        assert!(circles(&files).is_empty());
-        assert_eq!(circles(&folders(&files)).len(), 1);
+        assert!(cycles(&files).is_empty());
+        assert_eq!(cycles(&folders(&files)).len(), 1);
         assert_eq!(chain(&folders(&files)), None);
     }
 

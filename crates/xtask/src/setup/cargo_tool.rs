@@ -108,17 +108,17 @@ struct CargoTool {
 
 impl CargoTool {
     fn ensure(&self) -> Outcome<PathBuf> {
-        let says = self.says.as_str();
-        if let Some(folder) = path::find(self.program, says) {
+        let text = self.says.as_str();
+        if let Some(folder) = path::find(self.program, text) {
             return Ok(folder);
         }
         let name = format!("{}-{}", self.program, self.version);
-        let valid = |place: &Path| path::answers(&self.binary(place), says);
+        let valid = |place: &Path| path::answers(&self.binary(place), text);
         let install = |part: &Path| {
-            may_fetch(says, "looking for a prebuilt one")?;
-            if let Err(why) = self.download(part, says) {
-                report::note(&format!("no prebuilt {says} ({why})"));
-                let conda = self.conda.map(|package| self.install_by_conda(package, part, says));
+            may_fetch(text, "looking for a prebuilt one")?;
+            if let Err(why) = self.download(part, text) {
+                report::note(&format!("no prebuilt {text} ({why})"));
+                let conda = self.conda.map(|package| self.install_by_conda(package, part, text));
                 if let Some(Err(why)) = &conda {
                     report::note(&format!("none from conda-forge either ({why})"));
                 }
@@ -139,7 +139,7 @@ impl CargoTool {
     }
 
     /// Puts the program of the release archive into `part`, if it is there and runs here.
-    fn download(&self, part: &Path, says: &str) -> Outcome {
+    fn download(&self, part: &Path, text: &str) -> Outcome {
         let url = self.archive.as_ref().ok_or("none is published for this machine")?;
         let work = part.join(DOWNLOAD);
         let archive = work.join("archive.tar.gz");
@@ -152,33 +152,33 @@ impl CargoTool {
             .arg(url);
         // Behind the command, which is long, stands what curl says: `curl: (6) Could not …`.
         run::answer(&mut curl).map_err(|why| match why.split_once(": curl: ") {
-            Some((_, said)) => said.to_string(),
+            Some((_, sentence)) => sentence.to_string(),
             None => why,
         })?;
         run::answer(run::program("tar").arg("-xzf").arg(&archive).arg("-C").arg(&work))?;
         let file = format!("{}{EXE_SUFFIX}", self.program);
         let unpacked = find_below(&work, &file).ok_or("it is not in its archive")?;
-        self.take(&unpacked, part, says)
+        self.take(&unpacked, part, text)
     }
 
     /// Puts the program of its package in conda-forge into `part`, if one of the installers is here.
-    fn install_by_conda(&self, package: &str, part: &Path, says: &str) -> Outcome {
+    fn install_by_conda(&self, package: &str, part: &Path, text: &str) -> Outcome {
         let conda = path::find_any(&CONDA).ok_or("micromamba, mamba and conda are missing")?;
         let work = part.join(DOWNLOAD).join("conda");
         let mut create = run::program(conda);
         create.args(["create", "--yes", "--quiet", "--override-channels", "--channel"]);
         create.args(["conda-forge", "--prefix"]).arg(&work);
         run::answer(create.arg(format!("{package}={}", self.version)))?;
-        self.take(&work.join("bin").join(self.program), part, says)
+        self.take(&work.join("bin").join(self.program), part, text)
     }
 
     /// Moves an unpacked program to its place, and tries it there.
-    fn take(&self, unpacked: &Path, part: &Path, says: &str) -> Outcome {
+    fn take(&self, unpacked: &Path, part: &Path, text: &str) -> Outcome {
         let binary = self.binary(part);
         fs::create_dir_all(part.join("bin"))
             .and_then(|()| fs::rename(unpacked, &binary))
             .map_err(|why| why.to_string())?;
-        if path::answers(&binary, says) { Ok(()) } else { Err("it does not run here".into()) }
+        if path::answers(&binary, text) { Ok(()) } else { Err("it does not run here".into()) }
     }
 
     /// Builds it, and the page's crates meanwhile, which need none of the tools.

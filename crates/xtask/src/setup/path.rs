@@ -7,9 +7,9 @@ use std::process::{Command, Stdio};
 /// The folder on `PATH` with the first `program` of exactly the version `says`.
 ///
 /// The first of that name decides: whoever is called by its bare name would be that one.
-pub(super) fn find(program: &str, says: &str) -> Option<PathBuf> {
+pub(super) fn find(program: &str, text: &str) -> Option<PathBuf> {
     let first = find_any(&[program])?;
-    answers(&first, says).then(|| first.parent().map(Path::to_path_buf))?
+    answers(&first, text).then(|| first.parent().map(Path::to_path_buf))?
 }
 
 /// The first program on `PATH` that has one of these names; an earlier name is preferred.
@@ -25,17 +25,17 @@ fn find_in(folders: &[PathBuf], name: &str) -> Option<PathBuf> {
 }
 
 /// True if this program runs and prints the version `says`.
-pub(super) fn answers(program: &Path, says: &str) -> bool {
+pub(super) fn answers(program: &Path, sentence: &str) -> bool {
     let mut command = Command::new(program);
     command.arg("--version").stdin(Stdio::null());
     let Ok(output) = command.output() else { return false };
     let text = String::from_utf8_lossy(&output.stdout);
-    output.status.success() && says_version(&text, says)
+    output.status.success() && has_version(&text, sentence)
 }
 
 /// True if `text` names this version: `wasm-opt version 132 (version_132)` names 132, not 13.
-fn says_version(text: &str, says: &str) -> bool {
-    let rest = text.trim().strip_prefix(says);
+fn has_version(text: &str, sentence: &str) -> bool {
+    let rest = text.trim().strip_prefix(sentence);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
@@ -56,11 +56,11 @@ mod tests {
 
     #[test]
     fn only_the_whole_version_counts() {
-        assert!(says_version("trunk 0.21.14\n", "trunk 0.21.14"));
-        assert!(says_version("wasm-opt version 132 (version_132)\n", "wasm-opt version 132"));
-        assert!(!says_version("wasm-opt version 132\n", "wasm-opt version 13"));
-        assert!(!says_version("trunk 0.21.14-beta\n", "trunk 0.21.14"));
-        assert!(!says_version("", "trunk 0.21.14"));
+        assert!(has_version("trunk 0.21.14\n", "trunk 0.21.14"));
+        assert!(has_version("wasm-opt version 132 (version_132)\n", "wasm-opt version 132"));
+        assert!(!has_version("wasm-opt version 132\n", "wasm-opt version 13"));
+        assert!(!has_version("trunk 0.21.14-beta\n", "trunk 0.21.14"));
+        assert!(!has_version("", "trunk 0.21.14"));
     }
 
     #[cfg(unix)]

@@ -9,15 +9,15 @@ const BINARYEN: &str = "132";
 
 /// The folder with `wasm-opt`, for which Node is installed too if the system can.
 pub(crate) fn wasm_opt() -> Outcome<PathBuf> {
-    let says = format!("wasm-opt version {BINARYEN}");
-    if let Some(folder) = path::find("wasm-opt", &says) {
+    let text = format!("wasm-opt version {BINARYEN}");
+    if let Some(folder) = path::find("wasm-opt", &text) {
         return Ok(folder);
     }
     let programs = |place: &Path| place.join("node_modules/.bin");
-    let valid = |place: &Path| path::answers(&programs(place).join("wasm-opt"), &says);
+    let valid = |place: &Path| path::answers(&programs(place).join("wasm-opt"), &text);
     let install = |part: &Path| {
         node::node().map_err(|why| format!("wasm-opt {BINARYEN} is not on PATH, and {why}"))?;
-        may_fetch(&says, "installing the npm package binaryen")?;
+        may_fetch(&text, "installing the npm package binaryen")?;
         let package = format!("binaryen@{BINARYEN}.0.0");
         run::succeed(npm(part).args(["install", "--no-save", &package]))
     };

@@ -39,8 +39,12 @@ impl Counts {
         (self.passed, self.skipped) = (self.passed - pending, self.skipped + pending);
     }
 
-    /// Reads a line of Node's test runner: `ℹ pass 3` for a person, `# pass 3` for a machine.
+    /// Reads a line of Node's test runner: `ℹ pass 3` for a person, `# pass 3` for a machine. A skipped test has
+    /// its reason after `#`.
     pub(super) fn read_node(&mut self, line: &str) {
+        if let Some(skipped) = line.trim_start().strip_prefix("﹣ ") {
+            self.missing.push(skipped.rsplit_once(" # ").map_or(skipped, |it| it.1).to_owned());
+        }
         let Some(total) = line.strip_prefix("ℹ ").or_else(|| line.strip_prefix("# ")) else {
             return;
         };

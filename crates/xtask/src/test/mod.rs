@@ -15,7 +15,7 @@ pub(crate) use browser::sites;
 pub(crate) use count::Counts;
 pub(crate) use step::Step;
 
-use crate::reproducible::Again;
+use crate::reproducible::SecondBuild;
 use crate::{Outcome, report};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -32,25 +32,22 @@ struct Report {
 /// Runs these steps, and says as the last line how many tests passed; fails if anything did.
 pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
     let mut reports: Vec<Report> = Vec::new();
-    let mut again = None;
+    let mut second_build = None;
     for &step in steps {
         report::heading(&format!("{}: {}", step.name(), step.about()));
         let failed = |needed| reports.iter().any(|r| r.step == needed && r.result.is_err());
         let start = Instant::now();
-        if step == Step::Page && steps.contains(&Step::Again) {
+        if step == Step::Page && steps.contains(&Step::Reproducible) {
             // Both builds use one processor for much of their time. What fails here is said at its turn.
-            again = Again::begin().ok();
+            second_build = SecondBuild::begin().ok();
         }
-        let begun = again.take_if(|_| step == Step::Again);
+        let begun = second_build.take_if(|_| step == Step::Reproducible);
         let mut counts = Counts::default();
         let result = match step.needs().filter(|&needed| failed(needed)) {
             Some(needed) => Ok(Verdict::NotRun(format!("{} failed", needed.name()))),
             None => step.run(&mut counts, begun),
         };
-        let result = result.and_then(|verdict| match verdict {
-            Verdict::NotRun(why) if is_strict => Err(format!("not run: {why}")),
-            Verdict::NotRun(_) | Verdict::Passed => Ok(verdict),
-        });
+        let result = result.and_then(|it| if is_strict { strictly(it, &counts) } else { Ok(it) });
         let report = Report { step, result, counts, took: start.elapsed() };
         match &report.result {
             Err(why) => report::failure(why),
@@ -70,6 +67,16 @@ pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
     if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
+/// Fails a step that did not run, or in which a test lacked a program. Ignored tests do not count: another step runs
+/// them, or they are benchmarks.
+fn strictly(verdict: Verdict, counts: &Counts) -> Outcome<Verdict> {
+    match verdict {
+        Verdict::NotRun(why) => Err(format!("not run: {why}")),
+        Verdict::Passed if counts.missing.is_empty() => Ok(verdict),
+        Verdict::Passed => Err(format!("skipped: {}", counts.missing.join("; "))),
+    }
+}
+
 impl Report {
     fn verdict(&self) -> String {
         match &self.result {
@@ -87,12 +94,12 @@ fn summary(reports: &[Report]) {
     report::heading("summary");
     for report in reports {
         let (name, took) = (report.step.name(), report::duration(report.took));
-        report::note(&format!("{name:<9} {took:>12}  {}", report.verdict()));
+        report::note(&format!("{name:<12} {took:>12}  {}", report.verdict()));
         report
             .counts
             .missing
             .iter()
-            .for_each(|why| report::note(&format!("{:<23} skipped: {why}", "")));
+            .for_each(|why| report::note(&format!("{:<26} skipped: {why}", "")));
     }
 }
 
@@ -122,6 +129,23 @@ mod tests {
             counts: Counts { passed, failed, ..Counts::default() },
             took: Duration::ZERO,
         }
+    }
+
+    #[test]
+    fn a_strict_run_fails_on_a_skipped_test_in_either_runner() {
+        let passes = |read: fn(&mut Counts, &str), line| {
+            let mut counts = Counts::default();
+            read(&mut counts, line);
+            strictly(Verdict::Passed, &counts).is_ok()
+        };
+        assert!(passes(Counts::read_cargo, "test result: ok. 3 passed; 0 failed; 1 ignored"));
+        assert!(!passes(Counts::read_cargo, "SKIPPED: go is not installed"));
+        assert!(passes(Counts::read_node, "✔ a # in a name (1ms)"));
+        assert!(!passes(
+            Counts::read_node,
+            "﹣ it runs in WebKit (0.2ms) # WebKit is not installed"
+        ));
+        assert!(strictly(Verdict::NotRun("no release".into()), &Counts::default()).is_err());
     }
 
     #[test]

@@ -128,7 +128,7 @@ pub(crate) mod planted {
 "#;
 
 /// The length of a search that finds nothing. Each of these ends long before.
-const MOST_RECORDS: &str = "30000000";
+const MAX_RECORDS: &str = "30000000";
 
 /// The test that plays clusters with all rules on.
 const TEST: &str = "with_all_rules_on_nothing_fails";
@@ -204,7 +204,7 @@ fn search(copy: &Path, fault: Option<usize>) -> Outcome {
     let mut test = run::cargo(&["test", "--quiet", "--package", package, "--test", name]);
     test.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
     if let Some(number) = fault {
-        test.env("PLANTED", number.to_string()).env("RECORDS", MOST_RECORDS);
+        test.env("PLANTED", number.to_string()).env("RECORDS", MAX_RECORDS);
     }
     run::answer(test.args(["--", "--exact", plays])).map(drop)
 }

@@ -40,11 +40,11 @@ pub(super) fn check() -> Outcome<Verdict> {
 /// The sources of a commit.
 fn unpacked(commit: &str, folder: &Path) -> Outcome<Tree> {
     let (archive, sources) = (folder.join("sources.tar"), folder.join("sources"));
-    let told = |why: std::io::Error| format!("{}: {why}", folder.display());
+    let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
     if sources.exists() {
-        fs::remove_dir_all(&sources).map_err(told)?;
+        fs::remove_dir_all(&sources).map_err(describe_error)?;
     }
-    fs::create_dir_all(&sources).map_err(told)?;
+    fs::create_dir_all(&sources).map_err(describe_error)?;
     let mut pack = run::program("git");
     pack.args(["archive", "--format=tar", "--output"]).arg(&archive).arg(commit);
     run::answer(&mut pack)?;
@@ -78,11 +78,11 @@ fn document(sources: &Tree, folder: &Path, output: &Path) -> Outcome {
     let mut doc = cargo_in_copy(sources, folder, &["doc", "--lib", "--no-deps"])?;
     let flags = "-Zunstable-options --output-format=json --cap-lints=allow";
     run::succeed(doc.env("RUSTDOCFLAGS", flags))?;
-    let told = |why: std::io::Error| format!("{}: {why}", output.display());
+    let describe_error = |why: std::io::Error| format!("{}: {why}", output.display());
     if output.exists() {
-        fs::remove_dir_all(output).map_err(told)?;
+        fs::remove_dir_all(output).map_err(describe_error)?;
     }
-    fs::rename(folder.join("built/doc"), output).map_err(told)
+    fs::rename(folder.join("built/doc"), output).map_err(describe_error)
 }
 
 /// A cargo command for the supported crates, in a copy of these sources.

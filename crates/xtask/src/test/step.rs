@@ -3,8 +3,8 @@
 use super::verdict::Verdict;
 use super::{Counts, browser, build, native, planted, released};
 use crate::page::{self, Size};
-use crate::reproducible::Again;
-use crate::{Outcome, cycles, package, setup, words};
+use crate::reproducible::SecondBuild;
+use crate::{Outcome, cycles, package, setup};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
@@ -12,24 +12,22 @@ pub(crate) enum Step {
     Setup,
     /// The sources are formatted.
     Format,
-    /// No files or folders import each other in a circle.
-    Circles,
-    /// Doc comments start with a noun or a verb.
-    Words,
+    /// No files or folders import each other in a cycle.
+    Cycles,
     /// The tests that need no browser.
     Native,
     /// New JavaScript and CSS have no warning, and new JavaScript has right types.
     Lint,
     /// Neither the native nor the wasm build has a warning.
     Clippy,
+    /// Programs written against the last release still compile.
+    Released,
     /// The page is built for publication.
     Page,
     /// The tests of the page in `dist/`, in a browser.
     Browser,
     /// Tools for the steps before a release are fetched.
     Tools,
-    /// Programs written against the last release still compile.
-    Released,
     /// Licences and sources of the dependencies are among those allowed.
     Deny,
     /// The engine builds for a target that has no std.
@@ -45,7 +43,7 @@ pub(crate) enum Step {
     /// The npm package and the archive of `raft-lab` are built as they are published.
     Package,
     /// A second build in another folder makes the same bytes. It begins with the first one.
-    Again,
+    Reproducible,
     /// The tests of what is published besides the page, and of the page in other browsers.
     Browsers,
 }
@@ -55,11 +53,11 @@ impl Step {
     pub(crate) const BEFORE_COMMIT: &[Step] = &[
         Step::Setup,
         Step::Format,
-        Step::Circles,
-        Step::Words,
+        Step::Cycles,
         Step::Native,
         Step::Lint,
         Step::Clippy,
+        Step::Released,
         Step::Page,
         Step::Browser,
     ];
@@ -67,7 +65,6 @@ impl Step {
     /// Steps that run besides before a release.
     pub(crate) const BEFORE_RELEASE: &[Step] = &[
         Step::Tools,
-        Step::Released,
         Step::Deny,
         Step::NoStd,
         Step::Parity,
@@ -75,7 +72,7 @@ impl Step {
         Step::Peers,
         Step::Planted,
         Step::Package,
-        Step::Again,
+        Step::Reproducible,
         Step::Browsers,
     ];
 
@@ -88,8 +85,7 @@ impl Step {
         match self {
             Step::Setup => "setup",
             Step::Format => "fmt",
-            Step::Circles => "circles",
-            Step::Words => "words",
+            Step::Cycles => "cycles",
             Step::Native => "native",
             Step::Lint => "lint",
             Step::Clippy => "clippy",
@@ -104,7 +100,7 @@ impl Step {
             Step::Peers => "peers",
             Step::Planted => "planted",
             Step::Package => "package",
-            Step::Again => "again",
+            Step::Reproducible => "reproducible",
             Step::Browsers => "browsers",
         }
     }
@@ -113,8 +109,7 @@ impl Step {
         match self {
             Step::Setup => "fetches what these steps need",
             Step::Format => "the sources are formatted",
-            Step::Circles => "no files or folders import each other in a circle",
-            Step::Words => "doc comments start with a noun or a verb",
+            Step::Cycles => "no files or folders import each other in a cycle",
             Step::Native => "the tests that need no browser",
             Step::Lint => "no warning in new JavaScript and CSS",
             Step::Clippy => "no warning, natively and for the page",
@@ -129,7 +124,7 @@ impl Step {
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
             Step::Package => "builds the npm packages and the archives",
-            Step::Again => "a second build, in another folder, makes the same bytes",
+            Step::Reproducible => "a second build, in another folder, makes the same bytes",
             Step::Browsers => "packages, books, sites, digests in wasm; Firefox and WebKit",
         }
     }
@@ -137,21 +132,24 @@ impl Step {
     /// The step without which this one would say nothing.
     pub(super) fn needs(self) -> Option<Step> {
         match self {
-            Step::Browser | Step::Again | Step::Package => Some(Step::Page),
+            Step::Browser | Step::Reproducible | Step::Package => Some(Step::Page),
             Step::Browsers => Some(Step::Package),
-            Step::Setup | Step::Format | Step::Circles | Step::Words | Step::Native => None,
+            Step::Setup | Step::Format | Step::Cycles | Step::Native => None,
             Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,
             Step::Planted => None,
         }
     }
 
-    pub(super) fn run(self, counts: &mut Counts, again: Option<Again>) -> Outcome<Verdict> {
+    pub(super) fn run(
+        self,
+        counts: &mut Counts,
+        second_build: Option<SecondBuild>,
+    ) -> Outcome<Verdict> {
         match self {
             Step::Setup => setup::for_tests(),
             Step::Format => build::format(),
-            Step::Circles => cycles::check(),
-            Step::Words => words::check(),
+            Step::Cycles => cycles::check(),
             Step::Native => native::native(counts),
             Step::Lint => build::lint(),
             Step::Clippy => build::clippy(),
@@ -166,7 +164,7 @@ impl Step {
             Step::Peers => native::peers(counts),
             Step::Planted => planted::find(counts),
             Step::Package => package::from_dist(),
-            Step::Again => again.map_or_else(Again::begin, Ok)?.compare(),
+            Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare(),
             Step::Browsers => browser::published(counts),
         }
         .map(|()| Verdict::Passed)

@@ -7,7 +7,7 @@ use crate::panel::drawing::Drawing;
 use crate::panel::{standing_class, term_class};
 use raft::NodeId;
 use scenario::say;
-use sim::Standing;
+use sim::RoleKind;
 use view::choice::{Composed, MenuOf};
 use view::frame::{Concern, Mark, ServerView};
 use view::geometry::{Anchor, Point, Round, translate};
@@ -145,8 +145,8 @@ fn marks(server: &ServerView, radius: f64) -> Html {
 }
 
 /// The shape of a server: a circle, or a square if it has no vote.
-fn shape(standing: Standing, body: f64) -> Html {
-    if standing != Standing::Learner {
+fn shape(standing: RoleKind, body: f64) -> Html {
+    if standing != RoleKind::Learner {
         return html! { <circle class="body" r={body.px().to_string()} /> };
     }
     let square = |class: &'static str, half: f64| {
@@ -200,8 +200,8 @@ fn fault_at(label: f64) -> f64 {
 /// The contents of the circle.
 fn inside(props: &Server, language: Language) -> Html {
     let Server { server, radius, has_labels, .. } = props;
-    let is_down = server.standing == Standing::Down && !server.refuses;
-    let leads = server.standing == Standing::Leader;
+    let is_down = server.standing == RoleKind::Down && !server.refuses;
+    let leads = server.standing == RoleKind::Leader;
     if !has_labels {
         let cross = radius * 0.5;
         return html! {
@@ -217,7 +217,7 @@ fn inside(props: &Server, language: Language) -> Html {
             </>
         };
     }
-    let votes_shown = matches!(server.standing, Standing::Candidate | Standing::PreCandidate);
+    let votes_shown = matches!(server.standing, RoleKind::Candidate | RoleKind::PreCandidate);
     html! {
         <g transform={format!("scale({})", (radius / DRAWN_FOR).fine())} translate="no">
             if server.refuses {
@@ -251,7 +251,7 @@ fn votes(server: &ServerView) -> Html {
         let class = if place < server.votes.len() { "vote" } else { "vote is-missing" };
         let x = left + place as f64 * 8.0;
         // A vote that counts is a square, one that was only asked for a diamond.
-        let turned = server.standing == Standing::PreCandidate;
+        let turned = server.standing == RoleKind::PreCandidate;
         let transform = turned.then(|| format!("rotate(45 {} 17)", x.px()));
         html! { <rect {class} {transform} x={(x - 3.0).px().to_string()} y="14" width="6" height="6" rx="1.5" /> }
     };
@@ -298,7 +298,7 @@ fn label(props: &Server, language: Language) -> Option<String> {
     if !is_told || label.is_empty() {
         label.insert(0, server.role(language).to_owned());
     }
-    let is_plain = server.standing == Standing::Follower
+    let is_plain = server.standing == RoleKind::Follower
         && composed.is_none_or(|(_, place)| place == 0)
         && server.frozen.is_none();
     (*has_labels || !is_plain).then(|| label.join(" · "))

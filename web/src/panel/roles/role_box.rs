@@ -2,21 +2,21 @@
 
 use crate::panel::term_class;
 use raft::{NodeId, Term};
-use sim::Standing;
+use sim::RoleKind;
 use view::geometry;
 use view::geometry::Round;
 use view::internal::{Chip, chips};
 use yew::prelude::*;
 
 /// A box with its name and its servers.
-pub(crate) fn stand(
+pub(crate) fn role_box(
     stand: geometry::Stand,
     name: &'static str,
-    servers: &[(NodeId, Standing, Term)],
+    servers: &[(NodeId, RoleKind, Term)],
 ) -> Html {
     let rect = stand.rect;
-    let is_low = matches!(stand.standing, Standing::Down | Standing::Learner);
-    let is_down = stand.standing == Standing::Down;
+    let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
+    let is_down = stand.standing == RoleKind::Down;
     let (x, y, anchor) = if is_low {
         (rect.x + 7.0, rect.y + 17.5, "start")
     } else {

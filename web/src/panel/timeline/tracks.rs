@@ -8,11 +8,11 @@ use crate::panel::part::Part;
 use crate::panel::{standing_class, term_class};
 use raft::NodeId;
 use sim::internal::Stamped;
-use sim::{Note, Sorted, Standing, Time};
+use sim::{Note, Sorted, RoleKind, Time};
 use std::fmt::Write as _;
 use view::frame::{Band, BesideView, BrokenView, FlightView, MarkerKind, MarkerView, StepView};
 use view::geometry::{Point, Round, Scale, Tracks, place_labels, text_width};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use yew::prelude::*;
 
 /// One band a server: its colour is the term, and it is thick where it led.
@@ -34,14 +34,14 @@ fn bands(bands: &[Band], scale: Scale, tracks: Tracks) -> Html {
         let band = |(place, band): (usize, &Band)| {
             let y = tracks.y(place).px();
             // As few paths as there are colours and roles: far away a band has hundreds of pieces.
-            let mut paths: Sorted<(&str, Standing), String> = Sorted::new();
+            let mut paths: Sorted<(&str, RoleKind), String> = Sorted::new();
             for piece in &band.pieces {
                 let path = paths.entry((term_class(piece.term), piece.standing), String::new);
                 // Writing into a string cannot fail.
                 let _ =
                     write!(path, "M{} {y}H{}", scale.x(piece.from).px(), scale.x(piece.to).px());
             }
-            let line = |((term, standing), data): (&(&'static str, Standing), &String)| {
+            let line = |((term, standing), data): (&(&'static str, RoleKind), &String)| {
                 let class = classes!("piece", *term, standing_class(*standing));
                 let width = tracks.thickness(*standing).px().to_string();
                 html! { <path {class} d={data.clone()} stroke-width={width} /> }
@@ -168,7 +168,7 @@ fn view(
     dispatch: &Dispatch,
 ) -> Html {
     let go = match marker.kind {
-        MarkerKind::Difference => Msg::Drawer(Ask::ToDifference),
+        MarkerKind::Difference => Msg::Drawer(DrawerMsg::ToDifference),
         MarkerKind::Request | MarkerKind::Election | MarkerKind::Fault | MarkerKind::Violation => {
             marker.record.map_or(Msg::Seek(marker.time), Msg::SeekRecord)
         }

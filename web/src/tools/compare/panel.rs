@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
 use view::frame::{ChoosingView, CompareView, FirstView, PairView};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub(crate) fn differ(
     dispatch: &Dispatch,
 ) -> Html {
     let says = say!(language, "compare-with");
-    let onclick = on_click(dispatch, Msg::Drawer(Ask::Differ(change)));
+    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(change)));
     html! {
         <button class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))} aria-expanded={is_open.to_string()}
             aria-label={says} title={says} {onclick}>{ "≠" }</button>
@@ -26,9 +26,9 @@ pub(crate) fn differ(
 
 /// The open choice: the other value, and from when on.
 pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispatch) -> Html {
-    let send = |ask: Ask| Msg::Drawer(ask);
+    let send = |ask: DrawerMsg| Msg::Drawer(ask);
     let onchange = dispatch.reform(|event: Event| {
-        Msg::Drawer(Ask::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
+        Msg::Drawer(DrawerMsg::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
     });
     html! {
         <div class="choosing" role="group" aria-label={view.title.clone()}>
@@ -45,12 +45,12 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
                 <span class="seek">
                     <span role="group">
                         if let Some(from) = &view.from {
-                            { choice("", from.clone(), !view.is_from_start, send(Ask::DifferFromStart(false)), dispatch) }
+                            { choice("", from.clone(), !view.is_from_start, send(DrawerMsg::DifferFromStart(false)), dispatch) }
                         }
-                        { choice("", say!(language, "compare-start"), view.is_from_start, send(Ask::DifferFromStart(true)), dispatch) }
+                        { choice("", say!(language, "compare-start"), view.is_from_start, send(DrawerMsg::DifferFromStart(true)), dispatch) }
                     </span>
                 </span>
-                <button class="primary" disabled={!view.is_possible} onclick={on_click(dispatch, send(Ask::Compare))}>
+                <button class="primary" disabled={!view.is_possible} onclick={on_click(dispatch, send(DrawerMsg::Compare))}>
                     { say!(language, "compare-begin") }
                 </button>
             </p>
@@ -62,7 +62,7 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
 pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, says): &(Change, String)| {
-            let onclick = on_click(dispatch, Msg::Drawer(Ask::Differ(*change)));
+            let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(*change)));
             html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
         };
         html! { <section key={*name}><h3>{ *name }</h3><p class="differences">{ for choices.iter().map(one) }</p></section> }
@@ -93,7 +93,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             <p class="two-runs">
                 <span key={pair.since.clone()}>{ pair.names.subject }{ " " }{ &pair.since }</span>
-                <button class="small" title={say!(language, "compare-end")} onclick={on_click(dispatch, Msg::Drawer(Ask::EndComparison))}>
+                <button class="small" title={say!(language, "compare-end")} onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::EndComparison))}>
                     { say!(language, "compare-stop") }</button>
             </p>
             if let Some(first) = &pair.first { { difference(pair, first, language, dispatch) } } else {
@@ -119,10 +119,10 @@ fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: 
     html! {
         <section class="first-difference">
             <h3>{ say!(language, "compare-first") }
-                <button key={first.at.clone()} class="link" onclick={on_click(dispatch, Msg::Drawer(Ask::ToDifference))}>{ &first.at }</button></h3>
+                <button key={first.at.clone()} class="link" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ToDifference))}>{ &first.at }</button></h3>
             { did(0) }{ did(1) }
             if let Some(rule) = first.rule {
-                <button class="section link" onclick={on_click(dispatch, Msg::Drawer(Ask::ShowRule(rule)))}>{ rule.section() }</button>
+                <button class="section link" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(rule)))}>{ rule.section() }</button>
             }
         </section>
     }

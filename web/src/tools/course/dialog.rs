@@ -6,7 +6,7 @@ use crate::ports;
 use crate::tools::scenario::editor::open_file;
 use scenario::say;
 use view::frame::{ChapterRows, Course, LessonRow, NextLesson};
-use view::msg::{Ask, LessonAsk, Msg};
+use view::msg::{DrawerMsg, LessonAsk, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -108,7 +108,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                 <button key={title.clone()} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}>{ say!(language, "course-undo", title = title) }</button>
             }
             <div class="text-tools">
-                { button("", say!(language, "new-lesson"), Msg::Drawer(Ask::NewLesson), dispatch) }
+                { button("", say!(language, "new-lesson"), Msg::Drawer(DrawerMsg::NewLesson), dispatch) }
                 { open_file(language, dispatch) }
             </div>
         </section>

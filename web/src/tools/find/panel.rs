@@ -5,11 +5,11 @@ use crate::panel::button::{button, on_click};
 use crate::panel::select::select;
 use scenario::say;
 use sim::Property;
-use view::finder::{Fault, Quest, Share};
+use view::finder::{Fault, SearchOptions, Share};
 use view::frame::{FindView, FoundView, StepsView};
 use view::intent::Intent;
 use view::internal::SearchMsg;
-use view::msg::{Ask, Copied, Msg};
+use view::msg::{DrawerMsg, Copied, Msg};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub(crate) fn find(view: &FindView, language: Language, dispatch: &Dispatch) -> 
         // The first place asks for a choice.
         let place = usize::try_from(place).unwrap_or(0).checked_sub(1);
         let rule = place.and_then(|place| rules.get(place)).map(|(rule, _)| *rule);
-        Msg::Drawer(rule.map_or(Ask::StopFinding, |rule| Ask::Find(Some(rule))))
+        Msg::Drawer(rule.map_or(DrawerMsg::StopFinding, |rule| DrawerMsg::Find(Some(rule))))
     });
     let option = |(rule, keeps): &(raft::Rule, &'static str)| {
         html! { <option value={rule.id()} selected={chosen == Some(rule.id())}>{ rule.id() }{ ": " }{ *keeps }</option> }
@@ -49,7 +49,7 @@ pub(crate) fn find(view: &FindView, language: Language, dispatch: &Dispatch) -> 
                 <footer>
                     <p key={view.progress.clone()} role="status">{ &view.progress }</p>
                     if view.is_running {
-                        { button("", say!(language, "find-stop"), Msg::Drawer(Ask::StopFinding), dispatch) }
+                        { button("", say!(language, "find-stop"), Msg::Drawer(DrawerMsg::StopFinding), dispatch) }
                     } else {
                         { start(view, language, dispatch) }
                     }
@@ -67,7 +67,7 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     };
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
-    let onclick = on_click(dispatch, Msg::Drawer(Ask::Find(rule.filter(|_| view.off.len() == 1))));
+    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Find(rule.filter(|_| view.off.len() == 1))));
     html! { <button key={says} class="primary" {onclick}>{ says }</button> }
 }
 
@@ -80,8 +80,8 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
             <p key={format!("{} {}", run.breaks, run.after)} class="breaks"><b>{ "✗ " }{ &run.breaks }</b><span>{ &run.after }</span></p>
             if let Some(shown) = &run.steps { { steps(shown, language) } }
             <p class="deeds">
-                { button("primary", say!(language, "find-open"), Msg::Drawer(Ask::OpenFound), dispatch) }
-                { button("", say!(language, "copy-link"), Msg::Drawer(Ask::Copy(Copied::Found)), dispatch) }
+                { button("primary", say!(language, "find-open"), Msg::Drawer(DrawerMsg::OpenFound), dispatch) }
+                { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Found)), dispatch) }
             </p>
             if run.acts.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
             <ol>{ for run.acts.iter().enumerate().map(act) }</ol>
@@ -108,10 +108,10 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 
 /// The choices for a search: what may go wrong and how often, which property, and from where.
 fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
-    let (quest, asks) = (view.quest, |quest| Msg::Drawer(Ask::Quest(quest)));
+    let (quest, asks) = (view.quest, |quest| Msg::Drawer(DrawerMsg::Quest(quest)));
     let shares = Share::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
-        let choose = move |share| asks(Quest { mix: quest.mix.with(fault, share), ..quest });
+        let choose = move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
         let says = language.part("choice", fault.id(), 0);
         select(says, &shares, quest.mix.share(fault), choose, dispatch)
     };
@@ -119,8 +119,8 @@ fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
         |property: &Property| (Some(*property), language.part("property", property.id(), 0).into());
     let any = core::iter::once((None, say!(language, "find-any").into()));
     let properties: Vec<_> = any.chain(Property::ALL.iter().map(name)).collect();
-    let property = move |property| asks(Quest { property, ..quest });
-    let from = move |is_from_now| asks(Quest { is_from_now, ..quest });
+    let property = move |property| asks(SearchOptions { property, ..quest });
+    let from = move |is_from_now| asks(SearchOptions { is_from_now, ..quest });
     let places =
         [(false, say!(language, "find-new").into()), (true, say!(language, "find-now").into())];
     let places = if view.can_go_on { &places[..] } else { &places[..1] };

@@ -5,7 +5,7 @@ use crate::workers::{self, Pool};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use view::finder::{Finder, Task};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 
@@ -57,7 +57,7 @@ impl Search {
             workers::News::Message(news) => {
                 if let Ok(news) = serde_wasm_bindgen::from_value(news) {
                     let ms = js_sys::Date::now() - self.start_ms;
-                    self.dispatch.emit(Msg::Drawer(Ask::Hear(news, ms)));
+                    self.dispatch.emit(Msg::Drawer(DrawerMsg::Hear(news, ms)));
                 }
             }
             // A worker can fail while the pool is starting it.

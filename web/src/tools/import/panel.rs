@@ -8,7 +8,7 @@ use scenario::say;
 use view::frame::{Annex, ClusterRow, LeftOutView, LogFile, LogView};
 use view::intent::Intent;
 use view::internal::LogReport;
-use view::msg::{Ask, Msg, Unit};
+use view::msg::{DrawerMsg, Msg, Unit};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
@@ -34,9 +34,9 @@ pub(crate) fn own_log(
             if let Some(file) = &view.file {
                 <footer>
                     <p key={file.broken.clone()} role="status"><b>{ &file.broken }</b></p>
-                    { button("", say!(language, "log-close"), Msg::Drawer(Ask::CloseLog), dispatch) }
+                    { button("", say!(language, "log-close"), Msg::Drawer(DrawerMsg::CloseLog), dispatch) }
                     if file.is_broken {
-                        { button("primary", say!(language, "log-show-first"), Msg::Drawer(Ask::ShowBroken(0)), dispatch) }
+                        { button("primary", say!(language, "log-show-first"), Msg::Drawer(DrawerMsg::ShowBroken(0)), dispatch) }
                     }
                 </footer>
             }
@@ -124,7 +124,7 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
         let form: Element = event.target_unchecked_into();
         let area = form.query_selector("textarea").ok().flatten();
         if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            dispatch.emit(Msg::Drawer(Ask::OpenLog(String::new(), area.value().into_bytes())));
+            dispatch.emit(Msg::Drawer(DrawerMsg::OpenLog(String::new(), area.value().into_bytes())));
         }
     };
     html! {
@@ -143,7 +143,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
     let note = |note: &String| html! { <p key={note.clone()} class="hint">{ note }</p> };
     let oninput = dispatch.reform(|event: InputEvent| {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
-        Msg::Drawer(Ask::Patterns(area.value()))
+        Msg::Drawer(DrawerMsg::Patterns(area.value()))
     });
     let has_prints = !file.left_out.is_empty() || !file.patterns.is_empty();
     html! {
@@ -163,11 +163,11 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
                         value={file.patterns.clone()} aria-invalid={file.wrong.is_some().to_string()} {oninput} />
                 </label>
                 if let Some(wrong) = &file.wrong { <p key={wrong.clone()} class="error" role="alert">{ wrong }</p> }
-                <button onclick={on_click(dispatch, Msg::Drawer(Ask::ReadAgain))}>{ say!(language, "log-read-again") }</button>
+                <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ReadAgain))}>{ say!(language, "log-read-again") }</button>
             }
             <h3>{ say!(language, "share") }</h3>
             <p class="hint">{ say!(language, "log-save") }</p>
-            <button onclick={on_click(dispatch, Msg::Drawer(Ask::SaveLog))}>{ say!(language, "page-save") }</button>
+            <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::SaveLog))}>{ say!(language, "page-save") }</button>
         </>
     }
 }
@@ -177,7 +177,7 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         let unit = usize::try_from(place).ok().and_then(|place| Unit::ALL.get(place));
-        Msg::Drawer(Ask::LogUnit(unit.copied().unwrap_or(Unit::Milliseconds)))
+        Msg::Drawer(DrawerMsg::LogUnit(unit.copied().unwrap_or(Unit::Milliseconds)))
     });
     let option = |unit: &Unit| html! { <option selected={*unit == chosen}>{ unit.id() }</option> };
     html! {

@@ -30,7 +30,7 @@ pub(crate) enum Failure {
 const ATTEMPTS: usize = 60;
 const COMPARED: usize = 256;
 /// The most files and folders that are listed.
-const MOST_ENTRIES: usize = 20_000;
+const MAX_ENTRIES: usize = 20_000;
 
 impl Source {
     pub(crate) fn new(path: String, handle: JsValue, file: JsValue) -> Self {
@@ -74,7 +74,7 @@ impl Source {
             for mut entry in entries.into_iter().filter(|entry| !entry.path.starts_with('.')) {
                 entry.path = format!("{}/{}", source.path, entry.path);
                 let is_kept = get(&entry.handle, "isDirectory").is_truthy() || is_log(&entry.path);
-                if is_kept && files.len() + open.len() < MOST_ENTRIES {
+                if is_kept && files.len() + open.len() < MAX_ENTRIES {
                     open.push(entry);
                 } else {
                     let why = if is_kept { Skipped::Unreadable } else { Skipped::Name };

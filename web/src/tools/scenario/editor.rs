@@ -7,7 +7,7 @@ use crate::ports;
 use scenario::{Completion, say};
 use view::frame::{Mistake, State, TextView, VerdictView};
 use view::intent::Intent;
-use view::msg::{Ask, Copied, Msg};
+use view::msg::{DrawerMsg, Copied, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, HtmlInputElement, HtmlTextAreaElement};
@@ -68,18 +68,18 @@ pub(crate) fn text(
                 <p class="hint">{ say!(language, "editor-hint") }</p>
                 if !view.completions.is_empty() { { completions(&view.completions, language, &write) } }
                 <div class="text-tools">
-                    { button("", say!(language, "copy-link"), Msg::Drawer(Ask::Copy(Copied::Link)), dispatch) }
-                    { button("", say!(language, "copy-text"), Msg::Drawer(Ask::Copy(Copied::Text)), dispatch) }
-                    { button("", say!(language, "copy-trace"), Msg::Drawer(Ask::Copy(Copied::Trace)), dispatch) }
-                    { button("", say!(language, "save-file"), Msg::Drawer(Ask::Save), dispatch) }
+                    { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Link)), dispatch) }
+                    { button("", say!(language, "copy-text"), Msg::Drawer(DrawerMsg::Copy(Copied::Text)), dispatch) }
+                    { button("", say!(language, "copy-trace"), Msg::Drawer(DrawerMsg::Copy(Copied::Trace)), dispatch) }
+                    { button("", say!(language, "save-file"), Msg::Drawer(DrawerMsg::Save), dispatch) }
                     { open_file(language, dispatch) }
-                    { button("", say!(language, "new-lesson"), Msg::Drawer(Ask::NewLesson), dispatch) }
+                    { button("", say!(language, "new-lesson"), Msg::Drawer(DrawerMsg::NewLesson), dispatch) }
                 </div>
             </div>
             if view.is_draft {
                 <footer>
                     <p />
-                    { button("", say!(language, "reread"), Msg::Drawer(Ask::Reread), dispatch) }
+                    { button("", say!(language, "reread"), Msg::Drawer(DrawerMsg::Reread), dispatch) }
                     <button class="primary" onclick={run(view, dispatch)}>{ say!(language, "run") }</button>
                 </footer>
             }
@@ -95,7 +95,7 @@ fn written(area: &HtmlTextAreaElement) -> Msg {
     let units: Vec<u16> = text.encode_utf16().take(caret).collect();
     let before = String::from_utf16_lossy(&units);
     let line = before.rsplit('\n').next().unwrap_or_default().to_owned();
-    Msg::Drawer(Ask::Write(text, line))
+    Msg::Drawer(DrawerMsg::Write(text, line))
 }
 
 /// True if the caret follows a letter. Otherwise Tab leaves the editor, as it does everywhere.
@@ -124,7 +124,7 @@ fn run(view: &TextView, dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| match wrong {
         Some((line, column)) => go_to(&event, line, column),
-        None => dispatch.emit(Msg::Drawer(Ask::Run)),
+        None => dispatch.emit(Msg::Drawer(DrawerMsg::Run)),
     })
 }
 
@@ -156,7 +156,7 @@ fn mistake(mistake: &Mistake, number: usize, language: Language, dispatch: &Disp
             <span>{ &mistake.says }</span>
             if let Some(hint) = &mistake.hint { <span class="hint">{ hint }</span> }
             if let Some(correction) = &mistake.correction {
-                <button class="small" onclick={on_click(dispatch, Msg::Drawer(Ask::Correct(number)))}>{ correction }</button>
+                <button class="small" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Correct(number)))}>{ correction }</button>
             }
         </li>
     }
@@ -225,5 +225,5 @@ pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {
 /// Reads a file into the editor.
 fn read(file: &web_sys::File, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
-    ports::read(file, move |bytes| dispatch.emit(Msg::Drawer(Ask::File(bytes))));
+    ports::read(file, move |bytes| dispatch.emit(Msg::Drawer(DrawerMsg::File(bytes))));
 }

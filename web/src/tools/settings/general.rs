@@ -7,7 +7,7 @@ use crate::tools::compare::panel::{choosing, differ};
 use scenario::{Figure, Profile, say};
 use sim::{Amount, Setting};
 use view::frame::{GroupView, RowView, SettingsView};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub(crate) fn settings(view: &SettingsView, language: Language, dispatch: &Dispa
                 if let Some(changed) = &view.changed {
                     <p class="changed">
                         <span key={changed.clone()}>{ changed }</span>{ " · " }
-                        { button("link", say!(language, "put-back"), Msg::Drawer(Ask::PutBack), dispatch) }
+                        { button("link", say!(language, "put-back"), Msg::Drawer(DrawerMsg::PutBack), dispatch) }
                     </p>
                 }
                 if view.has_profiles() { { profiles(view.profile, language, dispatch) } }
@@ -29,8 +29,8 @@ pub(crate) fn settings(view: &SettingsView, language: Language, dispatch: &Dispa
             if !view.waits.is_empty() {
                 <footer>
                     <p role="status">{ for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }</p>
-                    { button("", say!(language, "discard"), Msg::Drawer(Ask::Discard), dispatch) }
-                    { button("primary", say!(language, "start-run"), Msg::Drawer(Ask::Start), dispatch) }
+                    { button("", say!(language, "discard"), Msg::Drawer(DrawerMsg::Discard), dispatch) }
+                    { button("primary", say!(language, "start-run"), Msg::Drawer(DrawerMsg::Start), dispatch) }
                 </footer>
             }
         </>
@@ -44,7 +44,7 @@ fn profiles(chosen: Option<&'static Profile>, language: Language, dispatch: &Dis
         let is_on = chosen == Some(profile);
         html! {
             <button class={is_on.then_some("is-on")} aria-pressed={is_on.to_string()} translate="no"
-                onclick={on_click(dispatch, Msg::Drawer(Ask::Profile(profile)))}>
+                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Profile(profile)))}>
                 { name(profile) }
             </button>
         }
@@ -119,7 +119,7 @@ fn was(row: &RowView, dispatch: &Dispatch) -> Html {
     let (Some(setting), Some((amount, label))) = (row.setting, row.was.clone()) else {
         return Html::default();
     };
-    let onclick = on_click(dispatch, Msg::Drawer(Ask::Set(setting, amount)));
+    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, amount)));
     html! { <button key={label.clone()} class="link" {onclick}>{ label }{ " ↺" }</button> }
 }
 
@@ -127,7 +127,7 @@ fn was(row: &RowView, dispatch: &Dispatch) -> Html {
 fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     match (row.setting, row.amount) {
         (Some(setting), Amount::Switch(on)) => {
-            let onclick = on_click(dispatch, Msg::Drawer(Ask::Set(setting, Amount::Switch(!on))));
+            let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, Amount::Switch(!on))));
             switch(on, row.name, language, onclick)
         }
         (Some(setting), Amount::Number(number)) => html! {
@@ -138,7 +138,7 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
             </>
         },
         (None, _) => {
-            let fresh = dispatch.reform(|_: MouseEvent| Msg::Drawer(Ask::Seed(ports::seed())));
+            let fresh = dispatch.reform(|_: MouseEvent| Msg::Drawer(DrawerMsg::Seed(ports::seed())));
             let label = say!(language, "fresh-seed");
             html! {
                 <>
@@ -162,7 +162,7 @@ fn step(
     dispatch: &Dispatch,
 ) -> Html {
     let to = to.map(Amount::Number).filter(|amount| setting.check(*amount).is_ok());
-    let onclick = to.map(|to| on_click(dispatch, Msg::Drawer(Ask::Set(setting, to))));
+    let onclick = to.map(|to| on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, to))));
     html! {
         <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>{ sign }</button>
     }
@@ -174,8 +174,8 @@ fn field(row: &RowView, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         match setting {
-            Some(setting) => Msg::Drawer(Ask::Type(setting, typed)),
-            None => Msg::Drawer(Ask::TypeSeed(typed)),
+            Some(setting) => Msg::Drawer(DrawerMsg::Type(setting, typed)),
+            None => Msg::Drawer(DrawerMsg::TypeSeed(typed)),
         }
     });
     html! {

@@ -6,7 +6,7 @@ use crate::panel::button::{choice, on_click};
 use scenario::{say, say_amount};
 use sim::{Amount, LinkAct};
 use view::frame::{DialView, NetworkView, TroubleView, WayCell, WayView};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -58,7 +58,7 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
     };
     let onchange = dispatch.reform(|event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Drawer(Ask::TroubleEvery(typed))
+        Msg::Drawer(DrawerMsg::TroubleEvery(typed))
     });
     let name = language.part("act", "trouble", 0);
     html! {
@@ -94,7 +94,7 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}
                 aria-pressed={cell.is_chosen.to_string()} tabindex={if cell.is_chosen { "0" } else { "-1" }}
-                onclick={on_click(dispatch, Msg::Drawer(Ask::Way(from, to)))}>
+                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Way(from, to)))}>
                 if let Some(mark) = mark {
                     <svg key={mark} class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
                         <use href={format!("#mark-{mark}")} />
@@ -139,13 +139,13 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
     );
     let control = if let Amount::Switch(on) = view.amount {
         let onclick = dispatch.reform(move |_: MouseEvent| {
-            Msg::Drawer(Ask::Dial(ways, dial, say_amount(Amount::Switch(!on))))
+            Msg::Drawer(DrawerMsg::Dial(ways, dial, say_amount(Amount::Switch(!on))))
         });
         switch(on, view.name, language, onclick)
     } else {
         let onchange = dispatch.reform(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-            Msg::Drawer(Ask::Dial(ways, dial, typed))
+            Msg::Drawer(DrawerMsg::Dial(ways, dial, typed))
         });
         html! {
             <input type="text" aria-label={view.name} aria-description={view.means} value={view.text.clone()}

@@ -10,7 +10,7 @@ use crate::tools::compare::panel::{choosing, differ};
 use scenario::{Change, say};
 use view::choice::Listed;
 use view::frame::{ChapterView, RuleRow, RulesView, Runs};
-use view::msg::{Ask, Msg};
+use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,12 +19,12 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
     let explained = view.explained(language);
     let oninput = dispatch.reform(|event: InputEvent| {
         let words = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Drawer(Ask::Words(words))
+        Msg::Drawer(DrawerMsg::Words(words))
     });
     let kind = |(listed, id): &(Listed, &'static str)| {
         let (listed, is_on) = (*listed, *listed == view.listed);
         html! {
-            { choice("", language.part("list", id, 0), is_on, Msg::Drawer(Ask::List(listed)), dispatch) }
+            { choice("", language.part("list", id, 0), is_on, Msg::Drawer(DrawerMsg::List(listed)), dispatch) }
         }
     };
     let words = say!(language, "rules-words");
@@ -60,7 +60,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
 fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
     let run = |(name, title): &(&'static str, &'static str)| {
         let (name, title) = (*name, *title);
-        let onclick = on_click(dispatch, Msg::Drawer(Ask::RunNamed(name)));
+        let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::RunNamed(name)));
         html! { <li key={title}><button class="small" {onclick}>{ "▶ " }{ title }</button></li> }
     };
     html! {
@@ -77,12 +77,12 @@ fn reset_settings(
     none: sim::Amount,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
-    on_click(dispatch, Msg::Drawer(Ask::Set(setting, none)))
+    on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, none)))
 }
 
 fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
     let section = view.section;
-    let fold = on_click(dispatch, Msg::Drawer(Ask::Fold(section)));
+    let fold = on_click(dispatch, Msg::Drawer(DrawerMsg::Fold(section)));
     html! {
         <section class="chapter" key={section}>
             <h3>
@@ -103,7 +103,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
         let onclick = on_click(dispatch, Msg::SeekRecord(record));
         html! { <button key={told.clone()} class={classes!("link", term_class(*term))} {onclick}>{ told }</button> }
     };
-    let run = on_click(dispatch, Msg::Drawer(Ask::RunWithout(rule)));
+    let run = on_click(dispatch, Msg::Drawer(DrawerMsg::RunWithout(rule)));
     let is_quoted = rule.sentence().starts_with('“');
     let source = match cited(rule.section(), language) {
         section if is_quoted => section,
@@ -134,7 +134,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             if row.switch.is_some() {
                 <button class="small" onclick={run}>{ "▶ " }{ say!(language, "run-without") }</button>
                 if row.is_off {
-                    <button class="small" onclick={on_click(dispatch, Msg::Drawer(Ask::Find(Some(rule))))}>{ say!(language, "find-run") }</button>
+                    <button class="small" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Find(Some(rule))))}>{ say!(language, "find-run") }</button>
                 }
             }
         </div>

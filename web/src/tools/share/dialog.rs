@@ -9,7 +9,7 @@ use picture::Passage;
 use scenario::say;
 use sim::Time;
 use std::rc::Rc;
-use view::animation::Film;
+use view::animation::AnimationOptions;
 use view::choice::{Panel, Shared, Tab, Theme};
 use view::frame::{Annex, Dialog, FilmView, Frame, PageFile};
 use view::intent::Intent;
@@ -26,7 +26,7 @@ const MAX_LINK_LENGTH: usize = 2_000;
 
 /// The dialog's picture, with the choices for an animation; without them it shows the current moment.
 #[derive(Default)]
-pub(crate) struct Drawn(Option<(Option<Film>, Rc<Picture>)>);
+pub(crate) struct Drawn(Option<(Option<AnimationOptions>, Rc<Picture>)>);
 
 /// A picture of the run.
 #[derive(PartialEq)]
@@ -68,8 +68,8 @@ fn still(store: &Store) -> Result<String, String> {
     picture.draw_on(store, stage).map_err(|why| why.to_string())
 }
 
-fn animation(store: &Store, film: Film) -> Result<String, String> {
-    let Film { from, until, slower, panels, theme } = film;
+fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
+    let AnimationOptions { from, until, slower, panels, theme } = film;
     let picture = picture::Picture { panels, theme, ..Default::default() };
     let passage = Passage { from, until, slower: f64::from(slower) };
     picture.play(store, passage).map_err(|why| why.to_string())
@@ -230,7 +230,7 @@ fn moving(
         choice("", says(panel), is_on, Msg::Film(film.clone().switch(panel)), dispatch)
     };
     let theme = |(theme, says): (Theme, &'static str)| {
-        let chosen = Film { theme, ..film.clone() };
+        let chosen = AnimationOptions { theme, ..film.clone() };
         choice("", says, film.theme == theme, Msg::Film(chosen), dispatch)
     };
     let themes = [
@@ -246,16 +246,16 @@ fn moving(
             }
         }
     };
-    let speeds = Film::SLOWER.map(|slower| (slower, format!("1/{slower}×").into()));
+    let speeds = AnimationOptions::SLOWER.map(|slower| (slower, format!("1/{slower}×").into()));
     let (with_from, with_until, other) = (film.clone(), film.clone(), film.clone());
-    let slower = move |slower| Msg::Film(Film { slower, ..other.clone() });
+    let slower = move |slower| Msg::Film(AnimationOptions { slower, ..other.clone() });
     let from = move |from| with_from.clone().with_ends(from, with_from.until);
     let until = move |until| with_until.clone().with_ends(with_until.from, until);
     html! {
         <div class="film">
             <div class="screen">{ shown }</div>
             <div class="seek">
-                <div role="group" aria-label={say!(language, "film-shows")}>{ for Film::PANELS.map(panel) }</div>
+                <div role="group" aria-label={say!(language, "film-shows")}>{ for AnimationOptions::PANELS.map(panel) }</div>
                 <div role="group" aria-label={say!(language, "colours")}>{ for themes.map(theme) }</div>
             </div>
             { slider(say!(language, "film-from"), film.from, *end, from, dispatch) }
@@ -273,18 +273,18 @@ fn slider(
     says: &'static str,
     at: Time,
     end: Time,
-    choose: impl Fn(Time) -> Film + 'static,
+    choose: impl Fn(Time) -> AnimationOptions + 'static,
     dispatch: &Dispatch,
 ) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Film(choose(Time(value.parse::<u64>().unwrap_or(0) * Film::STEP)))
+        Msg::Film(choose(Time(value.parse::<u64>().unwrap_or(0) * AnimationOptions::STEP)))
     });
     let now = at.to_string();
     html! {
         <label key={says}>
             <span>{ says }</span>
-            <input type="range" min="0" max={(end.0 / Film::STEP).to_string()} value={(at.0 / Film::STEP).to_string()}
+            <input type="range" min="0" max={(end.0 / AnimationOptions::STEP).to_string()} value={(at.0 / AnimationOptions::STEP).to_string()}
                 aria-valuetext={now.clone()} {onchange} />
             <span key={now.clone()}>{ now }</span>
         </label>

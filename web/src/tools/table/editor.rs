@@ -40,7 +40,7 @@ impl Drawing for LogEditor {
             };
             self.button(name, true, Edit::Preset(place))
         };
-        let (count, most) = (view.rows.len() as u8, InitialLogs::MOST_SERVERS as u8);
+        let (count, most) = (view.rows.len() as u8, InitialLogs::MAX_SERVERS as u8);
         html! {
             <main class="log-editor">
                 <section class="panel votes" aria-label={say!(language, "table-what-if")}>

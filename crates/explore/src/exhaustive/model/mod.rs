@@ -11,7 +11,7 @@ use crate::exhaustive::ladder::repeats_timeouts;
 use crate::exhaustive::model::replica::Event;
 use crate::exhaustive::model::tables::{Aging, Outcome, Properties, ServerInfo, Tables, bit};
 use crate::exhaustive::reductions::{Reductions, waits_for_disk};
-use crate::exhaustive::start::{MOST_SERVERS, Start};
+use crate::exhaustive::start::{MAX_SERVERS, Start};
 use alloc::vec::Vec;
 use raft::{Log, LogPosition, Node, Term};
 use sim::Property;
@@ -29,7 +29,7 @@ pub struct State {
 /// The part of a state that a covering state must share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Head {
-    pub(crate) servers: [u32; MOST_SERVERS],
+    pub(crate) servers: [u32; MAX_SERVERS],
     pub(crate) monitor: u32,
     /// The lowest term in which steps are still taken.
     pub(crate) phase: u32,
@@ -168,8 +168,8 @@ impl Model {
     }
 
     /// The servers' symmetry keys, ascending.
-    fn symmetry_keys(&self, head: &Head) -> [u32; MOST_SERVERS] {
-        let mut all = [0; MOST_SERVERS];
+    fn symmetry_keys(&self, head: &Head) -> [u32; MAX_SERVERS] {
+        let mut all = [0; MAX_SERVERS];
         (0..self.size).for_each(|server| all[server] = self.info(head, server).symmetry_key);
         sim::ascend(&mut all[..self.size], |it| *it);
         all

@@ -2,7 +2,7 @@
 
 use super::vocabulary::{LEVELS, SERVERS};
 use super::{Event, Print};
-use sim::Standing;
+use sim::RoleKind;
 
 /// The verbs of a start.
 const STARTS: &str =
@@ -61,7 +61,7 @@ impl<'a> Print<'a> {
         let is_follower = self.has(verb..count, "follower");
         (is_follower || event.subject.is_some()).then_some(Event {
             starts: true,
-            standing: is_follower.then_some(Standing::Follower),
+            standing: is_follower.then_some(RoleKind::Follower),
             term: event.term.filter(|_| is_follower),
             ..event
         })

@@ -7,14 +7,14 @@ mod lifecycle;
 mod names;
 mod vocabulary;
 
-use crate::format::pattern::{Capture, MOST_MATCHED};
+use crate::format::pattern::{Capture, MAX_MATCHED};
 use crate::line::names::numbered;
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
 use crate::text::words::{Word, is_number, start, words};
 use alloc::vec::Vec;
 use core::ops::Range;
-use sim::Standing;
+use sim::RoleKind;
 use vocabulary::{
     BECOMES, BELIEVES, BETWEEN, CHANGES, FOR, IS, NOT, NOT_RAFT, OTHERS, SERVERS, is_in,
 };
@@ -30,7 +30,7 @@ pub(crate) struct Event<'a> {
     pub(crate) is_loose: bool,
     /// Another server that stands before it, and so probably writes the line.
     pub(crate) speaker: Option<&'a str>,
-    pub(crate) standing: Option<Standing>,
+    pub(crate) standing: Option<RoleKind>,
     /// The term of the server itself, not that of a message.
     pub(crate) term: Option<&'a str>,
     pub(crate) vote: Option<&'a str>,
@@ -58,7 +58,7 @@ impl<'a> Event<'a> {
 }
 
 /// The beginnings of words without which a print says nothing that is understood here.
-const TELLING: [&[u8]; 30] = [
+const KEYWORDS: [&[u8]; 30] = [
     b"lead",
     b"follow",
     b"candid",
@@ -107,8 +107,8 @@ const LIFECYCLE: [&[u8]; 10] = [
 ];
 
 /// True if a line can tell an event, for a quick look.
-pub(crate) fn may_tell(line: &str) -> bool {
-    let bytes = start(line, MOST_MATCHED).as_bytes();
+pub(crate) fn may_have_event(line: &str) -> bool {
+    let bytes = start(line, MAX_MATCHED).as_bytes();
     let begins = |at: usize, word: &&[u8]| {
         bytes.get(at..at + word.len()).is_some_and(|it| it.eq_ignore_ascii_case(word))
     };
@@ -121,7 +121,7 @@ pub(crate) fn may_tell(line: &str) -> bool {
     (0..bytes.len()).any(|at| match bytes[at] | 0x20 {
         b'l' | b'f' | b'c' | b'v' | b'e' | b'p' | b'g' | b't' | b'd' | b'k' | b's' | b'y'
         | b'n' | b'i' | b'b' | b'[' | b'{' => {
-            (TELLING.iter().any(|word| begins(at, word))
+            (KEYWORDS.iter().any(|word| begins(at, word))
                 || LIFECYCLE.iter().any(|word| begins(at, word)))
                 && is_word(at)
         }
@@ -175,7 +175,7 @@ pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<(&str, bool)> {
 }
 
 /// The number of bytes at the start of a line that are read as a sentence.
-const MOST_BYTES: usize = 700;
+const MAX_BYTES: usize = 700;
 
 /// The words of a print, without those of its time.
 struct Print<'a> {
@@ -184,8 +184,8 @@ struct Print<'a> {
 
 /// A role in a print.
 #[derive(Clone, Copy, Debug)]
-struct Told {
-    standing: Standing,
+struct RoleMention {
+    standing: RoleKind,
     /// The place of the first word that says it: a verb, or the old role.
     from: usize,
     /// The place of the role.
@@ -205,7 +205,7 @@ fn is_arrow(gap: &str) -> bool {
 impl<'a> Print<'a> {
     fn of(line: &'a str, time: Range<usize>) -> Self {
         let at = |word: &Word<'_>| word.text.as_ptr() as usize - line.as_ptr() as usize;
-        let mut words = words(start(line, MOST_BYTES));
+        let mut words = words(start(line, MAX_BYTES));
         words.retain(|word| !time.contains(&at(word)));
         Self { words }
     }
@@ -224,12 +224,12 @@ impl<'a> Print<'a> {
             return Some(event);
         }
         let is_before_vote = self.words.iter().any(|word| is_of_prevote(word.text));
-        let roles: Vec<Told> = (0..self.words.len()).filter_map(|place| self.role(place)).collect();
+        let roles: Vec<RoleMention> = (0..self.words.len()).filter_map(|place| self.role(place)).collect();
         let told = roles.iter().rfind(|told| !told.is_tag).or(roles.last()).copied();
         let told = told.map(|told| {
-            let is_early = is_before_vote && told.standing == Standing::Candidate;
-            let standing = if is_early { Standing::PreCandidate } else { told.standing };
-            Told { standing, ..told }
+            let is_early = is_before_vote && told.standing == RoleKind::Candidate;
+            let standing = if is_early { RoleKind::PreCandidate } else { told.standing };
+            RoleMention { standing, ..told }
         });
         let won = self.won().filter(|_| !is_before_vote && told.is_none_or(|told| told.is_tag));
         let told = won.or(told);
@@ -304,14 +304,14 @@ impl<'a> Print<'a> {
     }
 
     /// The role at this place, if the print says that its server has it.
-    fn role(&self, place: usize) -> Option<Told> {
+    fn role(&self, place: usize) -> Option<RoleMention> {
         let (gap, next) = (self.gap(place), self.gap(place + 1));
         let is_alone =
             gap.ends_with(['[', '(', '/', '<']) && next.starts_with([']', ')', '>', '/']);
         let letter = || self.letter(place).filter(|_| is_alone);
         let standing = field::role_word(self.text(place)).or_else(letter)?;
         let told = |from, is_state, is_tag| {
-            Some(Told { standing, from, to: place, is_state, is_tag })
+            Some(RoleMention { standing, from, to: place, is_state, is_tag })
                 .filter(|_| is_tag || !self.is_denied(place))
         };
         let is_role = |place: &usize| field::role_word(self.text(*place)).is_some();
@@ -355,18 +355,18 @@ impl<'a> Print<'a> {
     }
 
     /// The role of a letter between the server and its term, as in `[0][L][T3]`.
-    fn letter(&self, place: usize) -> Option<Standing> {
-        let standing = match self.text(place) {
-            "L" => Standing::Leader,
-            "C" => Standing::Candidate,
-            "F" => Standing::Follower,
+    fn letter(&self, place: usize) -> Option<RoleKind> {
+        let role = match self.text(place) {
+            "L" => RoleKind::Leader,
+            "C" => RoleKind::Candidate,
+            "F" => RoleKind::Follower,
             _ => return None,
         };
-        self.tagged_term().map(|_| standing)
+        self.tagged_term().map(|_| role)
     }
 
     /// `won the election`, `achieved majority`, `elected myself`.
-    fn won(&self) -> Option<Told> {
+    fn won(&self) -> Option<RoleMention> {
         let wins = |place: &usize| {
             let near = place.saturating_sub(2)..place + 5;
             self.is(*place, "won wins win winning")
@@ -379,8 +379,8 @@ impl<'a> Print<'a> {
         };
         let place = (0..self.words.len()).find(wins)?;
         let is_of_votes = !self.is_denied(place) && !self.gap(place + 1).starts_with('\'');
-        let standing = Standing::Leader;
-        is_of_votes.then_some(Told {
+        let standing = RoleKind::Leader;
+        is_of_votes.then_some(RoleMention {
             standing,
             from: place,
             to: place,

@@ -8,7 +8,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
 use view::CompareView;
 
@@ -23,10 +23,10 @@ impl Handler for Compare {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            Ask::Differ(change) => store.differ(change),
-            Ask::DifferBy(typed) => store.differ_by(typed),
-            Ask::DifferFromStart(is_from_start) => store.differ_from_start(is_from_start),
-            Ask::Compare => store.compare(),
+            DrawerMsg::Differ(change) => store.differ(change),
+            DrawerMsg::DifferBy(typed) => store.differ_by(typed),
+            DrawerMsg::DifferFromStart(is_from_start) => store.differ_from_start(is_from_start),
+            DrawerMsg::Compare => store.compare(),
             _ => {}
         }
         None

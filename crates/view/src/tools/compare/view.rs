@@ -135,7 +135,7 @@ impl CompareView {
 /// The differences that people ask for most: the mechanisms, the number of servers, real systems.
 fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
     let (language, settings) = (store.language, store.timeline().world().settings());
-    let says = |change: Change| {
+    let describe = |change: Change| {
         let (subject, [_, other]) = named(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
     };
@@ -147,15 +147,15 @@ fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
     vec![
         (
             language.part("section", Section::Mechanisms.id(), 0),
-            mechanisms.map(other).map(says).collect(),
+            mechanisms.map(other).map(describe).collect(),
         ),
         (
             language.part("section", Section::Cluster.id(), 0),
-            servers.map(other).map(says).collect(),
+            servers.map(other).map(describe).collect(),
         ),
         (
             say!(language, "profiles"),
-            profiles.map(|profile| says(Change::Profile(profile))).collect(),
+            profiles.map(|profile| describe(Change::Profile(profile))).collect(),
         ),
     ]
 }

@@ -74,8 +74,8 @@ impl Story {
     }
 
     /// The steps that matter, joined into at most this many groups.
-    pub(crate) fn summary(&self, most: usize, language: Language) -> Vec<String> {
-        let size = self.turns.len().div_ceil(most).max(1);
+    pub(crate) fn summary(&self, max: usize, language: Language) -> Vec<String> {
+        let size = self.turns.len().div_ceil(max).max(1);
         let say = |group: &[(Time, Turn)]| {
             group.iter().map(|(_, it)| it.say(language)).collect::<Vec<_>>().join(" ")
         };

@@ -8,7 +8,7 @@ use scenario::{Language, Scenario, say};
 use sim::Timeline;
 
 /// The most groups of steps that are listed.
-const MOST_STEPS: usize = 5;
+const MAX_STEPS: usize = 5;
 
 /// A question for the exhaustive search, with its answer so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,7 +160,7 @@ impl SearchView {
                     count => say!(language, "search-steps", count = count),
                 };
                 view.verdict = Some((say!(language, "table-yes"), steps));
-                (view.steps, view.offer) = (story.summary(MOST_STEPS, language), Some(Offer::Play));
+                (view.steps, view.offer) = (story.summary(MAX_STEPS, language), Some(Offer::Play));
                 view.sentences.extend(Some(last).filter(|it| !it.is_empty()));
                 view.rest = scope;
             }

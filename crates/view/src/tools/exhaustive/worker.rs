@@ -11,7 +11,7 @@ use sim::{Script, Timeline};
 type Counts = [u8; 7];
 
 /// The memory limit. A phone allows a tab little more.
-const MOST_BYTES: usize = 256 << 20;
+const MAX_BYTES: usize = 256 << 20;
 /// The number of states between two messages: about 50 ms in a browser.
 const SLICE: usize = 10_000;
 const HALTS: [Halt; 3] = [Halt::Complete, Halt::Memory, Halt::Replay];
@@ -80,7 +80,7 @@ impl SearchTask {
             .unwrap_or(Goal::Violation(None));
         let plan = self.from.map_or(Plan::Rising, |it| Plan::RisingFrom(Bounds(it)));
         let is_there = timeline.record() == u64::from(self.record);
-        Exhaustive::new(&timeline, goal, plan, MOST_BYTES).ok().filter(|_| is_there)
+        Exhaustive::new(&timeline, goal, plan, MAX_BYTES).ok().filter(|_| is_there)
     }
 }
 

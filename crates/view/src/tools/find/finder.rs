@@ -9,7 +9,7 @@ use sim::{Property, Settings, Timeline};
 
 /// The choices for a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Quest {
+pub struct SearchOptions {
     /// The faults that may happen, and how often.
     pub mix: Mix,
     /// The property that must break; none for any failure.

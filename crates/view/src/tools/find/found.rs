@@ -16,7 +16,7 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
     };
     let failure = failure(property, language);
     scenario.title = Text::default().with(language, &failure);
-    let told = Told::of(&scenario, property, at, language);
+    let told = Sentences::of(&scenario, property, at, language);
     let effects = effects(&scenario.script, property, at);
     let off: Vec<Rule> = off_in(&scenario).iter().collect();
     if !off.is_empty() {
@@ -66,8 +66,8 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
 
 /// The rules that are off from the beginning, or that an act switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
-    let switched = scenario.script.acts.iter().filter_map(|cue| {
-        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &cue.act else { return None };
+    let switched = scenario.script.acts.iter().filter_map(|timed| {
+        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &timed.act else { return None };
         Some(*off)
     });
     let all = switched.chain([scenario.script.settings.raft.off]);
@@ -90,14 +90,14 @@ fn without(off: &[Rule], language: Language) -> String {
 
 /// The sentences of a run that its notes need.
 #[derive(Default)]
-struct Told {
+struct Sentences {
     /// Each act.
     acts: Vec<String>,
     /// The property that breaks.
     broken: Option<String>,
 }
 
-impl Told {
+impl Sentences {
     fn of(
         scenario: &Scenario,
         property: Option<Property>,

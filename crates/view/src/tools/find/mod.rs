@@ -10,7 +10,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Copied, Msg};
+use crate::state::msg::{DrawerMsg, Copied, Msg};
 use crate::state::store::{Request, Store};
 use view::FindView;
 
@@ -25,12 +25,12 @@ impl Handler for Find {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            Ask::Find(rule) => store.find_without(rule),
-            Ask::Quest(options) => store.set_find_options(options),
-            Ask::StopFinding => store.stop_random_search(),
-            Ask::Hear(news, ms) => store.receive_random_progress(&news, ms),
-            Ask::OpenFound => store.open_found(),
-            Ask::Copy(Copied::Found) => {
+            DrawerMsg::Find(rule) => store.find_without(rule),
+            DrawerMsg::Quest(options) => store.set_find_options(options),
+            DrawerMsg::StopFinding => store.stop_random_search(),
+            DrawerMsg::Hear(news, ms) => store.receive_random_progress(&news, ms),
+            DrawerMsg::OpenFound => store.open_found(),
+            DrawerMsg::Copy(Copied::Found) => {
                 Some(Request::Copy(format!("{}#{}", store.address, store.link_to_found())))
             }
             _ => None,

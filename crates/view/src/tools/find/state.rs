@@ -1,6 +1,6 @@
 //! A search for a run that breaks, as the page shows it.
 
-use crate::tools::find::finder::{News, Quest, Task};
+use crate::tools::find::finder::{News, SearchOptions, Task};
 use explore::{Fault, Share};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
@@ -11,7 +11,7 @@ pub(crate) struct FindState {
     /// The latest search.
     pub(crate) search: Option<RandomSearch>,
     /// The options for the next search.
-    pub(crate) options: Quest,
+    pub(crate) options: SearchOptions,
 }
 
 /// A search for a run that fails with some rules disabled.
@@ -52,12 +52,12 @@ impl RandomSearch {
     }
 
     /// The task of its threads. Each run begins anew, or goes on from the end of `begin`.
-    pub(crate) fn task(&self, quest: Quest, begin: Option<String>) -> Task {
-        let place = |fault| Share::ALL.iter().position(|share| *share == quest.mix.share(fault));
+    pub(crate) fn task(&self, options: SearchOptions, begin: Option<String>) -> Task {
+        let place = |fault| Share::ALL.iter().position(|share| *share == options.mix.share(fault));
         Task {
             search: self.number,
             off: self.off.iter().map(|rule| rule.id().to_owned()).collect(),
-            property: quest.property.map(|property| property.id().to_owned()),
+            property: options.property.map(|property| property.id().to_owned()),
             mix: Fault::ALL.into_iter().map(|fault| place(fault).unwrap_or(0) as u8).collect(),
             begin,
             seed: 0,

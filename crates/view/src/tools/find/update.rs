@@ -2,7 +2,7 @@
 
 use crate::state::choice::Tool;
 use crate::state::store::{Request, Store};
-use crate::tools::find::finder::{News, Quest, text_so_far};
+use crate::tools::find::finder::{News, SearchOptions, text_so_far};
 use crate::tools::find::found::{broken, with_notes};
 use crate::tools::find::state::RandomSearch;
 use playback::{Lesson, Opening};
@@ -23,12 +23,12 @@ impl Store {
     }
 
     pub(in crate::tools) fn start_random_search(&mut self, off: RuleSet) -> Request {
-        let quest = self.find.options;
+        let options = self.find.options;
         let number = self.find.search.as_ref().map_or(0, |last| last.number) + 1;
         let begin =
-            (quest.is_from_now && self.can_find_from_now()).then(|| text_so_far(self.timeline()));
+            (options.is_from_now && self.can_find_from_now()).then(|| text_so_far(self.timeline()));
         let search = RandomSearch::new(number, off);
-        let task = search.task(quest, begin);
+        let task = search.task(options, begin);
         self.find.search = Some(search);
         Request::Search(Some(task))
     }
@@ -39,12 +39,12 @@ impl Store {
         let world = self.timeline().world();
         !self.is_start_impossible
             && world.broken().is_empty()
-            && self.timeline().record() < explore::MOST_RECORDS
+            && self.timeline().record() < explore::MAX_RECORDS
     }
 
     /// Chooses what to search for. A search that runs begins again with it.
-    pub(in crate::tools) fn set_find_options(&mut self, quest: Quest) -> Option<Request> {
-        self.find.options = quest;
+    pub(in crate::tools) fn set_find_options(&mut self, options: SearchOptions) -> Option<Request> {
+        self.find.options = options;
         let off = self.find.search.as_ref().filter(|search| search.is_running)?.off;
         Some(self.start_random_search(off))
     }

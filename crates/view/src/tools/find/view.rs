@@ -2,7 +2,7 @@
 
 use crate::frame::clock;
 use crate::state::store::Store;
-use crate::tools::find::finder::Quest;
+use crate::tools::find::finder::SearchOptions;
 use crate::tools::find::state::RandomSearch;
 use raft::Rule;
 use scenario::say;
@@ -16,7 +16,7 @@ pub struct FindView {
     /// The rules that can be off, to choose one.
     pub choices: Vec<(Rule, &'static str)>,
     /// The choices for the search.
-    pub quest: Quest,
+    pub quest: SearchOptions,
     /// True if a search can go on from the moment that is shown.
     pub can_go_on: bool,
     /// True if threads search now.
@@ -60,12 +60,12 @@ impl StepsView {
     const COUNT: u32 = 18;
 
     fn of(search: &RandomSearch) -> Option<Self> {
-        let ((_, most), (_, least)) = (search.steps.first()?, search.steps.last()?);
+        let ((_, max), (_, least)) = (search.steps.first()?, search.steps.last()?);
         let (width, height) = (f64::from(Self::SIZE.0 - Self::COUNT), Self::SIZE.1);
         let across = |ms: f64| (ms * width / search.ms.max(Self::LEAST_MS)) as u32;
         // The first step has room for its number above it.
         let down =
-            |acts: usize| height - 2 - (acts * (height as usize - 16) / (*most).max(1)) as u32;
+            |acts: usize| height - 2 - (acts * (height as usize - 16) / (*max).max(1)) as u32;
         let (mut line, mut counts) = (String::new(), Vec::new());
         for (ms, acts) in &search.steps {
             let (x, y) = (across(*ms), down(*acts));
@@ -84,7 +84,7 @@ impl StepsView {
             }
         }
         line.push_str(&format!("H{}", across(search.ms)));
-        (least < most).then_some(Self { line, counts })
+        (least < max).then_some(Self { line, counts })
     }
 }
 
@@ -118,7 +118,7 @@ fn found(search: &RandomSearch, store: &Store) -> Option<FoundView> {
     let language = store.language;
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
     let broken = crate::tools::find::found::broken(scenario).map(|(_, property)| property);
-    let act = |cue: &sim::Cue| (clock::brief(cue.at), scenario::written(&cue.act));
+    let act = |timed: &sim::TimedAction| (clock::brief(timed.at), scenario::written(&timed.act));
     let tenths = (ms / 100.0) as u64;
     Some(FoundView {
         breaks: crate::tools::find::found::failure(broken, language),

@@ -8,7 +8,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
 use std::rc::Rc;
 use view::{LogReport, LogView};
@@ -30,11 +30,11 @@ impl Handler for Import {
             Intent::Follow(does) => store.follow_log(does),
             Intent::ShowCluster(place) => store.show_cluster(place),
             Intent::Msg(Msg::Drawer(msg)) => match msg {
-                Ask::OpenLog(name, bytes) => store.open_logs(vec![(name, bytes)]),
-                Ask::Patterns(typed) => store.type_patterns(typed),
-                Ask::LogUnit(unit) => store.choose_unit(unit),
-                Ask::ReadAgain => store.read_again(),
-                Ask::SaveLog => return store.save_log(),
+                DrawerMsg::OpenLog(name, bytes) => store.open_logs(vec![(name, bytes)]),
+                DrawerMsg::Patterns(typed) => store.type_patterns(typed),
+                DrawerMsg::LogUnit(unit) => store.choose_unit(unit),
+                DrawerMsg::ReadAgain => store.read_again(),
+                DrawerMsg::SaveLog => return store.save_log(),
                 _ => {}
             },
             _ => {}

@@ -140,7 +140,7 @@ mod tests {
     use crate::frame::Frame;
     use crate::state::choice::{Jump, Theme};
     use crate::state::intent::Intent;
-    use crate::state::msg::{Ask, Msg};
+    use crate::state::msg::{DrawerMsg, Msg};
     use crate::text::words::Language;
     use sim::ServerAct;
 
@@ -151,7 +151,7 @@ mod tests {
 
     fn open() -> Store {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-        store.update(Msg::Drawer(Ask::OpenLog("lab.log".to_owned(), LOG.into())));
+        store.update(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), LOG.into())));
         store
     }
 
@@ -188,7 +188,7 @@ mod tests {
         store.update(Msg::Seek(Time::ms(200)));
         store.update(Msg::Undo);
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
-        store.update(Msg::Drawer(Ask::CloseLog));
+        store.update(Msg::Drawer(DrawerMsg::CloseLog));
         assert!(store.play.log().is_none());
         assert_eq!(Frame::of(&store).header.servers, 5);
     }
@@ -246,7 +246,7 @@ mod tests {
     fn a_property_with_a_warning_is_not_shown_as_holding() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
-        store.update(Msg::Drawer(Ask::OpenLog("a.log".to_owned(), log.into())));
+        store.update(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         let frame = Frame::of(&store);
         assert_eq!((frame.header.raft.as_str(), frame.header.is_standard), ("1 warning", false));
         let lamps = &frame.lamps.named;
@@ -257,7 +257,7 @@ mod tests {
     fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
-        store.update(Msg::Drawer(Ask::OpenLog("a.log".to_owned(), log.into())));
+        store.update(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         assert_eq!(now(&store).0, 2);
         assert_eq!(Frame::of(&store).roles.majority, (0, 0));
     }
@@ -283,11 +283,11 @@ mod tests {
     #[test]
     fn typed_patterns_are_read_or_told_to_be_wrong() {
         let mut store = open();
-        store.update(Msg::Drawer(Ask::Patterns("{server} {role".to_owned())));
-        store.update(Msg::Drawer(Ask::ReadAgain));
+        store.update(Msg::Drawer(DrawerMsg::Patterns("{server} {role".to_owned())));
+        store.update(Msg::Drawer(DrawerMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_some()));
-        store.update(Msg::Drawer(Ask::Patterns("{server}hing".to_owned())));
-        store.update(Msg::Drawer(Ask::ReadAgain));
+        store.update(Msg::Drawer(DrawerMsg::Patterns("{server}hing".to_owned())));
+        store.update(Msg::Drawer(DrawerMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_none()));
     }
 }

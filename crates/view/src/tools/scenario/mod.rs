@@ -8,7 +8,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Copied, Msg};
+use crate::state::msg::{DrawerMsg, Copied, Msg};
 use crate::state::store::{Effect, Request, Store};
 use view::TextView;
 
@@ -26,14 +26,14 @@ impl Handler for Scenario {
         }
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            Ask::Write(text, line) => store.write(text, line),
-            Ask::File(bytes) => store.read_file(&bytes),
-            Ask::Run => store.run(),
-            Ask::Correct(place) => store.correct(place),
-            Ask::NewLesson => store.write(scenario::template(store.language), String::new()),
-            Ask::Reread => store.scenario.draft = None,
-            Ask::Save => return Some(store.saved()),
-            Ask::Copy(Copied::Text) => {
+            DrawerMsg::Write(text, line) => store.write(text, line),
+            DrawerMsg::File(bytes) => store.read_file(&bytes),
+            DrawerMsg::Run => store.run(),
+            DrawerMsg::Correct(place) => store.correct(place),
+            DrawerMsg::NewLesson => store.write(scenario::template(store.language), String::new()),
+            DrawerMsg::Reread => store.scenario.draft = None,
+            DrawerMsg::Save => return Some(store.saved()),
+            DrawerMsg::Copy(Copied::Text) => {
                 let scenario = store.with_code(store.play.judged_scenario());
                 return Some(Request::Copy(store.text_of(&scenario)));
             }

@@ -10,7 +10,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
 use network::NetworkView;
 use rules::RulesView;
@@ -28,31 +28,31 @@ impl Handler for Settings {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            Ask::Set(setting, amount) => store.set(setting, amount),
-            Ask::Type(setting, typed) => store.type_setting(setting, typed),
-            Ask::Way(from, to) => store.select_link(from, to),
-            Ask::Dial(ways, dial, typed) => store.turn(ways, dial, typed),
-            Ask::Same(ways) => store.copy_link_settings(ways),
-            Ask::Profile(profile) => {
+            DrawerMsg::Set(setting, amount) => store.set(setting, amount),
+            DrawerMsg::Type(setting, typed) => store.type_setting(setting, typed),
+            DrawerMsg::Way(from, to) => store.select_link(from, to),
+            DrawerMsg::Dial(ways, dial, typed) => store.turn(ways, dial, typed),
+            DrawerMsg::Same(ways) => store.copy_link_settings(ways),
+            DrawerMsg::Profile(profile) => {
                 profile.in_full().for_each(|(setting, amount)| store.set(setting, amount));
             }
-            Ask::List(listed) => store.settings.rules.listed = listed,
-            Ask::Words(words) => store.settings.rules.words = words,
-            Ask::ShowRule(rule) => {
+            DrawerMsg::List(listed) => store.settings.rules.listed = listed,
+            DrawerMsg::Words(words) => store.settings.rules.words = words,
+            DrawerMsg::ShowRule(rule) => {
                 store.settings.rules =
                     RuleList { words: rule.id().to_owned(), ..RuleList::default() };
                 store.drawer.tool = Some(Tool::Rules);
             }
-            Ask::Fold(chapter) => store.settings.rules.turn(chapter),
-            Ask::RunWithout(rule) => store.show_run(scenario::corpus::run_without(rule)),
-            Ask::RunNamed(name) => store.show_run(scenario::corpus::named(name)),
-            Ask::Trouble(trouble) => store.set_random_faults(trouble),
-            Ask::TroubleEvery(typed) => store.type_fault_interval(&typed),
-            Ask::Seed(seed) => store.plan_seed(seed),
-            Ask::TypeSeed(typed) => store.type_seed(typed),
-            Ask::PutBack => store.reset_settings(),
-            Ask::Discard => store.discard(),
-            Ask::Start => store.start_run(),
+            DrawerMsg::Fold(chapter) => store.settings.rules.turn(chapter),
+            DrawerMsg::RunWithout(rule) => store.show_run(scenario::corpus::run_without(rule)),
+            DrawerMsg::RunNamed(name) => store.show_run(scenario::corpus::named(name)),
+            DrawerMsg::Trouble(faults) => store.set_random_faults(faults),
+            DrawerMsg::TroubleEvery(typed) => store.type_fault_interval(&typed),
+            DrawerMsg::Seed(seed) => store.plan_seed(seed),
+            DrawerMsg::TypeSeed(typed) => store.type_seed(typed),
+            DrawerMsg::PutBack => store.reset_settings(),
+            DrawerMsg::Discard => store.discard(),
+            DrawerMsg::Start => store.start_run(),
             _ => {}
         }
         None

@@ -1,11 +1,11 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
 use crate::frame::marks::{self, Mark};
-use crate::state::msg::{Ask, Msg};
+use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{say, say_amount};
-use sim::{Amount, Faults, LinkAct, Section, Setting, Settings, Trouble, TroubleAct, Ways};
+use sim::{Amount, Faults, LinkAct, Section, Setting, Settings, RandomFaults, TroubleAct, LinkSelector};
 
 /// The network tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,7 +79,7 @@ pub struct DialView {
     /// The setting.
     pub dial: &'static Setting,
     /// The link.
-    pub ways: Ways,
+    pub ways: LinkSelector,
     /// The name.
     pub name: &'static str,
     /// The explanation.
@@ -128,7 +128,7 @@ fn trouble(store: &Store) -> TroubleView {
     let wished = store.random_faults();
     let kind = |(place, id): (usize, &&'static str)| {
         let faults = wished.faults.switched(place);
-        let msg = Msg::Drawer(Ask::Trouble(Trouble { faults, ..wished }));
+        let msg = Msg::Drawer(DrawerMsg::Trouble(RandomFaults { faults, ..wished }));
         (language.part("choice", id, 0), msg, wished.faults.has(place))
     };
     let make = TroubleAct::Make(wished.every, wished.faults);
@@ -166,7 +166,7 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
 
 fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
     let (world, language) = (store.timeline().world(), store.language);
-    let ways = Ways::one(from, to);
+    let ways = LinkSelector::one(from, to);
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
     let wrong = store.settings.invalid.as_ref();
     let dial = |dial: &'static Setting| {
@@ -184,10 +184,10 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
         }
     };
     let same = [
-        Ways::one(to, from),
-        Ways { from: Some(from), to: None, both: false },
-        Ways { from: None, to: Some(to), both: false },
-        Ways::ALL,
+        LinkSelector::one(to, from),
+        LinkSelector { from: Some(from), to: None, both: false },
+        LinkSelector { from: None, to: Some(to), both: false },
+        LinkSelector::ALL,
     ];
     WayView {
         title: format!("{from} → {to}"),
@@ -196,7 +196,7 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
         cut: Msg::Act(LinkAct::Cut(ways).into()),
         dials: dials().map(dial).collect(),
         same: same
-            .map(|same| (scenario::shown(same, language), Msg::Drawer(Ask::Same(same))))
+            .map(|same| (scenario::shown(same, language), Msg::Drawer(DrawerMsg::Same(same))))
             .into(),
     }
 }

@@ -155,16 +155,16 @@ fn is_listed(store: &Store, rule: Rule) -> bool {
     if !is_kind || list.words.trim().is_empty() {
         return is_kind;
     }
-    let said = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
+    let describe = |kind| store.language.find(kind, rule.id(), "").unwrap_or_default();
     let keeps = keeps(store.language, rule);
     let texts = [
         rule.sentence(),
         rule.id(),
         keeps,
         rule.section(),
-        said("off"),
-        said("rule"),
-        said("tells"),
+        describe("off"),
+        describe("rule"),
+        describe("tells"),
     ];
     let texts = texts.map(str::to_lowercase);
     let words = list.words.to_lowercase();

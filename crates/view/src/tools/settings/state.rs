@@ -2,7 +2,7 @@
 
 use crate::state::choice::Listed;
 use raft::NodeId;
-use sim::{Amount, Setting, Trouble};
+use sim::{Amount, Setting, RandomFaults};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SettingsState {
@@ -11,7 +11,7 @@ pub(crate) struct SettingsState {
     /// The selected link.
     pub(crate) link: Option<(NodeId, NodeId)>,
     /// The random faults that start when they are switched on.
-    pub(crate) faults: Option<Trouble>,
+    pub(crate) faults: Option<RandomFaults>,
     /// The settings that wait for the next run.
     pub(crate) planned: Vec<(&'static Setting, Amount)>,
     /// The seed that waits for the next run.

@@ -11,7 +11,7 @@ use scenario::{Claim, amount};
 use sim::{
     Amount, Bounds, Faults, LinkAct, Mutability, Script, Setting, SettingAct, Settings, Span,
 };
-use sim::{Time, Trouble, TroubleAct, Ways};
+use sim::{Time, RandomFaults, TroubleAct, LinkSelector};
 
 /// Adds the unit beside the control to a plain number, and normalizes ranges: `150-300`, `150 to
 /// 300 ms`.
@@ -84,7 +84,7 @@ impl Store {
     pub(super) fn select_link(&mut self, from: NodeId, to: NodeId) {
         self.settings.invalid = None;
         if self.settings.link == Some((from, to)) {
-            let ways = Ways::one(from, to);
+            let ways = LinkSelector::one(from, to);
             let is_cut = self.timeline().world().is_cut(from, to);
             self.act(if is_cut { LinkAct::Mend(ways) } else { LinkAct::Cut(ways) });
         }
@@ -95,7 +95,7 @@ impl Store {
 
     /// Changes a property of links to a typed value. An invalid text stays visible, and the links
     /// stay as they are.
-    pub(super) fn turn(&mut self, ways: Ways, dial: &'static Setting, typed: String) {
+    pub(super) fn turn(&mut self, ways: LinkSelector, dial: &'static Setting, typed: String) {
         let of_unit = |_| amount(dial, &with_unit(dial, &typed));
         match amount(dial, &typed).or_else(of_unit) {
             Ok(amount) => {
@@ -111,7 +111,7 @@ impl Store {
     }
 
     /// Sets these links like the selected one, including whether it is cut.
-    pub(super) fn copy_link_settings(&mut self, ways: Ways) {
+    pub(super) fn copy_link_settings(&mut self, ways: LinkSelector) {
         let Some((from, to)) = self.selected_link() else { return };
         let world = self.timeline().world();
         let settings = Settings { link: *world.link(from, to), ..*world.settings() };
@@ -125,16 +125,16 @@ impl Store {
     }
 
     /// The faults that happen by themselves, or would.
-    pub(in crate::tools) fn random_faults(&self) -> Trouble {
-        let usual = Trouble { every: Span::ms(500), faults: Faults::USUAL };
+    pub(in crate::tools) fn random_faults(&self) -> RandomFaults {
+        let usual = RandomFaults { every: Span::ms(500), faults: Faults::USUAL };
         let (made, _) = self.timeline().world().trouble();
         made.or(self.settings.faults).unwrap_or(usual)
     }
 
-    pub(super) fn set_random_faults(&mut self, trouble: Trouble) {
-        self.settings.faults = Some(trouble);
+    pub(super) fn set_random_faults(&mut self, faults: RandomFaults) {
+        self.settings.faults = Some(faults);
         if self.timeline().world().trouble().0.is_some() {
-            self.act(TroubleAct::Make(trouble.every, trouble.faults));
+            self.act(TroubleAct::Make(faults.every, faults.faults));
         }
     }
 
@@ -144,7 +144,7 @@ impl Store {
             scenario::span(typed.trim()).or_else(|| scenario::span(&format!("{}ms", typed.trim())));
         if let Some(every) = every.filter(|every| Span::ZERO < *every) {
             let wished = self.random_faults();
-            self.set_random_faults(Trouble { every, ..wished });
+            self.set_random_faults(RandomFaults { every, ..wished });
         }
     }
 
@@ -194,7 +194,7 @@ impl Store {
             Claim::Breaks(at, _) => Some(at.since(BEFORE_IT_BREAKS)),
             Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) | Claim::Always(_) => None,
         });
-        let acts = scenario.script.acts.first().map(|cue| cue.at.since(BEFORE_AN_ACT));
+        let acts = scenario.script.acts.first().map(|timed| timed.at.since(BEFORE_AN_ACT));
         let begin = breaks.into_iter().chain(acts).min().unwrap_or_default();
         let rules = core::mem::take(&mut self.settings.rules);
         self.open_run(Opening::scenario(scenario));

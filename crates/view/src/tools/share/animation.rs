@@ -6,7 +6,7 @@ use sim::{Span, Time};
 
 /// The choices for a moving picture of a part of the run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Film {
+pub struct AnimationOptions {
     /// The first moment.
     pub from: Time,
     /// The last moment.
@@ -19,7 +19,7 @@ pub struct Film {
     pub theme: Theme,
 }
 
-impl Film {
+impl AnimationOptions {
     /// The panels that a moving picture can have.
     pub const PANELS: [Panel; 4] =
         [Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tab(Tab::Roles), Panel::Tab(Tab::Why)];
@@ -43,16 +43,16 @@ impl Film {
     /// The step of a lesson that is shown: from its first act, or else from the note before. Without a
     /// lesson, the moments before this one.
     pub(crate) fn of(play: &Playback) -> Self {
-        let film = Self::before(play.now());
+        let animation = Self::before(play.now());
         let lesson = play.lesson().filter(|_| play.is_at_note());
         let begin = lesson.and_then(|lesson| {
             let noted = lesson.scenario.notes.get(lesson.place.checked_sub(1)?)?.moment.at;
-            let mut acts = lesson.scenario.script.acts.iter().map(|cue| cue.at);
+            let mut acts = lesson.scenario.script.acts.iter().map(|timed| timed.at);
             Some(acts.find(|at| (noted..=play.now()).contains(at)).unwrap_or(noted))
         });
-        let Some(begin) = begin else { return film };
+        let Some(begin) = begin else { return animation };
         let from = Time((begin.0 / Self::STEP).saturating_sub(2) * Self::STEP);
-        Self { from, until: Time(play.now().0.next_multiple_of(Self::STEP)), ..film }
+        Self { from, until: Time(play.now().0.next_multiple_of(Self::STEP)), ..animation }
     }
 
     /// The same with these ends. One that passes the other takes it along.
@@ -87,19 +87,19 @@ mod tests {
     #[test]
     fn the_picture_of_a_step_begins_before_the_crash_that_it_is_about() {
         let step = playback::Opening::lesson("real-systems", 1).expect("a lesson");
-        let film = Film::of(&Playback::open(step).playback);
-        assert_eq!((film.from, film.until), (Time::ms(3_980), Time::ms(5_300)));
+        let animation = AnimationOptions::of(&Playback::open(step).playback);
+        assert_eq!((animation.from, animation.until), (Time::ms(3_980), Time::ms(5_300)));
     }
 
     #[test]
     fn its_ends_never_cross() {
-        let film = Film::before(Time::ms(900));
-        assert_eq!((film.from, film.until), (Time::ms(400), Time::ms(900)));
-        let moved = film.clone().with_ends(Time::ms(1_000), Time::ms(900));
+        let animation = AnimationOptions::before(Time::ms(900));
+        assert_eq!((animation.from, animation.until), (Time::ms(400), Time::ms(900)));
+        let moved = animation.clone().with_ends(Time::ms(1_000), Time::ms(900));
         assert_eq!((moved.from, moved.until), (Time::ms(1_000), Time::ms(1_020)));
-        let moved = film.with_ends(Time::ms(400), Time::ms(100));
+        let moved = animation.with_ends(Time::ms(400), Time::ms(100));
         assert_eq!((moved.from, moved.until), (Time::ms(80), Time::ms(100)));
-        let first = Film::before(Time::ZERO).with_ends(Time::ZERO, Time::ZERO);
+        let first = AnimationOptions::before(Time::ZERO).with_ends(Time::ZERO, Time::ZERO);
         assert!(first.from < first.until);
     }
 }

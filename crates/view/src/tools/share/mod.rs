@@ -10,7 +10,7 @@ use crate::state::choice::{Opening, Shared};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::{Request, Store};
-use animation::Film;
+use animation::AnimationOptions;
 
 #[derive(Debug)]
 pub(super) struct Share;
@@ -26,11 +26,11 @@ impl Handler for Share {
             Intent::ShareFromStart(is_so) => (share.is_here, share.is_copied) = (!is_so, false),
             Intent::ShareInLab(is_so) => (share.in_lab, share.is_copied) = (Some(is_so), false),
             Intent::Msg(Msg::Copied) => share.is_copied = true,
-            Intent::Msg(Msg::Film(film)) => share.animation = Some(film),
+            Intent::Msg(Msg::Film(animation)) => share.animation = Some(animation),
             Intent::Msg(Msg::ShareAs(form)) => {
                 (share.form, share.is_copied) = (form, false);
                 if form == Shared::Moving {
-                    share.animation.get_or_insert_with(|| Film::of(&store.play));
+                    share.animation.get_or_insert_with(|| AnimationOptions::of(&store.play));
                 }
             }
             _ => {}

@@ -1,6 +1,6 @@
 //! The choices in the Share dialog.
 
-use super::animation::Film;
+use super::animation::AnimationOptions;
 use crate::state::choice::Shared;
 
 #[derive(Clone, Debug, Default)]
@@ -12,7 +12,7 @@ pub(crate) struct ShareState {
     pub(crate) is_here: bool,
     /// True if the link opens in the lab; none until the user chooses.
     pub(crate) in_lab: Option<bool>,
-    pub(crate) animation: Option<Film>,
+    pub(crate) animation: Option<AnimationOptions>,
 }
 
 impl ShareState {

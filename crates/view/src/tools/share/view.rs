@@ -1,6 +1,6 @@
 //! The contents of the Share dialog.
 
-use super::animation::Film;
+use super::animation::AnimationOptions;
 use crate::state::choice::Shared;
 use crate::state::store::Store;
 use crate::text::file_name;
@@ -10,7 +10,7 @@ use sim::Time;
 #[derive(Clone, Debug, PartialEq)]
 pub struct FilmView {
     /// The choices.
-    pub film: Film,
+    pub film: AnimationOptions,
     /// The last moment that can be in it.
     pub end: Time,
     /// The name of its file.

@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use raft::Term;
 use scenario::say;
-use sim::{Edge, Flight, Life, MessageKind, Outcome, Span, Standing, Time};
+use sim::{Edge, Flight, RequestStatus, MessageKind, Outcome, Span, RoleKind, Time};
 use std::collections::BinaryHeap;
 
 /// All plots. They have the same bars, and end at the same moment.
@@ -133,15 +133,15 @@ struct Bars {
 
 impl Bars {
     /// No plot has more.
-    const MOST: u64 = 48;
+    const MAX: u64 = 48;
 
     /// Bars with a round duration and a start at a multiple of it, so that each keeps its contents
     /// while the window moves.
     fn of(from: Time, to: Time, now: Time) -> Self {
-        let bar = round_up(to.since(from).0 / Self::MOST);
+        let bar = round_up(to.since(from).0 / Self::MAX);
         let from = Time(from.0 / bar * bar);
         let count = (now.since(from).0 / bar) as usize + 1;
-        Self { from, bar: Span(bar), count: count.min(Self::MOST as usize + 1) }
+        Self { from, bar: Span(bar), count: count.min(Self::MAX as usize + 1) }
     }
 
     fn place(&self, time: Time) -> Option<usize> {
@@ -179,7 +179,7 @@ impl MetricsView {
         let now = store.timeline().now();
         let (from, to) = (store.window.from, store.window.to());
         let bars = Bars::of(from, to, now);
-        let end = bars.from + Span(bars.bar.0.saturating_mul(Bars::MOST + 1));
+        let end = bars.from + Span(bars.bar.0.saturating_mul(Bars::MAX + 1));
         let to = to.max(bars.from + bars.bar).min(end);
         Self {
             from: bars.from,
@@ -248,7 +248,7 @@ fn elections(store: &Store, bars: &Bars) -> Plot {
     let begun = shown.iter().filter(|change| is_begun(change.edge));
     let begun = bars.count(begun.map(|change| (change.time, 1)));
     let mut layers = vec![Layer { series: Series::Begun, values: begun }];
-    let won = |change: &&sim::RoleChange| change.to == Standing::Leader;
+    let won = |change: &&sim::RoleChange| change.to == RoleKind::Leader;
     for colour in 0..TERM_COLOURS {
         let of_it = |change: &&sim::RoleChange| change.term.0 % TERM_COLOURS == colour;
         let mut those = shown.iter().filter(won).filter(of_it).peekable();
@@ -298,10 +298,10 @@ fn acknowledged(store: &Store, from: Time) -> impl Iterator<Item = (Time, u64)> 
     let world = store.timeline().world();
     let ended = world.ended_from(world.ended_before(from));
     ended.filter_map(|request| match &request.life {
-        Life::Settled { at, outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } } => {
+        RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } } => {
             Some((*at, at.since(request.asked_at).0))
         }
-        Life::Settled { .. } | Life::Pending | Life::Watching(_) => None,
+        RequestStatus::Settled { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => None,
     })
 }
 
@@ -332,13 +332,13 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
         Layer { series, values }
     };
     let layers = vec![line(Series::Tail, 99), line(Series::Median, 50)];
-    let said = |micros: u64| span(Span(micros));
+    let describe = |micros: u64| span(Span(micros));
     let total = |of_hundred| Some(percentile(&every, of_hundred)? / 1_000);
     let total = match (total(50), total(99)) {
         (Some(median), Some(tail)) => format!("{median}/{tail} ms"),
         _ => "–".to_owned(),
     };
-    plot(say!(store.language, "metrics-latency"), total, layers, said)
+    plot(say!(store.language, "metrics-latency"), total, layers, describe)
 }
 
 fn throughput(store: &Store, bars: &Bars) -> Plot {

@@ -9,13 +9,13 @@ use crate::tools::status::metrics::MetricsView;
 use playback::messages::entry;
 use raft::{NodeId, Role, Rule, Term};
 use scenario::{Language, Metric, cost_of_one, described, say};
-use sim::{Edge, MessageKind, Server, Standing, Time, World};
+use sim::{Edge, MessageKind, Server, RoleKind, Time, World};
 
 /// The status of one server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StatusView {
     /// All servers, to choose one.
-    pub servers: Vec<(NodeId, Standing, Term)>,
+    pub servers: Vec<(NodeId, RoleKind, Term)>,
     /// The server.
     pub chosen: NodeId,
     /// True if it has no fault.
@@ -64,11 +64,11 @@ fn rare(world: &World) -> Vec<(&'static str, &'static str, u32)> {
 /// Nothing before a command was acknowledged.
 fn costs(world: &World, language: Language) -> Vec<(&'static str, String)> {
     let costs = cost_of_one(world).unwrap_or_default().into_iter();
-    let told = |(metric, hundredths): (Metric, u64)| {
+    let describe = |(metric, hundredths): (Metric, u64)| {
         let each = format!("{}.{:02}", hundredths / 100, hundredths % 100);
         (language.part("metric", metric.id(), 0), each)
     };
-    costs.map(told).collect()
+    costs.map(describe).collect()
 }
 
 impl StatusView {
@@ -104,8 +104,8 @@ impl StatusView {
         for (name, sent, received) in &self.messages {
             text += &format!("{name}: {sent} / {received}\n");
         }
-        for (id, next, matching, heard) in &self.peers {
-            text += &format!("{id}: nextIndex {next}, matchIndex {matching}, {heard}\n");
+        for (id, next, matching, sentence) in &self.peers {
+            text += &format!("{id}: nextIndex {next}, matchIndex {matching}, {sentence}\n");
         }
         for (index, term, what, at) in &self.entries {
             text += &format!("[{index}] {term} {what} @ {at}\n");
@@ -122,7 +122,7 @@ impl StatusView {
     }
 }
 
-fn stands(server: &Server) -> (NodeId, Standing, Term) {
+fn stands(server: &Server) -> (NodeId, RoleKind, Term) {
     (server.node().id(), server.standing(), server.node().current_term())
 }
 
@@ -133,7 +133,7 @@ fn ailment(world: &World, server: &Server, language: Language) -> Option<String>
     let within = world.settings().election_timeout.least;
     let heard =
         |id: NodeId| server.tally().heard(id).is_some_and(|at| world.now().since(at) <= within);
-    if server.standing() == Standing::Down {
+    if server.standing() == RoleKind::Down {
         return Some(say!(language, "ill.down").to_owned());
     }
     if let Some(count) = waiting_for(world, server) {
@@ -163,7 +163,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let summary = described::summary(server);
     let name = |id: Option<String>| id.unwrap_or_else(|| NONE.to_owned());
     let leader = match node.role() {
-        _ if server.standing() == Standing::Down => None,
+        _ if server.standing() == RoleKind::Down => None,
         Role::Follower(follower) => follower.leader(),
         Role::Leader(_) => Some(id),
         Role::PreCandidate(_) | Role::Candidate(_) => None,
@@ -173,7 +173,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let others = world.servers().iter().filter(|other| other.node().id() != id);
     let reachable = others.filter(|other| {
         let there = other.node().id();
-        let runs = other.standing() != Standing::Down && !other.is_frozen();
+        let runs = other.standing() != RoleKind::Down && !other.is_frozen();
         runs && world.connects(id, there)
     });
     let well = ailment(world, server, language);
@@ -219,12 +219,12 @@ fn ago(store: &Store, heard: Option<Time>) -> String {
 
 fn peers(store: &Store, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
     let Role::Leader(leader) = server.node().role() else { return Vec::new() };
-    if server.standing() == Standing::Down {
+    if server.standing() == RoleKind::Down {
         return Vec::new();
     }
     let peer = |peer: &raft::Progress| {
-        let heard = ago(store, server.tally().heard(peer.id));
-        (peer.id, peer.next_index.0, peer.match_index.0, heard)
+        let text = ago(store, server.tally().heard(peer.id));
+        (peer.id, peer.next_index.0, peer.match_index.0, text)
     };
     leader.peers.iter().map(peer).collect()
 }

@@ -82,7 +82,7 @@ const MAX_UNDONE: usize = 500;
 
 impl Editor {
     pub(crate) fn new(start: InitialLogs, servers: u8) -> Option<Self> {
-        let servers = servers.clamp(1, InitialLogs::MOST_SERVERS as u8);
+        let servers = servers.clamp(1, InitialLogs::MAX_SERVERS as u8);
         Some(Self {
             start,
             servers,
@@ -126,7 +126,7 @@ impl Editor {
     /// Moves the cursor, at most to the first free cell of a row.
     pub(crate) fn select(&mut self, id: NodeId, index: usize) {
         let id = NodeId::new(id.number().min(self.servers)).unwrap_or(id);
-        self.cursor = (id, index.min(self.start.log(id).len() + 1).min(InitialLogs::MOST_ENTRIES));
+        self.cursor = (id, index.min(self.start.log(id).len() + 1).min(InitialLogs::MAX_ENTRIES));
         self.is_typing = false;
     }
 
@@ -143,7 +143,7 @@ impl Editor {
     }
 
     pub(crate) fn set_servers(&mut self, servers: u8) {
-        let (mut start, servers) = (self.start, servers.clamp(1, InitialLogs::MOST_SERVERS as u8));
+        let (mut start, servers) = (self.start, servers.clamp(1, InitialLogs::MAX_SERVERS as u8));
         for id in NodeSet::first(self.servers).without(NodeSet::first(servers)).iter() {
             start.set_log(id, &[]);
             start.set_term(id, None);

@@ -185,7 +185,7 @@ impl EditorView {
         let longest = logs.0.iter().map(Vec::len).max().unwrap_or(0);
         Some(Self {
             rows: logs.servers().iter().enumerate().map(row).collect(),
-            columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MOST_ENTRIES),
+            columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
             is_possible,
             verdict: table::occurrence(&question, &occurrence, language),
@@ -231,8 +231,8 @@ fn no_table(error: &NoTable, language: Language) -> String {
         NoTable::TooLarge => say!(
             language,
             "table-paste-large",
-            servers = InitialLogs::MOST_SERVERS,
-            entries = InitialLogs::MOST_ENTRIES
+            servers = InitialLogs::MAX_SERVERS,
+            entries = InitialLogs::MAX_ENTRIES
         ),
     }
 }

@@ -35,7 +35,7 @@ fn every_plot_counts_what_happened_up_to_now() {
 
     let taken = |edge| history.changes().iter().filter(|change| change.edge == Some(edge)).count();
     let begun = taken(Edge::StartsElection) + taken(Edge::NewElection);
-    let won = history.changes().iter().filter(|it| it.to == Standing::Leader).count();
+    let won = history.changes().iter().filter(|it| it.to == RoleKind::Leader).count();
     assert_eq!(sum(elections, |series| series == Series::Begun), begun as u64);
     assert_eq!(sum(elections, |series| matches!(series, Series::Won(_))), won as u64);
     assert_eq!(elections.total, format!("{begun} started, {won} won"));

@@ -1,0 +1,26 @@
+name: tools
+description: Installs what `.ci/run --strict` needs and does not install by itself.
+
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 24
+    - uses: actions/setup-go@v6
+      with:
+        go-version: stable
+        cache: false
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 21
+    - shell: bash
+      run: |
+        cargo install --locked cargo-deny --version 0.22.3
+        cargo fetch
+        mkdir -p "$RUNNER_TEMP/tla"
+        cd "$RUNNER_TEMP/tla"
+        curl -fsSLO https://github.com/tlaplus/tlaplus/releases/download/v1.7.4/tla2tools.jar
+        curl -fsSLO https://raw.githubusercontent.com/ongardie/raft.tla/master/raft.tla
+        echo "RAFT_TLA=$PWD" >> "$GITHUB_ENV"
