@@ -10,7 +10,9 @@ use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
 use view::internal::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
 use view::shapes::{CROWN, shape_id};
-use view::stage::{Actor, Flight, Kind, Lane, Members, Place, Press, Ring, EntryView, Scene, Stage};
+use view::stage::{
+    Actor, EntryView, Flight, Kind, Lane, Members, Place, Press, Ring, Scene, Stage,
+};
 use yew::prelude::*;
 
 /// The elements of a scene, by their place in the document.
@@ -147,7 +149,12 @@ fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
 }
 
 /// A server, and its log below.
-fn column(view: &Scene, actor: &Actor, parts: Vec<ServerMark<'_>>, notify: &Callback<Press>) -> Html {
+fn column(
+    view: &Scene,
+    actor: &Actor,
+    parts: Vec<ServerMark<'_>>,
+    notify: &Callback<Press>,
+) -> Html {
     let id = actor.id;
     let [mut face, mut labels, mut rows]: [Vec<Html>; 3] = Default::default();
     let (mut role, mut ring, mut timer) = ("", None, Html::default());

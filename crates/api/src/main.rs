@@ -24,9 +24,16 @@ fn main() -> ExitCode {
 
 fn check(released: &Path, current: &Path, lists: &Path) -> Result<Vec<String>, Box<dyn Error>> {
     let (old, mut objections) = (crates(released)?, Vec::new());
+    let mut renames = surface::Renames::new();
+    for file in crates(current)? {
+        renames.extend(surface::renames(&current.join(file))?);
+    }
     for file in old.union(&crates(current)?) {
-        let before = old.contains(file).then(|| surface::read(&released.join(file))).transpose()?;
-        let now = surface::read(&current.join(file))?;
+        let before = old
+            .contains(file)
+            .then(|| surface::read(&released.join(file), &renames))
+            .transpose()?;
+        let now = surface::read(&current.join(file), &renames)?;
         objections.extend(surface::objections(&before.unwrap_or_default(), &now));
         let listed = now.keys().filter(|it| !it.starts_with("impl"));
         let text: String = listed.flat_map(|it| [it, "\n"]).collect();

@@ -3,7 +3,7 @@
 use public_api::tokens::Token;
 use public_api::{Builder, PublicItem};
 use rustdoc_types::{Attribute, Crate, Id, Item, ItemEnum, StructKind, VariantKind};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::path::Path;
 
@@ -23,16 +23,45 @@ pub(crate) struct Entry {
     pub(crate) parts: Option<Vec<String>>,
     /// True if the item is a struct or an enum.
     pub(crate) is_type: bool,
+    /// The item, which is the same under each of its public paths.
+    id: Id,
 }
 
-pub(crate) fn read(json: &Path) -> Result<Surface, Box<dyn Error>> {
+/// The current name of each type that is re-exported under another, by its crate and that other name.
+pub(crate) type Renames = BTreeMap<(String, String), String>;
+
+fn load(json: &Path) -> Result<Crate, Box<dyn Error>> {
     let bytes = std::fs::read(json).map_err(|why| format!("{}: {why}", json.display()))?;
-    let docs: Crate = serde_json::from_slice(&bytes)?;
+    Ok(serde_json::from_slice(&bytes)?)
+}
+
+/// The types of a crate that are re-exported with `pub use New as Old`. A name that a type of the crate still has is
+/// left out, so that a signature cannot change from that type to the renamed one unnoticed.
+pub(crate) fn renames(json: &Path) -> Result<Renames, Box<dyn Error>> {
+    let docs = load(json)?;
+    let type_name = |item: &Item| {
+        let is_type =
+            matches!(item.inner, ItemEnum::Struct(_) | ItemEnum::Enum(_) | ItemEnum::Trait(_));
+        item.name.clone().filter(|_| is_type)
+    };
+    let defined: BTreeSet<String> =
+        docs.index.values().filter(|it| it.crate_id == 0).filter_map(type_name).collect();
+    let rename = |item: &Item| {
+        let ItemEnum::Use(export) = &item.inner else { return None };
+        let new = type_name(docs.index.get(&export.id?)?)?;
+        let name = docs.index.get(&docs.root)?.name.clone()?;
+        (!defined.contains(&export.name)).then(|| ((name, export.name.clone()), new))
+    };
+    Ok(docs.index.values().filter_map(rename).collect())
+}
+
+pub(crate) fn read(json: &Path, renames: &Renames) -> Result<Surface, Box<dyn Error>> {
+    let docs = load(json)?;
     let mut surface = Surface::new();
     for public in Builder::from_rustdoc_json(json).omit_blanket_impls(true).build()?.items() {
         let Some(item) = docs.index.get(&public.id()) else { continue };
         let parent = public.parent_id().and_then(|id| docs.index.get(&id)).map(|it| &it.inner);
-        let signature = signature(public);
+        let signature = signature(public, renames);
         let is_implied = matches!(&item.inner, ItemEnum::Impl(it) if it.trait_.is_none() || it.is_negative)
             || matches!((&item.inner, parent), (ItemEnum::Function(_), Some(ItemEnum::Impl(it))) if it.trait_.is_some());
         if is_implied || UNSTABLE.iter().any(|it| signature.contains(it)) {
@@ -43,25 +72,27 @@ pub(crate) fn read(json: &Path) -> Result<Surface, Box<dyn Error>> {
             parts.iter_mut().for_each(Vec::clear);
         }
         let is_type = matches!(item.inner, ItemEnum::Struct(_) | ItemEnum::Enum(_));
-        surface.insert(signature, Entry { parts, is_type });
+        surface.insert(signature, Entry { parts, is_type, id: item.id });
     }
     Ok(surface)
 }
 
-/// The signature, with the types that it mentions by name only: their private modules may move.
-fn signature(item: &PublicItem) -> String {
+/// The signature, with the types that it mentions by their current name only: their private modules may move.
+fn signature(item: &PublicItem, renames: &Renames) -> String {
     let mut tokens = item.tokens().peekable();
-    let mut text = String::new();
+    let (mut text, mut owner) = (String::new(), None);
     let mut is_own_path =
         item.tokens().all(|it| it.text() != "impl") || item.tokens().any(|it| it.text() == "pub");
     while let Some(token) = tokens.next() {
         let is_prefix = tokens.peek().is_some_and(|next| next.text() == "::");
         if is_prefix && !is_own_path && matches!(token, Token::Identifier(_)) {
+            owner.get_or_insert(token.text());
             tokens.next();
             continue;
         }
         is_own_path &= !matches!(token, Token::Symbol(sign) if sign != "::");
-        text += token.text();
+        let renamed = owner.take().and_then(|it| renames.get(&(it.into(), token.text().into())));
+        text += renamed.map_or(token.text(), String::as_str);
     }
     text
 }
@@ -108,9 +139,10 @@ pub(crate) fn objections(released: &Surface, current: &Surface) -> Vec<String> {
         }
         Some(_) => None,
     });
-    let frozen = current.iter().filter(|(signature, now)| {
-        now.is_type && now.parts.is_some() && !released.contains_key(*signature)
-    });
+    let kept: BTreeSet<Id> = released.keys().filter_map(|it| Some(current.get(it)?.id)).collect();
+    let frozen = current
+        .iter()
+        .filter(|(_, now)| now.is_type && now.parts.is_some() && !kept.contains(&now.id));
     let frozen = frozen.map(|(signature, _)| {
         format!("add #[non_exhaustive] or a private field, or move to `internal`: {signature}")
     });

@@ -73,3 +73,31 @@ fn an_unlisted_addition_fails_and_so_does_a_missing_baseline() {
     assert!(!passes(&released, &current, false));
     assert!(!passes(released.parent().unwrap(), &current, true));
 }
+
+#[test]
+fn a_type_may_be_renamed_only_with_a_re_export_under_its_old_name() {
+    let code =
+        format!("{RELEASED} impl Colour {{ pub fn mix(self) {{}} }} pub fn paint(it: Colour) {{}}");
+    let released = documented("named", &code);
+    let renamed = code.replace("Colour", "Color");
+    let alias = "pub use self::Color as Colour;";
+    for (is_harmless, from, to, added) in [
+        (true, "", "", alias),
+        (false, "", "", ""),
+        (false, "", "", "pub type Colour = Color;"),
+        (false, "", "", "pub use self::Intent as Colour;"),
+        (false, "Red,", "Red, Green,", alias),
+        (false, "Red,", "Rouge,", alias),
+        (false, "pub fn mix", "fn mix", alias),
+        (false, "it: Color", "it: Intent", alias),
+        (
+            false,
+            "pub trait",
+            "pub enum Frozen { One } pub use self::Frozen as Cold; pub trait",
+            alias,
+        ),
+    ] {
+        let current = documented("renamed", &format!("{} {added}", renamed.replace(from, to)));
+        assert_eq!(passes(&released, &current, true), is_harmless, "{from} -> {to}, {added}");
+    }
+}

@@ -5,8 +5,8 @@ use crate::liveness::{Liveness, LivenessWatch};
 use crate::table::witness::is_disk_blocked;
 use raft::RuleSet;
 use sim::{
-    Act, Amount, TimedAction, LinkAct, Property, Run, Script, Server, SettingAct, Settings, Span, RoleKind,
-    Time, Violation, World,
+    Act, Amount, LinkAct, Property, RoleKind, Run, Script, Server, SettingAct, Settings, Span,
+    Time, TimedAction, Violation, World,
 };
 
 /// The subject of a search.

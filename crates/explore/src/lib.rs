@@ -51,3 +51,6 @@ pub mod internal {
     pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported};
     pub use crate::table::witness::{Driver, Origin, Witness};
 }
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::MAX_RECORDS as MOST_RECORDS;

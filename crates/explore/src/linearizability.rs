@@ -7,7 +7,10 @@
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{Command, Keys, RequestStatus, Outcome, ReadBy, RequestLife, Response, Sorted, Time, ClientOperation, World};
+use sim::{
+    ClientOperation, Command, Keys, Outcome, ReadBy, RequestLife, RequestStatus, Response, Sorted,
+    Time, World,
+};
 
 /// An operation on one key, as its client saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -199,7 +202,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
     let Some((operations, request)) = impossible.next() else { return Vec::new() };
     let end = operations.iter().find(|it| it.request == request).and_then(|it| it.end);
     let mut kept = end.map_or_else(Vec::new, |end| known_at(operations, end));
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     // Each is freed of its answer: a read says nothing then, and a write may take effect at any time,
     // or never. What stays impossible did not need it.
     for place in (0..kept.len()).rev() {
@@ -214,11 +217,11 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
         if search(&freer, steps) == Some(false) {
             kept = freer;
         } else {
-            told.push(kept[place].request);
+            reported.push(kept[place].request);
         }
     }
-    told.reverse();
-    told
+    reported.reverse();
+    reported
 }
 
 /// The operations of each key.
@@ -254,7 +257,9 @@ fn operation(
         // A read of a server's own state promises nothing.
         ClientOperation::Read(_, ReadBy::Local) => return Ok(None),
         ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease) => (key, Effect::Read),
-        ClientOperation::Watch(_) | ClientOperation::Session | ClientOperation::Change(_) => return Ok(None),
+        ClientOperation::Watch(_) | ClientOperation::Session | ClientOperation::Change(_) => {
+            return Ok(None);
+        }
     };
     if matches!(Keys::of(key), Keys::Beginning(_)) {
         return Err(SeveralKeys);

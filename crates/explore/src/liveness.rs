@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::{Act, DiskAct, LinkAct, Outcome, Script, Server, ServerAct, Span, RoleKind, Time, World};
+use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
 const TIMEOUTS: u64 = 60;

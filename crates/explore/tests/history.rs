@@ -2,7 +2,10 @@
 
 use explore::history::{Answer, Effect, Operation, Verdict, contradiction, judge, judge_all};
 use raft::{NodeId, NodeSet, Rule, RuleSet};
-use sim::{Act, ClientAct, TimedAction, RequestStatus, LinkAct, ReadBy, Run, Script, Settings, Target, Time};
+use sim::{
+    Act, ClientAct, LinkAct, ReadBy, RequestStatus, Run, Script, Settings, Target, Time,
+    TimedAction,
+};
 
 const STEPS: usize = 100_000;
 

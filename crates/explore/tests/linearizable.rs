@@ -6,8 +6,8 @@ use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    Act, CallerAct, ClientAct, ClientId, TimedAction, LinkAct, ReadBy, Run, Script, ServerAct, Span,
-    Target, Time, LinkSelector,
+    Act, CallerAct, ClientAct, ClientId, LinkAct, LinkSelector, ReadBy, Run, Script, ServerAct,
+    Span, Target, Time, TimedAction,
 };
 use std::cell::Cell;
 

@@ -2,7 +2,7 @@
 
 use explore::{Fault, Found, Mix, Search, Share, Wanted};
 use raft::{Rule, RuleSet};
-use sim::{Act, ClientAct, TimedAction, Run, Script, Settings, Span, RoleKind, Target, Time};
+use sim::{Act, ClientAct, RoleKind, Run, Script, Settings, Span, Target, Time, TimedAction};
 
 fn without(id: &str) -> Wanted {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == id).expect("a rule");

@@ -6,7 +6,8 @@ use crate::{Outcome, own, say};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, why_not, written};
 use serde_json::{Value, json};
 use sim::{
-    Baseline, BranchId, TimedAction, Difference, Figures, LeftOut, DivergenceSearch, Settings, Span, Timeline,
+    Baseline, BranchId, Difference, DivergenceSearch, Figures, LeftOut, Settings, Span,
+    TimedAction, Timeline,
 };
 use std::process::ExitCode;
 
@@ -119,12 +120,14 @@ fn medians(scenario: &Scenario, comparison: &Comparison, seeds: u32) -> Outcome<
         }
         scenario.script.seed = scenario.script.seed.wrapping_add(1);
     }
-    let column = |name: &str, of: &dyn Fn(&Figures) -> u64, says: &dyn Fn(u64) -> String| {
+    let column = |name: &str,
+                  of: &dyn Fn(&Figures) -> u64,
+                  format_value: &dyn Fn(u64) -> String| {
         let [here, there] = runs.each_ref().map(|figures| {
             let mut all: Vec<u64> = figures.iter().map(of).collect();
             all.sort_unstable();
             let at = |percent: usize| all.get((all.len() - 1) * percent / 100).copied();
-            format!("{} ({})", says(at(50).unwrap_or(0)), says(at(95).unwrap_or(0)))
+            format!("{} ({})", format_value(at(50).unwrap_or(0)), format_value(at(95).unwrap_or(0)))
         });
         [name.to_owned(), here, there]
     };

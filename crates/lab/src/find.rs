@@ -103,8 +103,9 @@ fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) ->
         }
         None => {
             campaign.length = campaign.length.saturating_sub(begin.elapsed());
-            let result = campaign
-                .run(|found| notify(Finding::of(found.clone(), server, campaign.wanted.property)?))?;
+            let result = campaign.run(|found| {
+                notify(Finding::of(found.clone(), server, campaign.wanted.property)?)
+            })?;
             campaign::Result { took: begin.elapsed(), ..result }
         }
     };

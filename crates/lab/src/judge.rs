@@ -50,7 +50,8 @@ impl Failed {
 
 /// The acts that did nothing, a line each: they are no failure, but nobody writes them on purpose.
 fn idle(scenario: &Scenario, language: Language) -> Vec<String> {
-    let describe = |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
+    let describe =
+        |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
     scenario::idle(scenario, language).into_iter().map(describe).collect()
 }
 
@@ -224,14 +225,14 @@ fn verdict(scenario: &Scenario, played: &Played, language: Language) -> Vec<Fail
             Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
         })
     };
-    let mut told: Vec<Property> = Vec::new();
+    let mut reported: Vec<Property> = Vec::new();
     for (_, violation) in played.world.broken() {
         let property = violation.property;
         // An event in time depends on the network, and is a matter of expectations.
-        if property.is_of_time() || is_named(property) || told.contains(&property) {
+        if property.is_of_time() || is_named(property) || reported.contains(&property) {
             continue;
         }
-        told.push(property);
+        reported.push(property);
         let found = scenario::explain_violation(violation, language);
         failed.push(Failed::new(None, &format!("always {}", property.id()), found));
     }

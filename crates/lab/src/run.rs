@@ -7,7 +7,7 @@ use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
 use report::{ClusterState, ServerState};
 use scenario::{Language, described};
-use sim::{RequestStatus, Outcome as Ended, RequestLife, Response, World};
+use sim::{Outcome as Ended, RequestLife, RequestStatus, Response, World};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::process::ExitCode;

@@ -35,8 +35,12 @@ pub(crate) fn log(scenario: &Scenario) -> String {
         let clock: Vec<String> =
             clock.iter().map(|(server, count)| format!("\"{server}\": {count}")).collect();
         // Writing into a String cannot fail.
-        let _ =
-            writeln!(text, "{}ms {sentence}\n{server} {{{}}}", record.time.0 / 1_000, clock.join(", "));
+        let _ = writeln!(
+            text,
+            "{}ms {sentence}\n{server} {{{}}}",
+            record.time.0 / 1_000,
+            clock.join(", ")
+        );
     }
     text
 }

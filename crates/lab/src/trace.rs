@@ -87,10 +87,7 @@ fn json(scenario: &Scenario, asked: &Trace) -> Outcome {
             exception: world.record().followed.fault.as_ref().map(|it| it.says.as_str()),
         })?)?;
         if scenario::limits::MAX_RECORDS <= run.world().record().number {
-            return Err(format!(
-                "the run has more than {} records",
-                scenario::limits::MAX_RECORDS
-            ));
+            return Err(format!("the run has more than {} records", scenario::limits::MAX_RECORDS));
         }
     }
     Ok(())

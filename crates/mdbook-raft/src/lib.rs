@@ -45,12 +45,13 @@ pub fn preprocess(input: &str) -> Result<String, Vec<String>> {
 
 fn of(context: &Value) -> Result<Book, Vec<String>> {
     let config = &context["config"];
-    let said = &config["preprocessor"]["raft"]["playground"];
-    let host = said.as_str().filter(|it| it.starts_with("http") || it.starts_with(['.', '/']));
+    let configured = &config["preprocessor"]["raft"]["playground"];
+    let host =
+        configured.as_str().filter(|it| it.starts_with("http") || it.starts_with(['.', '/']));
     let playground = host.map(|host| format!("{}/", host.trim_end_matches('/')));
-    if playground.is_none() && !said.is_null() {
+    if playground.is_none() && !configured.is_null() {
         let key = "book.toml: preprocessor.raft.playground";
-        return Err(vec![format!("{key}: expected an address, found {said}")]);
+        return Err(vec![format!("{key}: expected an address, found {configured}")]);
     }
     let language = config["book"]["language"].as_str().unwrap_or_default().to_owned();
     Ok(Book {

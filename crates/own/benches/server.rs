@@ -4,7 +4,7 @@
 
 use own::{OwnServer, SERVER};
 use raft::{NodeId, NodeSet};
-use sim::{ClientAct, Command, TimedAction, Own, Run, Script, Target, Time};
+use sim::{ClientAct, Command, Own, Run, Script, Target, Time, TimedAction};
 use std::time::Instant;
 
 fn main() {

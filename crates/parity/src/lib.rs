@@ -6,7 +6,7 @@ mod travel;
 pub use travel::Travel;
 
 use sim::{
-    ClientAct, Command, TimedAction, Faults, Run, Script, ServerAct, Span, Target, Time, TroubleAct,
+    ClientAct, Command, Faults, Run, Script, ServerAct, Span, Target, Time, TimedAction, TroubleAct,
 };
 
 /// Work whose speed is compared.

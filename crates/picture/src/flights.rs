@@ -5,7 +5,7 @@ use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
 use crate::stage::Look;
 use raft::{NodeId, Timer};
-use sim::{Fate, MessageId, MessageKind, Span, RoleKind, Time, World};
+use sim::{Fate, MessageId, MessageKind, RoleKind, Span, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
 
 /// Everything that moved so far.

@@ -100,13 +100,14 @@ impl Picture {
         let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
         let captions = if has_captions { scenes.captions() } else { Vec::new() };
         let (text, below) = draw_captions(&captions, &scenes, palette, pace);
-        let (first_told, _) = draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
+        let (first_told, _) =
+            draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
         let drawing = format!(
             "<g class=\"raft-stands\" display=\"none\">{still}{first_told}</g><g class=\"raft-moves\">{moves}{text}</g>"
         );
         let when = format!("{begin}–{}", Motion::of(&scenes.store).clock);
-        let said = captions.into_iter().map(|(_, caption)| caption);
-        let lines: Vec<String> = core::iter::once(in_words(&first)).chain(said).collect();
+        let sentences = captions.into_iter().map(|(_, caption)| caption);
+        let lines: Vec<String> = core::iter::once(in_words(&first)).chain(sentences).collect();
         let size = (scenes.picture.width, scenes.height + below + 10.0);
         let svg = whole(&first, palette, (&when, &lines.join(" ")), &drawing, size);
         let (svg, dark) = match self.theme {
@@ -130,7 +131,7 @@ struct Scenes {
     parts: Parts,
     flights: Flights,
     /// The notable events, each with its time.
-    said: Vec<(Time, String)>,
+    sentences: Vec<(Time, String)>,
     height: f64,
 }
 
@@ -154,7 +155,7 @@ impl Scenes {
             until,
             parts: Parts::default(),
             flights: Flights::new(Palette::of(picture.theme)),
-            said: Vec::new(),
+            sentences: Vec::new(),
             height: 0.0,
         }
     }
@@ -215,7 +216,7 @@ impl Scenes {
             if let Some(why) =
                 frame.why.first().filter(|_| count == 0 || notable.binary_search(&record).is_ok())
             {
-                self.said.push((now, why.headline.clone()));
+                self.sentences.push((now, why.headline.clone()));
             }
             self.store.dispatch(Msg::SeekRecord(record + 1));
             let world = self.store.timeline().world();
@@ -230,7 +231,7 @@ impl Scenes {
 
     /// The notes of this part of the run, and the events that no note covers.
     fn captions(&self) -> Vec<(Time, String)> {
-        let begin = self.said.first().map_or(self.until, |(begin, _)| *begin);
+        let begin = self.sentences.first().map_or(self.until, |(begin, _)| *begin);
         let notes = self.store.shared_scenario().notes;
         let early = notes.iter().rposition(|note| note.moment.at <= begin).unwrap_or(0);
         let notes = notes[early..].iter().filter(|note| note.moment.at <= self.until);
@@ -238,14 +239,15 @@ impl Scenes {
         let notes: Vec<_> = notes.map(|note| (note.moment.at, text(&note.text))).collect();
         // A note holds until the next act. From there to the next note, the events tell what happens.
         let acts = &self.store.timeline().branch().script().acts;
-        let holds = |noted: Time, at: Time| !acts.iter().any(|timed| noted < timed.at && timed.at <= at);
+        let holds =
+            |noted: Time, at: Time| !acts.iter().any(|timed| noted < timed.at && timed.at <= at);
         let is_noted = |at: Time| {
             notes
                 .iter()
                 .rfind(|(noted, _)| *noted <= at)
                 .is_some_and(|(noted, _)| holds(*noted, at))
         };
-        let events = self.said.iter().filter(|(at, _)| !is_noted(*at));
+        let events = self.sentences.iter().filter(|(at, _)| !is_noted(*at));
         let current = notes.iter().filter(|(noted, _)| holds(*noted, begin));
         let mut captions: Vec<_> = events.chain(current).cloned().collect();
         sim::ascend(&mut captions, |(at, _)| *at);

@@ -10,7 +10,7 @@ use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Change, Comparison, Moment, Pin, Scenario};
 use sim::{
-    CausalChain, Act, Amount, Bounds, BranchId, History, Script, Setting, SettingAct, Sorted, Time,
+    Act, Amount, Bounds, BranchId, CausalChain, History, Script, Setting, SettingAct, Sorted, Time,
     Timeline,
 };
 

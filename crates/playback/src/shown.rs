@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use sim::{History, Property, Server, RoleKind, Time, Violation, World};
+use sim::{History, Property, RoleKind, Server, Time, Violation, World};
 use trace::Moment;
 
 /// A cluster at a moment.

@@ -5,6 +5,7 @@
 //! Invariant: whatever comes in gives an answer or an error that says what was expected and what was
 //! found. Nothing panics, and what could not be done changed nothing.
 
+mod compat;
 #[cfg(target_arch = "wasm32")]
 mod js;
 mod options;

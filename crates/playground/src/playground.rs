@@ -290,12 +290,12 @@ impl Playground {
     #[must_use]
     pub fn check(&self) -> Vec<Expectation> {
         let verdicts = scenario::verdicts(&self.as_scenario()).into_iter();
-        let told = |it: scenario::Verdict| Expectation {
+        let expectation = |it: scenario::Verdict| Expectation {
             line: it.line,
             expected: it.expected,
             found: it.found,
         };
-        verdicts.map(told).collect()
+        verdicts.map(expectation).collect()
     }
 
     /// True if a property broke in the last record.

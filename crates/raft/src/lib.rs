@@ -41,3 +41,6 @@ pub use types::node_set::NodeSet;
 pub use types::{
     Command, Index, LocalSpan, LocalTime, LogPosition, NodeId, RequestId, Round, Term,
 };
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::StableHash as Words;

@@ -2,7 +2,7 @@
 
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints rates")]
 
-use sim::{ClientAct, Command, TimedAction, Run, Script, Target, Time};
+use sim::{ClientAct, Command, Run, Script, Target, Time, TimedAction};
 use std::time::Instant;
 
 fn main() {

@@ -37,10 +37,12 @@ pub use act::action::Action;
 pub use act::event::Event;
 pub use act::{
     Act, CallerAct, ClientAct, ClockAct, DiskAct, Kind, Leaves, LinkAct, MemberAct, MessageAct,
-    ServerAct, SettingAct, Several, TroubleAct, Prior, Value, Verb, Which,
+    Prior, ServerAct, SettingAct, Several, TroubleAct, Value, Verb, Which,
 };
 pub use check::properties::{Property, Violation};
-pub use client::request::{ClientId, RequestStatus, Outcome, ReadBy, RequestLife, Target, ClientOperation};
+pub use client::request::{
+    ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
+};
 /// The name of earlier versions.
 #[doc(hidden)]
 pub use cluster::consequences::Consequences as Followed;
@@ -63,7 +65,7 @@ pub use play::cost::RequestCost;
 pub use play::divergence::{Difference, DivergenceSearch};
 pub use play::figures::{Baseline, Figures};
 pub use play::role::{FOLLOWER, LEADER, roles};
-pub use play::run::{TimedAction, Run, Script};
+pub use play::run::{Run, Script, TimedAction};
 pub use play::timeline::{NotActed, Timeline};
 pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
@@ -88,3 +90,10 @@ pub use compat::{Change, Clients, Store};
 
 /// The version of the engine: it grows when the same script gives another digest than before.
 pub const ENGINE_VERSION: u32 = 3;
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::{
+    CausalChain as Account, ClientOperation as Wish, DivergenceSearch as Parting,
+    LinkSelector as Ways, Prior as Usual, RandomFaults as Trouble, RequestCost as Spent,
+    RequestStatus as Life, RoleKind as Standing, TimedAction as Cue,
+};

@@ -8,7 +8,7 @@ use crate::act::{Act, ClientAct, Kind, LinkAct, MessageAct, ServerAct, Several, 
 use crate::client::request::{ClientId, Target};
 use crate::draw::{Draws, Purpose};
 use crate::network::flight::MessageKind;
-use crate::play::run::{TimedAction, Run, Script};
+use crate::play::run::{Run, Script, TimedAction};
 use crate::play::world::World;
 use crate::records::digest::Digest;
 use crate::settings::initial::InitialLogs;
@@ -240,7 +240,8 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             }),
             Kind::Ways => {
                 let to = servers.iter().nth(place(draw(12), servers.len()));
-                let links = LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
+                let links =
+                    LinkSelector { from: Some(server), to, both: draw(13).is_multiple_of(2) };
                 Value::Ways(if links.is_proper() { links } else { LinkSelector::around(server) })
             }
             Kind::Span => Value::Span(Span(1 + draw(14) % 300_000)),

@@ -6,8 +6,8 @@ mod common;
 use common::{Dice, do_something, report};
 use raft::{Index, NodeId, NodeSet, Payload, Rule, Term};
 use sim::{
-    Act, Clock, ClockAct, TimedAction, DiskAct, DiskState, LinkAct, MemberAct, Refusal, Run, Script,
-    ServerAct, Settings, Span, SpanRange, RoleKind, Time, World,
+    Act, Clock, ClockAct, DiskAct, DiskState, LinkAct, MemberAct, Refusal, RoleKind, Run, Script,
+    ServerAct, Settings, Span, SpanRange, Time, TimedAction, World,
 };
 
 /// The number of worlds among the tests. `STORMS=100000` runs more by hand, best with `--release`.

@@ -12,6 +12,7 @@
 extern crate alloc;
 
 mod cluster;
+mod compat;
 mod file;
 mod format;
 #[doc(hidden)]

@@ -101,6 +101,12 @@ impl Sheets {
     }
 }
 
+impl crate::stage::Plan {
+    /// [`Self::MAX_COLUMNS`].
+    #[deprecated(note = "renamed to MAX_COLUMNS")]
+    pub const MOST_COLUMNS: usize = Self::MAX_COLUMNS;
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

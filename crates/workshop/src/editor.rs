@@ -108,7 +108,9 @@ pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
             blamed(report, language).into_iter().collect()
         }
         Phase::Shows(report) => answered(workshop, report, language),
-        Phase::Holds if Dots::ENOUGH <= workshop.search.dots.count => corrections(workshop, language),
+        Phase::Holds if Dots::ENOUGH <= workshop.search.dots.count => {
+            corrections(workshop, language)
+        }
         Phase::Holds | Phase::Tries | Phase::Searches => Vec::new(),
     }
 }

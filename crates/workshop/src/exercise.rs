@@ -12,7 +12,7 @@ pub struct Exercise {
     /// The text to start from. Links hold the differences from it, so it never changes.
     pub template: &'static str,
     /// The moment at which the first run waits for the code.
-    pub(crate) stands: Time,
+    pub(crate) opens_at: Time,
     /// The number of the server that has to answer then; 0 if it is no single one.
     pub(crate) asked: u8,
     /// The staged runs. The first is that of the button.
@@ -42,11 +42,11 @@ pub(crate) struct Step {
 }
 
 impl Exercise {
-    const fn staged(task: &Task, stands: Time, asked: u8) -> Self {
+    const fn staged(task: &Task, opens_at: Time, asked: u8) -> Self {
         Self {
             name: task.alias,
             template: task.template,
-            stands,
+            opens_at,
             asked,
             runs: task.staged,
             steps: task.steps,

@@ -41,3 +41,6 @@ pub mod internal {
     pub use crate::editor::{API, cells, console, marks};
     pub use crate::texts::row;
 }
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::ViewModel as Sheet;

@@ -14,7 +14,8 @@ use sim::Property;
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
     let (name, count) = (workshop.exercise.name, workshop.search.dots.count);
     let counted = |key| {
-        language.say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.search.watched))])
+        language
+            .say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.search.watched))])
     };
     match &workshop.phase {
         Phase::Write if workshop.code == workshop.exercise.template => {

@@ -61,7 +61,7 @@ pub(crate) enum Phase {
     Write,
     /// A thread plays a run.
     Tries,
-    /// The reel plays to this result, or stands at it.
+    /// The replay plays to this result, or has stopped at it.
     Shows(Box<Report>),
     /// Threads search.
     Searches,
@@ -212,11 +212,12 @@ impl Workshop {
 
     /// Shows the first run at the moment at which it waits. Up to there the template plays it.
     pub(crate) fn rewind(&mut self) {
-        let Exercise { template, stands, .. } = *self.exercise;
+        let Exercise { template, opens_at, .. } = *self.exercise;
         let first = self.exercise.runs().next();
-        self.replay = first.and_then(|run| Replay::new(template, &run, stands, (stands, u64::MAX)));
+        self.replay =
+            first.and_then(|run| Replay::new(template, &run, opens_at, (opens_at, u64::MAX)));
         if let Some(replay) = &mut self.replay {
-            replay.play.leap_to(stands);
+            replay.play.leap_to(opens_at);
             replay.is_playing = false;
         }
     }
@@ -233,6 +234,11 @@ impl Workshop {
     /// The run with this code in its links.
     pub(crate) fn foreign(&self, code: &str, replay: &Replay) -> UserCode {
         let changes = changes(self.exercise.template, code);
-        UserCode { address: self.exercise.address(), changes, code: code.to_owned(), end: replay.end }
+        UserCode {
+            address: self.exercise.address(),
+            changes,
+            code: code.to_owned(),
+            end: replay.end,
+        }
     }
 }

@@ -8,7 +8,7 @@ use crate::job::{Job, News, Work};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
 use crate::share::{LONGEST_CODE, changed};
-use crate::state::{Help, SearchState, Kept, Msg, Notice, Phase, Request, Workshop};
+use crate::state::{Help, Kept, Msg, Notice, Phase, Request, SearchState, Workshop};
 use crate::trial::{printed, proven_lines};
 use scenario::link::{self, LinkError};
 use scenario::{OpenError, OpenedRun, Run};
@@ -114,7 +114,9 @@ impl Workshop {
                     self.start(Phase::Tries, [Work::Play(run)], out);
                 }
             }
-            Msg::Step(is_forward) => self.replay.iter_mut().for_each(|replay| replay.step(is_forward)),
+            Msg::Step(is_forward) => {
+                self.replay.iter_mut().for_each(|replay| replay.step(is_forward))
+            }
             Msg::Edit(line) => {
                 self.cells.open(line, false);
                 out.push(Request::Caret(line));
@@ -211,7 +213,8 @@ impl Workshop {
     fn start_over(&mut self, out: &mut Vec<Request>) {
         self.replace(self.exercise.template, out);
         self.cells.open(1, true);
-        (self.phase, self.search, self.help) = (Phase::Write, SearchState::default(), Help::default());
+        (self.phase, self.search, self.help) =
+            (Phase::Write, SearchState::default(), Help::default());
         self.rewind();
     }
 
@@ -253,7 +256,8 @@ impl Workshop {
                 clusters
                     .into_iter()
                     .for_each(|(elections, run)| self.search.dots.add(elections, run));
-                if Dots::ENOUGH <= self.search.dots.count && !self.kept.is_done && !self.is_borrowed {
+                if Dots::ENOUGH <= self.search.dots.count && !self.kept.is_done && !self.is_borrowed
+                {
                     self.kept.is_done = true;
                     out.push(Request::Keep(self.kept.clone()));
                 }
@@ -275,7 +279,7 @@ impl Workshop {
             let from = match report.outcome {
                 _ if self.link.is_some() => stops.0,
                 Outcome::Error(..) => stops.0,
-                _ if is_first => self.exercise.stands.min(stops.0),
+                _ if is_first => self.exercise.opens_at.min(stops.0),
                 Outcome::Holds => Time::ZERO,
                 Outcome::Broken | Outcome::Stuck(_) => Time::ZERO + stops.0.since(BEFORE_FAILURE),
             };
@@ -338,7 +342,10 @@ impl Workshop {
 
     fn open_lab(&mut self, out: &mut Vec<Request>) {
         if let Some(replay) = &self.replay {
-            out.push(Request::Lab(Box::new((replay.play.clone(), self.foreign(&replay.code, replay)))));
+            out.push(Request::Lab(Box::new((
+                replay.play.clone(),
+                self.foreign(&replay.code, replay),
+            ))));
         }
         self.replay.iter_mut().for_each(|replay| replay.server = None);
     }

@@ -134,7 +134,9 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
         || matches!(&workshop.phase, Phase::Shows(report) if !report.lengths.is_empty());
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
-    let Some(report) = workshop.report().filter(|_| replay.is_at_stop()) else { return Some(scene) };
+    let Some(report) = workshop.report().filter(|_| replay.is_at_stop()) else {
+        return Some(scene);
+    };
     let stage = &mut scene.stage;
     if let Some(actor) = stage.servers.iter_mut().find(|it| it.id.number() == report.blame.server) {
         actor.ring = Some(Ring::Wrong);

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 use view::frame::Frame;
 use view::store::Store;
-use workshop::{EXERCISES, Kept, Msg, News, Request, ViewModel, Tone, Workshop};
+use workshop::{EXERCISES, Kept, Msg, News, Request, Tone, ViewModel, Workshop};
 
 /// An exercise with a browser around it.
 struct Page {

@@ -88,7 +88,12 @@ pub(super) fn exercise(
     }
 }
 
-fn foot(workshop: &Workshop, sheet: &ViewModel<'_>, language: Language, notify: &Callback<Msg>) -> Html {
+fn foot(
+    workshop: &Workshop,
+    sheet: &ViewModel<'_>,
+    language: Language,
+    notify: &Callback<Msg>,
+) -> Html {
     let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>{ says }</button> };
     let (code, opened) = (workshop.code().to_owned(), notify.clone());
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");

@@ -277,12 +277,12 @@ impl App {
             Ok(None) | Err(_) => false,
         };
         let state = (asked.ask == Question::State).then(|| State::of(&self.store));
-        let said = match &msg {
+        let sentence = match &msg {
             Err(why) => Err(why.as_str()),
             Ok(_) => Ok(state),
         };
         if let Some(host) = &self.host {
-            host.answer(asked.id, said);
+            host.answer(asked.id, sentence);
         }
         redraws
     }

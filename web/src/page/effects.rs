@@ -57,9 +57,9 @@ impl App {
             Request::Follow => self.follow_in(ctx, FOLLOW_MS),
             Request::Copy(text) => {
                 let link = ctx.link().clone();
-                let told = text.clone();
+                let copied = text.clone();
                 let refused = move || {
-                    link.send_message(AppMsg::Intent(Msg::CopyRefused(told.clone()).into()))
+                    link.send_message(AppMsg::Intent(Msg::CopyRefused(copied.clone()).into()))
                 };
                 ports::copy(&text, || {}, refused);
             }

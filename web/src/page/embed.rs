@@ -67,7 +67,7 @@ impl App {
                     { self.playground_link(embed) }
                 </header>
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
-                if let Some(telling) = stage { { self.embedded_stage(telling) } }
+                if let Some(narration) = stage { { self.embedded_stage(narration) } }
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.menu() }
                 if let Some(it) = self.page.pinned.as_ref().filter(|_| !has_logs) { { pinned(it, language) } }
@@ -88,11 +88,11 @@ impl App {
     }
 
     /// The stage with its one sentence.
-    fn embedded_stage(&self, telling: &Narration) -> Html {
+    fn embedded_stage(&self, narration: &Narration) -> Html {
         html! {
             <div class="front is-embedded">
-                <h2 class={telling.is_long().then_some("is-long")} aria-live="polite">{ &telling.large }</h2>
-                { scene(&telling.scene, &self.dispatch.reform(Intent::Press)) }
+                <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">{ &narration.large }</h2>
+                { scene(&narration.scene, &self.dispatch.reform(Intent::Press)) }
             </div>
         }
     }

@@ -47,12 +47,12 @@ pub(crate) enum AppMsg {
     Dropped(Vec<DroppedFile>),
 }
 
-/// The listeners of the document and the handler of its keys. Their events go to `told`.
-pub(super) fn listeners(told: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
+/// The listeners of the document and the handler of its keys. Their events go to `sender`.
+pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
-    let (pressed, words) = (by_pointer.clone(), told.clone());
+    let (pressed, words) = (by_pointer.clone(), sender.clone());
     let on_click = move |event: Event| {
         if let Some(word) = word::pressed(&event) {
             words.emit(AppMsg::Intent(Intent::Explain(word)));
@@ -69,7 +69,7 @@ pub(super) fn listeners(told: &Callback<AppMsg>) -> ([Listener; 6], Callback<Key
             ports::release_focus(ports::Choosing::Ended);
         }
     };
-    let keys = told.clone();
+    let keys = sender.clone();
     let on_key = move |event: KeyboardEvent| {
         typed.set(false);
         if is_ours(&event) {
@@ -81,13 +81,13 @@ pub(super) fn listeners(told: &Callback<AppMsg>) -> ([Listener; 6], Callback<Key
             edit.into_iter().for_each(|(_, edit)| keys.emit(AppMsg::Intent(Intent::Edit(edit))));
         }
     };
-    let pasted = told.clone();
+    let pasted = sender.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
             pasted.emit(AppMsg::Intent(Intent::Edit(Edit::Paste(text))));
         }
     };
-    let (leave, popped) = (told.clone(), told.clone());
+    let (leave, popped) = (sender.clone(), sender.clone());
     let on_leave = move |_: Event| leave.emit(AppMsg::Follow);
     // Back and Forward bring what was kept; an address that a person typed has nothing with it.
     let on_pop = move |_: Event| {
@@ -101,7 +101,7 @@ pub(super) fn listeners(told: &Callback<AppMsg>) -> ([Listener; 6], Callback<Key
         popped.emit(AppMsg::Intent(msg.into()));
     };
     // The browser takes Escape for itself in full screen.
-    let resized = told.clone();
+    let resized = sender.clone();
     let on_screen = move |_: Event| {
         if !ports::is_full_screen() && ports::find(".is-presented").is_some() {
             resized.emit(AppMsg::Intent(Intent::Screen(Screen::Stage)));

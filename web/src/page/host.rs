@@ -47,7 +47,7 @@ pub(crate) struct Host {
     port: Option<MessagePort>,
     teller: Teller,
     height: f64,
-    told_at: f64,
+    reported_at: f64,
     hears: Closure<dyn FnMut(MessageEvent)>,
     _greeted: Listener,
 }
@@ -83,7 +83,7 @@ impl Host {
             }
         });
         let teller = Teller::default();
-        Self { port: None, teller, height: 0.0, told_at: 0.0, hears, _greeted: greeted }
+        Self { port: None, teller, height: 0.0, reported_at: 0.0, hears, _greeted: greeted }
     }
 
     /// Accepts a port, and closes an earlier one.
@@ -104,11 +104,11 @@ impl Host {
     /// Reports the new events.
     pub(super) fn send_events(&mut self, store: &Store, frame: &Frame) {
         let now = js_sys::Date::now();
-        let is_early = now - self.told_at < PAUSE_MS && self.told_at <= now;
+        let is_early = now - self.reported_at < PAUSE_MS && self.reported_at <= now;
         if self.port.is_none() || store.is_moving() && is_early {
             return;
         }
-        self.told_at = now;
+        self.reported_at = now;
         for news in self.teller.news(store, frame.notice.as_ref()) {
             self.say(&news);
         }
@@ -123,8 +123,8 @@ impl Host {
     }
 
     /// Sends the answer to a query.
-    pub(super) fn answer(&self, id: u32, said: Result<Option<State>, &str>) {
-        let (value, error) = match said {
+    pub(super) fn answer(&self, id: u32, text: Result<Option<State>, &str>) {
+        let (value, error) = match text {
             Ok(value) => (value, None),
             Err(error) => (None, Some(error)),
         };

@@ -14,7 +14,7 @@ use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
 use view::msg::{LessonAsk, Msg};
-use view::stage::{Screen, Narration, unbroken};
+use view::stage::{Narration, Screen, unbroken};
 use yew::prelude::*;
 
 impl App {

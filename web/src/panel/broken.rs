@@ -9,7 +9,7 @@ use raft::Term;
 use scenario::say;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
 use view::geometry::{Point, translate};
-use view::msg::{DrawerMsg, Copied, Msg};
+use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 

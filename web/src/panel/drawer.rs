@@ -72,7 +72,8 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
     let group: Vec<Tool> =
         group_of(open).iter().copied().filter(|it| offered.contains(it)).collect();
     let tab = |tool: &Tool| {
-        let onclick = (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
+        let onclick =
+            (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
         html! {
             <button role="tab" class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
                 aria-selected={(*tool == open).to_string()} {onclick}>{ language.part("panel", tool.id(), 0) }</button>

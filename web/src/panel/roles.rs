@@ -98,11 +98,11 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
     } else {
         format!("{}. {}", taken.last, say!(language, "edge-hint"))
     };
-    let (told, key_told) = (dispatch.clone(), dispatch.clone());
+    let (sender, key_sender) = (dispatch.clone(), dispatch.clone());
     let onkeydown = move |event: KeyboardEvent| {
         if super::presses(&event) {
             event.prevent_default();
-            key_told.emit(Msg::SeekEdge(edge));
+            key_sender.emit(Msg::SeekEdge(edge));
         }
     };
     let class = classes!(
@@ -118,7 +118,7 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
     html! {
         <g {class} role="button" tabindex="0" aria-label={format!("{} ×{}. {last}", says(0).replace('\n', " "), taken.count)}
             aria-disabled={(taken.count == 0).to_string()}
-            onclick={move |_: MouseEvent| told.emit(Msg::SeekEdge(edge))} {onkeydown}>
+            onclick={move |_: MouseEvent| sender.emit(Msg::SeekEdge(edge))} {onkeydown}>
             <title>{ &last }</title>
             <path class="hit" d={line.path.clone()} />
             <path class="way" d={line.path.clone()} marker-end="url(#arrow)" />

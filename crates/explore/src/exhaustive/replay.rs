@@ -8,8 +8,8 @@ use crate::table::witness::{Driver, Witness, is_disk_blocked};
 use raft::{Message, NodeId, NodeSet};
 use sim::internal::Monitor;
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, Run, ServerAct,
-    RoleKind, Target, Violation, World,
+    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, RoleKind, Run,
+    ServerAct, Target, Violation, World,
 };
 
 /// A run that reaches a goal.

@@ -6,9 +6,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, CallerAct, ClientAct, ClientId, ClockAct, DiskAct, DiskState, LinkAct, MemberAct,
-    MessageAct, MessageKind, ReadBy, ServerAct, Setting, Several, Span, SpanRange, RoleKind,
-    Target, LinkSelector, World,
+    Act, Amount, CallerAct, ClientAct, ClientId, ClockAct, DiskAct, DiskState, LinkAct,
+    LinkSelector, MemberAct, MessageAct, MessageKind, ReadBy, RoleKind, ServerAct, Setting,
+    Several, Span, SpanRange, Target, World,
 };
 
 /// A kind of act.

@@ -5,7 +5,9 @@ use crate::judge::{
     stall_shown_at,
 };
 use raft::{Rule, RuleSet};
-use sim::{Act, Amount, TimedAction, Property, Run, Script, Setting, SettingAct, Span, Time, Violation};
+use sim::{
+    Act, Amount, Property, Run, Script, Setting, SettingAct, Span, Time, TimedAction, Violation,
+};
 
 /// The length of a random run.
 pub(crate) const LENGTH: Span = Span::ms(1_700);

@@ -12,7 +12,7 @@ use crate::random::theme::{self, Theme};
 use crate::shrink::Past;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Act, LinkAct, Property, Script, ServerAct, Span, RoleKind, Time};
+use sim::{Act, LinkAct, Property, RoleKind, Script, ServerAct, Span, Time};
 
 /// The most moments that are kept.
 const MAX_MOMENTS: usize = 64;
@@ -187,8 +187,11 @@ impl Generator {
         const TRIES: usize = 4;
         let world = attempt.run.world();
         (0..TRIES).find_map(|_| {
-            let act =
-                theme.action_kind(self.wanted.mix, &mut self.rng)?.act(world, count + 1, &mut self.rng);
+            let act = theme.action_kind(self.wanted.mix, &mut self.rng)?.act(
+                world,
+                count + 1,
+                &mut self.rng,
+            );
             act.filter(|act| world.allows(act).is_ok())
         })
     }

@@ -8,8 +8,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
-    ClientAct, ClockAct, LinkAct, MessageAct, MessageKind, ReadBy, ServerAct, Several, Span,
-    RoleKind, Target, Time, LinkSelector, World,
+    ClientAct, ClockAct, LinkAct, LinkSelector, MessageAct, MessageKind, ReadBy, RoleKind,
+    ServerAct, Several, Span, Target, Time, World,
 };
 
 /// A run that is being prepared.
@@ -98,19 +98,27 @@ impl Recipe<'_> {
         self.wait(300);
         let (early, others) = self.leader_and_others()?;
         let late = self.rng.of(&others)?;
-        self.attempt.perform(LinkAct::Cut(LinkSelector { from: Some(early), to: None, both: false }));
+        self.attempt.perform(LinkAct::Cut(LinkSelector {
+            from: Some(early),
+            to: None,
+            both: false,
+        }));
         self.write(Target::Leader);
         self.wait(60);
         self.attempt.perform(ServerAct::Crash(early));
         self.attempt.perform(LinkAct::Heal());
         self.attempt.perform(ServerAct::Restart(early));
         // The candidate does not learn that the election is over.
-        self.attempt.perform(LinkAct::Cut(LinkSelector { from: Some(early), to: Some(late), both: false }));
+        self.attempt.perform(LinkAct::Cut(LinkSelector {
+            from: Some(early),
+            to: Some(late),
+            both: false,
+        }));
         self.attempt.perform(ServerAct::ElectionTimeout(late));
-        let stands = |world: &World| {
+        let is_candidate = |world: &World| {
             world.server(late).is_some_and(|server| server.standing() == RoleKind::Candidate)
         };
-        self.until(Span::ms(5), stands);
+        self.until(Span::ms(5), is_candidate);
         let requests = self.attempt.run.world().messages();
         let requests = requests.filter(|it| it.id.from == late);
         let requests: Vec<_> = requests.map(|it| it.id).collect();

@@ -11,8 +11,8 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{
-    ClientAct, InFlight, LinkAct, MessageAct, MessageKind, Server, ServerAct, Settings, Several,
-    Span, SpanRange, RoleKind, Target, LinkSelector, World,
+    ClientAct, InFlight, LinkAct, LinkSelector, MessageAct, MessageKind, RoleKind, Server,
+    ServerAct, Settings, Several, Span, SpanRange, Target, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.

@@ -81,7 +81,8 @@ impl Theme {
             let mut faults = self.action_kinds().iter().map(|(kind, _)| kind.fault());
             faults.any(|fault| fault == kind.fault())
         };
-        let is_often = |kind: ActionKind| kind.fault().is_some_and(|it| mix.share(it) == Share::Often);
+        let is_often =
+            |kind: ActionKind| kind.fault().is_some_and(|it| mix.share(it) == Share::Often);
         let others = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
         let others = others.filter(|(kind, _)| is_often(*kind) && !matters(*kind));
         let kinds = self.action_kinds().iter().chain(others).map(|(kind, usual)| {
@@ -119,9 +120,12 @@ impl Theme {
                 (ActionKind::Put, 3),
                 (ActionKind::Disk, 1),
             ],
-            Self::LostDisks => {
-                &[(ActionKind::Crash, 5), (ActionKind::Restart, 6), (ActionKind::Put, 2), (ActionKind::Wipe, 4)]
-            }
+            Self::LostDisks => &[
+                (ActionKind::Crash, 5),
+                (ActionKind::Restart, 6),
+                (ActionKind::Put, 2),
+                (ActionKind::Wipe, 4),
+            ],
             Self::Log => &[
                 (ActionKind::Timeout, 6),
                 (ActionKind::Divide, 5),

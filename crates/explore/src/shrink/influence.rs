@@ -98,13 +98,16 @@ impl Now {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use sim::{TimedAction, ServerAct, Settings};
+    use sim::{ServerAct, Settings, TimedAction};
 
     #[test]
     fn an_election_comes_from_its_own_act_and_reaches_others_with_its_messages() {
         let [one, three] = [1, 3].map(|number| NodeId::new(number).expect("a server"));
-        let elect =
-            |id| TimedAction { after: 0, at: Time::ms(10), act: ServerAct::ElectionTimeout(id).into() };
+        let elect = |id| TimedAction {
+            after: 0,
+            at: Time::ms(10),
+            act: ServerAct::ElectionTimeout(id).into(),
+        };
         let acts = alloc::vec![elect(three), elect(one)];
         let script = Script { seed: 1, settings: Settings::default(), acts };
         let end = Time::ms(100);

@@ -5,7 +5,7 @@ pub(crate) mod influence;
 
 use crate::judge::{Found, MAX_RECORDS, Played};
 use alloc::vec::Vec;
-use sim::{Amount, TimedAction, Script, Setting, Span, Time};
+use sim::{Amount, Script, Setting, Span, Time, TimedAction};
 
 /// The ways in which a run is made simpler, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

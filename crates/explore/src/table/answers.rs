@@ -6,11 +6,13 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, NodeId, NodeSet};
-use sim::internal::table::{Flaw, Logs, Leadership, common, history, impossible_start, limits, row};
+use sim::internal::table::{
+    Flaw, Leadership, Logs, common, history, impossible_start, limits, row,
+};
 use sim::internal::{acts_done, committed_term};
 use sim::{
-    Act, Amount, DiskAct, Mark, MessageAct, Server, ServerAct, SettingAct, Settings, Several,
-    RoleKind, Timeline, World,
+    Act, Amount, DiskAct, Mark, MessageAct, RoleKind, Server, ServerAct, SettingAct, Settings,
+    Several, Timeline, World,
 };
 
 /// The answer to "can these logs occur?".

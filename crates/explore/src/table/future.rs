@@ -2,12 +2,13 @@
 
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::internal::table::{Logs, Leadership, key, row};
+use sim::internal::table::{Leadership, Logs, key, row};
 
 /// The leaders that remove the last entry of `prefix` from every log; none if none were found.
 pub(super) fn losing(logs: &Logs, prefix: &[u64]) -> Option<Vec<Leadership>> {
     let (mut logs, mut future) = (logs.clone(), Vec::new());
-    let mut add = |leader, appends, copies| future.push(Leadership { term: 0, leader, appends, copies });
+    let mut add =
+        |leader, appends, copies| future.push(Leadership { term: 0, leader, appends, copies });
     loop {
         let has = |id: &NodeId| logs.of(*id).starts_with(prefix);
         if let Some(leader) = logs.electable().iter().find(|id| !has(id)) {

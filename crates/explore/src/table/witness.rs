@@ -6,8 +6,8 @@ use raft::{Index, Log, NodeId, NodeSet};
 use sim::internal::table::Leadership;
 use sim::internal::{STEP, script_so_far, set, wait_until};
 use sim::{
-    Act, Amount, ClientAct, TimedAction, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Script,
-    Server, ServerAct, Settings, Several, RoleKind, Target, Time, Timeline, World,
+    Act, Amount, ClientAct, DiskAct, DiskState, LinkAct, MessageAct, MessageId, RoleKind, Script,
+    Server, ServerAct, Settings, Several, Target, Time, TimedAction, Timeline, World,
 };
 
 /// A run on the real core that shows a claim.
@@ -87,7 +87,11 @@ impl Origin {
             driver.perform(TimedAction { at: begins, after, act });
         }
         if !is_manual {
-            driver.perform(TimedAction { at: begins, after, act: set("manual", Amount::Switch(true))? })?;
+            driver.perform(TimedAction {
+                at: begins,
+                after,
+                act: set("manual", Amount::Switch(true))?,
+            })?;
         }
         driver.settle();
         Some(driver)
@@ -169,8 +173,10 @@ impl Driver {
         for leadership in leaderships {
             let length = self.log(leadership.leader)?.last_index().0 as usize + leadership.appends;
             // With more entries per message, a follower would get more than its prefix.
-            let is_partial =
-                leadership.copies.iter().any(|(_, copied)| *copied < length || leadership.appends == 0);
+            let is_partial = leadership
+                .copies
+                .iter()
+                .any(|(_, copied)| *copied < length || leadership.appends == 0);
             if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
                 self.witness.limits_batch = true;
             }

@@ -58,7 +58,7 @@ impl Campaign {
         let reached = Mutex::new(Reached::default());
         let (sender, finds) = mpsc::channel();
         let (mut shortest, mut first): (Option<Found>, _) = (None, None);
-        let told = thread::scope(|scope| {
+        let result = thread::scope(|scope| {
             for job in 0..self.jobs as u64 {
                 let (sender, seed) = (sender.clone(), self.seed_of(job));
                 let (stops, worlds, records, reached) = (&stops, &worlds, &records, &reached);
@@ -86,7 +86,7 @@ impl Campaign {
             }
             // Once the last thread has ended, there is nothing to wait for.
             drop(sender);
-            let mut told = Ok(());
+            let mut result = Ok(());
             // A thread may find a run in its last slice, so the loop ends only when all threads have.
             loop {
                 if self.length <= begin.elapsed() || interrupt::is_asked() {
@@ -99,17 +99,17 @@ impl Campaign {
                 };
                 if shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
                     first.get_or_insert_with(|| begin.elapsed());
-                    told = notify(&found);
+                    result = notify(&found);
                     shortest = Some(found);
                 }
-                if told.is_err() {
+                if result.is_err() {
                     break;
                 }
             }
             stops.store(true, Ordering::Relaxed);
-            told
+            result
         });
-        told?;
+        result?;
         let (worlds, records) = (worlds.into_inner(), records.into_inner());
         let reached = reached.into_inner().unwrap_or_else(PoisonError::into_inner);
         Ok(Result { shortest, first, worlds, records, took: begin.elapsed(), reached })

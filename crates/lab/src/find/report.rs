@@ -47,14 +47,14 @@ pub(super) fn scenario(Finding { found, kind, says, .. }: &Finding, code: &str) 
         Failure::Broken(_) => String::new(),
         Failure::Stuck => format!("# {kind}: {says}\n"),
     };
-    let mut told = view::finder::as_scenario(found);
+    let mut annotated = view::finder::as_scenario(found);
     // The notes of our rules say nothing about another program.
     if code.is_empty() {
-        told = view::found::with_notes(told, Language::ENGLISH);
+        annotated = view::found::with_notes(annotated, Language::ENGLISH);
     } else {
-        told.expects = violations(found, code);
+        annotated.expects = violations(found, code);
     }
-    let text = scenario::print(&told) + &remark;
+    let text = scenario::print(&annotated) + &remark;
     if code.is_empty() { text } else { format!("{text}\nprogram\n{code}") }
 }
 

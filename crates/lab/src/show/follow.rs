@@ -36,7 +36,7 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
         }
     }
     let mut reading = Reading::new(found.chunks, &found.skipped, options);
-    let (mut told, mut has_grown) = (Reported::default(), true);
+    let (mut reported, mut has_grown) = (Reported::default(), true);
     loop {
         // Asked before reading, so that the last lines are not lost.
         let is_interrupted = interrupt::is_asked();
@@ -50,7 +50,7 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
         let has_ended = is_interrupted || tails.iter().all(|(_, tail)| tail.has_ended());
         if core::mem::take(&mut has_grown) || has_ended {
             let log = super::open(&mut reading, asked)?;
-            say(&told.news(&log, asked))?;
+            say(&reported.news(&log, asked))?;
             if has_ended && log.trace.records() == 0 {
                 return Err(text::nothing(&log, asked));
             } else if has_ended {

@@ -70,14 +70,14 @@ impl Behaviour {
     /// again for it, if that changes nothing else.
     fn asks(&mut self, i: Id, j: Id, matched: usize) -> bool {
         let server = &self.spec.servers[j];
-        let stands = |it: &Server| (it.term, it.state, it.log.clone(), it.known);
+        let state_of = |it: &Server| (it.term, it.state, it.log.clone(), it.known);
         let request = self.spec.messages.iter().find(|it| {
             (it.from, it.to, it.term) == (i, j, self.spec.servers[i].term)
                 && matches!(it.body, Body::AppendEntries { .. })
                 && it.term == server.term
                 && {
                     let (after, answer) = tried(server, it);
-                    stands(&after) == stands(server) && answer == Body::Success { matched }
+                    state_of(&after) == state_of(server) && answer == Body::Success { matched }
                 }
         });
         let request = request.copied();

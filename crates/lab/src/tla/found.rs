@@ -27,10 +27,18 @@ impl Found {
             Some(format!("there {what} is {spec}, in the run {run}"))
         };
         if self.term != server.term {
-            return describe("the term", (server.term - 1).to_string(), (self.term - 1).to_string());
+            return describe(
+                "the term",
+                (server.term - 1).to_string(),
+                (self.term - 1).to_string(),
+            );
         }
         if self.state != server.state {
-            return describe("the state", format!("{:?}", server.state), format!("{:?}", self.state));
+            return describe(
+                "the state",
+                format!("{:?}", server.state),
+                format!("{:?}", self.state),
+            );
         }
         if self.voted_for != server.voted_for {
             let name =

@@ -4,7 +4,7 @@ use super::found::{Found, Reader, index, place};
 use super::spec::{Body, Id, SERVERS, Spec, State, Step};
 use crate::Outcome;
 use scenario::{Language, Scenario};
-use sim::{Action, Event, MessageKind, Record, Run, RoleKind, World};
+use sim::{Action, Event, MessageKind, Record, RoleKind, Run, World};
 
 /// The steps, or the record that has none and why.
 pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {

@@ -175,14 +175,14 @@ impl Comparison<'_> {
             Rule::Acknowledges,
         ];
         self.report.reply.as_ref()?;
-        let (ours, said) = ours(self.before, self.input);
-        let fired = |rule: Rule| said.rules.iter().find(|it| it.rule() == rule).copied();
+        let (ours, output) = ours(self.before, self.input);
+        let fired = |rule: Rule| output.rules.iter().find(|it| it.rule() == rule).copied();
         let rule =
             ANSWERS.into_iter().find(|it| fired(*it).is_some()).unwrap_or(Rule::Acknowledges);
         let agrees = matches!(rule, Rule::GrantsVote | Rule::Acknowledges);
         let is_append = self.handler == "appendEntries";
         let found = if self.is_granted() == agrees {
-            let restarts = said.effects.contains(&Effect::Reset(Timer::Election));
+            let restarts = output.effects.contains(&Effect::Reset(Timer::Election));
             let misses = is_append && restarts && !self.report.restarts_timer;
             let timer = misses.then(|| self.omitted(Part::Timer, Rule::FollowsLeader));
             self.log(&ours, rule).or_else(|| self.learned(&ours)).or(timer)?

@@ -5,7 +5,7 @@ use sim::RoleKind;
 use view::geometry::{Point, Round, translate};
 use view::internal::{EntryMark, ServerMark};
 use view::shapes::CROWN;
-use view::stage::{Actor, Lane, Ring, EntryView, Scene};
+use view::stage::{Actor, EntryView, Lane, Ring, Scene};
 
 /// The height of a row of the logs.
 pub(super) const ROW: f64 = 24.0;

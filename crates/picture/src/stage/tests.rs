@@ -4,7 +4,7 @@ use scenario::Language;
 use sim::{Edge, MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
 use view::frame::Moving;
-use view::stage::{Button, Kind, Members, Place, Plan, Ring, EntryView};
+use view::stage::{Button, EntryView, Kind, Members, Place, Plan, Ring};
 use view::store::Store;
 
 /// A leader, a candidate and a follower with one entry each, and one message.

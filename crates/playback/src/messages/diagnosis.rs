@@ -319,7 +319,11 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
         count => lines.push(say!(language, "outage-elections", count = count)),
     }
     if outage.is_partial || trace.servers().len() == 1 {
-        lines.push(say!(language, "outage-partial", server = named(trace, outage.server, language)));
+        lines.push(say!(
+            language,
+            "outage-partial",
+            server = named(trace, outage.server, language)
+        ));
     }
     let first = lines.remove(0);
     if lines.is_empty() { first } else { format!("{first} ({})", lines.join(", ")) }

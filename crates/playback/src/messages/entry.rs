@@ -3,9 +3,14 @@
 use raft::{Change, Configuration, Index, MemberChange, Node, Payload};
 use sim::{Asked, Command};
 
-/// The content of the entry at this index; `said` formats commands.
+/// The content of the entry at this index; `texts` formats commands.
 #[must_use]
-pub fn label(node: &Node, index: Index, payload: &Payload, describe: fn(&Command) -> String) -> String {
+pub fn label(
+    node: &Node,
+    index: Index,
+    payload: &Payload,
+    describe: fn(&Command) -> String,
+) -> String {
     match payload {
         Payload::Noop => "noop".to_owned(),
         Payload::Configuration(new) => configuration(new, node.configuration_before(index)),
@@ -48,12 +53,12 @@ pub fn changed(change: &Change) -> String {
 }
 
 fn members(changes: impl Iterator<Item = MemberChange>) -> String {
-    let said = changes.map(|change| match change {
+    let texts = changes.map(|change| match change {
         MemberChange::Voter(id) => format!("+{id}"),
         MemberChange::Learner(id) => format!("({id})"),
         MemberChange::Remove(id) => format!("−{id}"),
     });
-    said.collect::<Vec<_>>().join(" ")
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 /// A command in short: `x=1`, `x+=1`, `x=1→2`, `get x`, `del x`.

@@ -3,7 +3,7 @@
 use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{NodeId, NodeSet};
 use scenario::{Language, Moment, Scenario, Text, key, say};
-use sim::internal::table::{Flaw, Logs, Leadership, Vote};
+use sim::internal::table::{Flaw, Leadership, Logs, Vote};
 use sim::{Script, Time};
 
 /// The reason why a table cannot occur.
@@ -234,7 +234,8 @@ pub fn fate(
 /// The work of one leader.
 #[must_use]
 pub fn reign(leadership: &Leadership, language: Language) -> String {
-    let mut lines = vec![say!(language, "witness-wins", server = leadership.leader, term = leadership.term)];
+    let mut lines =
+        vec![say!(language, "witness-wins", server = leadership.leader, term = leadership.term)];
     match leadership.appends {
         0 => {}
         1 => lines.push(say!(language, "witness-appends.one").to_owned()),

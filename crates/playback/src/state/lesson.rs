@@ -71,19 +71,20 @@ impl Lesson {
     /// A reader's own scenario at its note `place`; none if it is nothing but its acts.
     #[must_use]
     pub fn of(scenario: Scenario, place: usize) -> Option<Self> {
-        let says = !scenario.title.is_empty()
+        let has_text = !scenario.title.is_empty()
             || !scenario.notes.is_empty()
             || !scenario.expects.is_empty()
             || !scenario.teaching.is_empty()
             || scenario.end != scenario.usual_end();
-        says.then(|| Self::at(None, scenario, place))
+        has_text.then(|| Self::at(None, scenario, place))
     }
 
     /// The time from which its notes describe another run: that of its first act which this script lacks. None
     /// for a built-in lesson, and for one with goals, whose readers are meant to act differently.
     pub(crate) fn differs_from(&self, script: &Script) -> Option<Time> {
         let mut acts = script.acts.iter();
-        let missing = self.scenario.script.acts.iter().find(|timed| !acts.any(|it| it == *timed))?;
+        let missing =
+            self.scenario.script.acts.iter().find(|timed| !acts.any(|it| it == *timed))?;
         (self.name.is_none() && self.scenario.teaching.goals.is_empty()).then_some(missing.at)
     }
 

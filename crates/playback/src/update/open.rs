@@ -15,7 +15,7 @@ pub const GREETING_SEED: u64 = 7;
 pub struct Opening {
     timeline: Timeline,
     lesson: Option<Lesson>,
-    stands: StartAt,
+    start: StartAt,
     remark: Option<Remark>,
 }
 
@@ -50,7 +50,9 @@ impl From<Run> for Opening {
             Run::Lesson(lesson) => {
                 Self::lesson(lesson.name, 0).unwrap_or_else(|| Self::greeting(GREETING_SEED))
             }
-            Run::Fresh(fresh) => Self::starting_at(Timeline::new(fresh.script), StartAt::At(fresh.at)),
+            Run::Fresh(fresh) => {
+                Self::starting_at(Timeline::new(fresh.script), StartAt::At(fresh.at))
+            }
             Run::Link(link) => Self::link(*link),
             Run::Scenario(scenario) => Self::scenario(*scenario),
         }
@@ -90,8 +92,8 @@ impl Opening {
     pub fn scenario_at(scenario: Scenario, note: usize) -> Self {
         let timeline = Timeline::new(scenario.script.clone());
         let remark = (!scenario.program.is_empty()).then_some(Remark::HoldsProgram);
-        let stands = if scenario.notes.is_empty() { StartAt::Plays } else { StartAt::AtNote(note) };
-        Self { lesson: Lesson::of(scenario, 0), remark, ..Self::starting_at(timeline, stands) }
+        let start = if scenario.notes.is_empty() { StartAt::Plays } else { StartAt::AtNote(note) };
+        Self { lesson: Lesson::of(scenario, 0), remark, ..Self::starting_at(timeline, start) }
     }
 
     fn link(link: ShareLink) -> Self {
@@ -109,8 +111,8 @@ impl Opening {
         Self { lesson, remark, ..Self::starting_at(timeline, StartAt::AtLink(Box::new(link))) }
     }
 
-    const fn starting_at(timeline: Timeline, stands: StartAt) -> Self {
-        Self { timeline, lesson: None, stands, remark: None }
+    const fn starting_at(timeline: Timeline, start: StartAt) -> Self {
+        Self { timeline, lesson: None, start, remark: None }
     }
 }
 
@@ -118,11 +120,11 @@ impl Playback {
     /// Opens a run at its moment.
     #[must_use]
     pub fn open(opening: impl Into<Opening>) -> Opened {
-        let Opening { timeline, lesson, stands, remark } = opening.into();
+        let Opening { timeline, lesson, start, remark } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
         let compared = playback.begin_comparison();
-        let plays = matches!(stands, StartAt::Plays);
-        let arrived = match stands {
+        let plays = matches!(start, StartAt::Plays);
+        let arrived = match start {
             StartAt::Plays => None,
             StartAt::At(time) => playback.start_seek(time),
             StartAt::AtLink(link) => playback.start_seek_to_link(*link),

@@ -2,9 +2,9 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::pair::{SavedPair, Pair};
+use crate::state::pair::{Pair, SavedPair};
 use scenario::Comparison;
-use sim::{Baseline, BranchId, NotActed, DivergenceSearch, Time};
+use sim::{Baseline, BranchId, DivergenceSearch, NotActed, Time};
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.

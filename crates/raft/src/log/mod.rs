@@ -370,12 +370,12 @@ mod tests {
                 assert_eq!(known.collect::<Vec<_>>(), configurations, "what is gone is forgotten");
                 for index in log.compacted.index.0 + 1..=log.last_index().0 {
                     let (index, of) = (Index(index), Term(below(term + 2)));
-                    let told = (
+                    let actual = (
                         log.first_of_term_at(index),
                         log.last_not_after(index, of).max(log.compacted.index),
                         log.configurations_after(index).collect(),
                     );
-                    assert_eq!(told, walked(&log, index, of), "{log:?} {index} {of}");
+                    assert_eq!(actual, walked(&log, index, of), "{log:?} {index} {of}");
                 }
             }
         }

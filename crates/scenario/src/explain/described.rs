@@ -11,8 +11,8 @@ use report::{
     RequestState, RunRecord, ServerState, ServerSummary, Told,
 };
 use sim::{
-    Action, Asked, Event, Fate, Flight, InFlight, RequestStatus, MessageId, MessageKind, Outcome, Record,
-    RequestLife, Running, Server, Time, Violation, ClientOperation, World,
+    Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
+    Record, RequestLife, RequestStatus, Running, Server, Time, Violation, World,
 };
 
 /// The number of ended requests that are included, from the newest back.
@@ -53,8 +53,9 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
         Action::Event(event) => (None, Some(*event)),
     };
     let changes = followed.told.iter().map(|(request, _)| (request, "change"));
-    let told = followed.settled.iter().map(|(request, outcome)| (request, ended(outcome)));
-    let told = told.chain(changes);
+    let ended_requests =
+        followed.settled.iter().map(|(request, outcome)| (request, ended(outcome)));
+    let outcomes = ended_requests.chain(changes);
     RunRecord {
         number: record.number,
         time: ms(record.time),
@@ -67,7 +68,7 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
         log: None,
         rules: followed.rules.iter().map(|fired| conclusion(record, fired, language)).collect(),
         sent: followed.sent.iter().map(passed).collect(),
-        told: told.map(|(request, outcome)| Told { request: request.0, outcome }).collect(),
+        told: outcomes.map(|(request, outcome)| Told { request: request.0, outcome }).collect(),
         broken: followed.violations.iter().map(|it| broken(it, language)).collect(),
     }
 }
@@ -233,12 +234,12 @@ fn passed(flight: &Flight) -> Passed {
 }
 
 fn conclusion(record: &Record, fired: &Fired, language: Language) -> Conclusion {
-    let told = explain_in(record, fired, language);
+    let explained = explain_in(record, fired, language);
     Conclusion {
         rule: fired.rule().id(),
-        section: told.section,
-        reason: told.reason,
-        consequence: told.consequence,
+        section: explained.section,
+        reason: explained.reason,
+        consequence: explained.consequence,
     }
 }
 

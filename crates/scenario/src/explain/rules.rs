@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, NodeId, Operand, Rule, Sum, Sums};
-use sim::{ReadBy, Record, ClientOperation};
+use sim::{ClientOperation, ReadBy, Record};
 
 /// The reason why a rule fired, and its consequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,7 +50,8 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
     let explained = explain_with(Some(record), &with_count(*fired, new.agree), language);
     let reason = match old {
         Some(old) => {
-            let describe = |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
+            let describe =
+                |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
             let (line, values) =
                 (language.part("both", rule.id(), 0), template(None, fired, language).1);
             values.with("old", describe(old)).with("new", describe(new)).fill(line)
@@ -126,7 +127,9 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
 /// The line that replaces a rule's usual one in this record.
 fn special_line(record: &Record, rule: Rule, language: Language) -> Option<&'static str> {
     let operation = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
-    if rule == Rule::ConfirmsLeadership && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease))) {
+    if rule == Rule::ConfirmsLeadership
+        && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease)))
+    {
         return Some(crate::say!(language, "no-lease"));
     }
     let skipped = record.followed.rules.iter().filter_map(|it| {

@@ -10,8 +10,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
-    Act, Action, Amount, Bounds, Consequences, Event, Kind, MessageKind, Outcome, ReadBy, Record,
-    Refusal, Several, Target, Value, Verb, Violation, LinkSelector, ClientOperation,
+    Act, Action, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector,
+    MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Value, Verb, Violation,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -36,7 +36,7 @@ pub fn headline(record: &Record, language: Language) -> String {
         let values = Values::default().with("server", server).with("index", index);
         return values.fill(language.part("event", "corrupt", 0));
     }
-    let told = rules.iter().min_by_key(|fired| rank(fired));
+    let main_rule = rules.iter().min_by_key(|fired| rank(fired));
     let text = match &record.action {
         Action::Act(act) if act.asks().is_some() => act.asks().and_then(|(_, asks)| {
             let command = asks.command();
@@ -60,7 +60,10 @@ pub fn headline(record: &Record, language: Language) -> String {
                     let line = language.part("event", "watches", 0);
                     Some(Values::default().with("server", server).with("key", key).fill(line))
                 }
-                ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Session | ClientOperation::Change(_) => {
+                ClientOperation::Command(_)
+                | ClientOperation::Read(..)
+                | ClientOperation::Session
+                | ClientOperation::Change(_) => {
                     served(server, &command.to_string(), rules, language)
                 }
             })
@@ -87,7 +90,7 @@ pub fn headline(record: &Record, language: Language) -> String {
             Event::Deliver(_) | Event::Sync(_) | Event::Batch(_) | Event::Timeout(..),
         ) => None,
     };
-    text.filter(|text| !text.is_empty()).unwrap_or_else(|| match (server.zip(told), message) {
+    text.filter(|text| !text.is_empty()).unwrap_or_else(|| match (server.zip(main_rule), message) {
         (Some((server, fired)), _) => did_in(record, server, fired, language),
         (None, Some(message)) if server.is_none() => passed("unheard", message, language),
         (None, Some(message)) => passed("heard", message, language),

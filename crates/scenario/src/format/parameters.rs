@@ -33,17 +33,22 @@ pub struct ParameterError {
     pub expected: String,
     /// The text that was found, in English.
     pub found: String,
-    said: Box<Mismatch>,
+    mismatch: Box<Mismatch>,
 }
 
 impl ParameterError {
-    fn new(parameter: &str, said: Mismatch) -> Self {
+    fn new(parameter: &str, mismatch: Mismatch) -> Self {
         let parameter = match parameter.char_indices().nth(Self::LONGEST) {
             None => parameter.to_string(),
             Some((end, _)) => format!("{}…", &parameter[..end]),
         };
-        let expected = said.expected.say(Language::ENGLISH);
-        Self { parameter, expected, found: said.found.say(Language::ENGLISH), said: Box::new(said) }
+        let expected = mismatch.expected.say(Language::ENGLISH);
+        Self {
+            parameter,
+            expected,
+            found: mismatch.found.say(Language::ENGLISH),
+            mismatch: Box::new(mismatch),
+        }
     }
 
     /// The longest parameter that is shown in full, in characters.
@@ -52,7 +57,7 @@ impl ParameterError {
     /// The mistake: `servers=many: expected a number, found "many"`.
     #[must_use]
     pub fn say(&self, language: Language) -> String {
-        format!("{}: {}", self.parameter, self.said.say(language))
+        format!("{}: {}", self.parameter, self.mismatch.say(language))
     }
 }
 

@@ -20,7 +20,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
 use sim::internal::{STEP, switches_manual};
-use sim::{Act, TimedAction, Setting, Settings, Time, Value};
+use sim::{Act, Setting, Settings, Time, TimedAction, Value};
 
 /// The version of the text format, in its first line.
 pub const TEXT_VERSION: u32 = 1;

@@ -70,8 +70,8 @@ fn head(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let settings = &scenario.script.settings;
     writeln!(f, "servers {}", settings.servers)?;
     writeln!(f, "seed {}", scenario.script.seed)?;
-    let said = |row: &&Setting| row.name != "servers" && !row.is_usual(settings);
-    for setting in Setting::ALL.iter().filter(said) {
+    let is_printed = |row: &&Setting| row.name != "servers" && !row.is_usual(settings);
+    for setting in Setting::ALL.iter().filter(is_printed) {
         writeln!(f, "{} {}", setting.name, AmountText(setting.get(settings)))?;
     }
     crate::format::initial::print(settings, f)?;

@@ -11,7 +11,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, Payload};
-use sim::{RequestStatus, Outcome, Property, RequestLife, Server, Time, World};
+use sim::{Outcome, Property, RequestLife, RequestStatus, Server, Time, World};
 
 /// An expectation that did not come true.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -291,8 +291,8 @@ mod tests {
     fn a_run_that_is_too_long_is_given_up_and_says_so() {
         let text = "raft-scenario 1\nservers 25\nheartbeat 100us\nexpect at 24s S1 is down";
         let scenario = crate::parse(text).expect("a scenario");
-        let (told, _) = verdicts_within(&scenario, 500);
-        assert_eq!(told[0].found.as_deref(), Some("no end after 500 records"));
-        assert_eq!((told[0].line, &*told[0].expected), (4, "at 24s S1 is down"));
+        let (actual, _) = verdicts_within(&scenario, 500);
+        assert_eq!(actual[0].found.as_deref(), Some("no end after 500 records"));
+        assert_eq!((actual[0].line, &*actual[0].expected), (4, "at 24s S1 is down"));
     }
 }

@@ -7,7 +7,7 @@ use crate::say;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::Payload;
-use sim::{Asked, Command, Server, RoleKind, World};
+use sim::{Asked, Command, RoleKind, Server, World};
 
 /// The state of one aim.
 #[derive(Clone, Debug, PartialEq, Eq)]

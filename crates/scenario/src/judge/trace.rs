@@ -15,7 +15,7 @@ use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
 };
-use sim::{ServerAct, Time, Told, ClientOperation};
+use sim::{ClientOperation, ServerAct, Time, Told};
 
 /// The width of the column of times, including brackets.
 const TIMES: usize = 14;
@@ -103,9 +103,9 @@ fn write_record(f: &mut String, record: &Record) -> fmt::Result {
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
     for fired in &record.followed.rules {
-        let told = explain_in(record, fired, Language::ENGLISH);
-        let (reason, consequence) = (told.reason, told.consequence);
-        let section = told.section;
+        let explained = explain_in(record, fired, Language::ENGLISH);
+        let (reason, consequence) = (explained.reason, explained.consequence);
+        let section = explained.section;
         writeln!(f, "{:REASONS$}{reason:REASON$} -> {consequence:CONSEQUENCE$} {section}", "")?;
     }
     if let Some(session) = record.followed.session {
@@ -148,8 +148,8 @@ fn write_action(f: &mut String, record: &Record) -> fmt::Result {
     match &record.action {
         Action::Event(event) => match (event, message) {
             (Event::Deliver(_), Some(message)) => {
-                let hears = record.followed.server.is_some();
-                let text = if hears { "receives" } else { "is down and misses" };
+                let is_received = record.followed.server.is_some();
+                let text = if is_received { "receives" } else { "is down and misses" };
                 let name = message.body.name();
                 write!(f, "{}{text} {name} from {}", who(message.to), message.from)?;
                 write_message(f, message)
@@ -221,7 +221,11 @@ fn write_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
     }
 }
 
-fn write_client_timeout(f: &mut String, request: RequestId, followed: &Consequences) -> fmt::Result {
+fn write_client_timeout(
+    f: &mut String,
+    request: RequestId,
+    followed: &Consequences,
+) -> fmt::Result {
     write!(f, "{:4}the client of request {} times out", "", request.0)?;
     match followed.request {
         Some(again) => writeln!(f, ", and retries as request {}", again.0),
@@ -242,7 +246,9 @@ fn write_request(
     match asks.wish() {
         ClientOperation::Read(_, by) => writeln!(f, "{}, {}", asks.command(), by.id()),
         ClientOperation::Watch(key) => writeln!(f, "watch {key}"),
-        ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Change(_) => writeln!(f, "{}", asks.command()),
+        ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Change(_) => {
+            writeln!(f, "{}", asks.command())
+        }
     }
 }
 

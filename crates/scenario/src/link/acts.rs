@@ -11,8 +11,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::{
-    Act, Amount, ClientId, Command, TimedAction, Kind, Leaves, MessageId, MessageKind, Mutability, Section,
-    Setting, Several, Span, Target, Time, Prior, Value, Verb, LinkSelector, Which, roles,
+    Act, Amount, ClientId, Command, Kind, Leaves, LinkSelector, MessageId, MessageKind, Mutability,
+    Prior, Section, Setting, Several, Span, Target, Time, TimedAction, Value, Verb, Which, roles,
 };
 
 /// The number of bits of a verb's number.
@@ -104,7 +104,11 @@ impl<'a> Acts<'a> {
     }
 
     /// The next act; `last` is the moment of the one before.
-    pub(super) fn act(&mut self, last: (Time, u32), known: Option<&TimedAction>) -> Result<TimedAction, LinkError> {
+    pub(super) fn act(
+        &mut self,
+        last: (Time, u32),
+        known: Option<&TimedAction>,
+    ) -> Result<TimedAction, LinkError> {
         let delta = known.map_or(0, |timed| timed.at.since(last.0).0 / self.unit);
         let delta = self.delta.code(self.coder, delta)?.checked_mul(self.unit);
         let at = delta.and_then(|delta| last.0.0.checked_add(delta)).map(Time);

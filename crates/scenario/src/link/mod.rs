@@ -24,7 +24,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use coder::{Coder, Number, Reader, Tree, Writer, fold, unfold};
 use raft::NodeSet;
-use sim::{TimedAction, Digest, ENGINE_VERSION, Script, Setting, Settings, Time, World, roles};
+use sim::{Digest, ENGINE_VERSION, Script, Setting, Settings, Time, TimedAction, World, roles};
 
 /// The version without a lesson.
 const WITHOUT_LESSON: u8 = 1;

@@ -11,7 +11,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use raft::Index;
-use sim::{Amount, RequestStatus, Outcome, Script, Server, Setting, Time, ClientOperation, World};
+use sim::{Amount, ClientOperation, Outcome, RequestStatus, Script, Server, Setting, Time, World};
 
 /// A measured quantity of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,9 +64,10 @@ impl Metric {
 
 fn latency(world: &World) -> Option<u64> {
     let took = world.ended_from(0).filter_map(|request| match (&request.wish, &request.life) {
-        (ClientOperation::Command(_), RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } }) => {
-            Some(at.since(request.asked_at).0)
-        }
+        (
+            ClientOperation::Command(_),
+            RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } },
+        ) => Some(at.since(request.asked_at).0),
         _ => None,
     });
     took.sum::<u64>().checked_div(world.commands_acknowledged())
@@ -144,6 +145,13 @@ impl fmt::Display for Factor {
 impl fmt::Display for Cost {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { tenths, metric, setting, amount } = self;
-        write!(f, "{} {} with {} {}", Factor(*tenths), metric.id(), setting.name, AmountText(*amount))
+        write!(
+            f,
+            "{} {} with {} {}",
+            Factor(*tenths),
+            metric.id(),
+            setting.name,
+            AmountText(*amount)
+        )
     }
 }

@@ -1,7 +1,7 @@
 //! The moments of a scenario.
 
 use core::fmt;
-use sim::{TimedAction, Time};
+use sim::{Time, TimedAction};
 
 /// A point in a run that a person can act at: a time, and after how many of the things that happen
 /// by themselves at that very microsecond (see [`TimedAction::after`]).

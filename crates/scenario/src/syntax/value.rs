@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::NodeId;
-use sim::{ClientId, FOLLOWER, LEADER, MessageId, Span, SpanRange, LinkSelector};
+use sim::{ClientId, FOLLOWER, LEADER, LinkSelector, MessageId, Span, SpanRange};
 
 /// The units of time and how many microseconds each has, the longest first.
 const UNITS: [(&str, u64); 7] = [

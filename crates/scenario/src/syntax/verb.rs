@@ -15,7 +15,7 @@ use sim::{
     Act, Amount, ClientId, Command, Kind, MessageId, MessageKind, Mutability, Section, Setting,
     Several, Span,
 };
-use sim::{LEADER, Target, Value, Verb, LinkSelector, Which, roles};
+use sim::{LEADER, LinkSelector, Target, Value, Verb, Which, roles};
 
 /// Reads an act as in a scenario after the time: `crash S1`.
 ///

@@ -8,10 +8,10 @@ use scenario::{
     Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
-    Act, Amount, Bounds, ClientAct, ClientId, TimedAction, Kind, LinkAct, MessageAct, MessageId,
-    MessageKind, Mutability, Property, Script, Section, ServerAct, Several, LinkSelector, Which,
+    Act, Amount, Bounds, ClientAct, ClientId, Kind, LinkAct, LinkSelector, MessageAct, MessageId,
+    MessageKind, Mutability, Property, Script, Section, ServerAct, Several, TimedAction, Which,
 };
-use sim::{Setting, Settings, Span, SpanRange, RoleKind, Target, Time, Value};
+use sim::{RoleKind, Setting, Settings, Span, SpanRange, Target, Time, Value};
 
 /// SplitMix64: the same numbers on every machine.
 pub(crate) struct Chance(pub(crate) u64);

@@ -6,7 +6,7 @@ use scenario::{Fact, Language, Profile, setting, written};
 use sim::{
     Act, Amount, Bounds, Kind, MessageId, MessageKind, Mutability, Property, Setting, Several, Span,
 };
-use sim::{Target, Value, Verb, LinkSelector};
+use sim::{LinkSelector, Target, Value, Verb};
 use std::fs;
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/");

@@ -5,8 +5,8 @@ use crate::common::Chance;
 use scenario::link::{self, LINK_VERSION, LinkError, Reached, Reading, Replay, ShareLink};
 use scenario::{lessons, limits, parse};
 use sim::{
-    Act, Amount, ClientAct, TimedAction, ENGINE_VERSION, LinkAct, MemberAct, Run, Script, ServerAct,
-    Setting, SettingAct, Settings, SpanRange, Target, Time,
+    Act, Amount, ClientAct, ENGINE_VERSION, LinkAct, MemberAct, Run, Script, ServerAct, Setting,
+    SettingAct, Settings, SpanRange, Target, Time, TimedAction,
 };
 
 /// `https://`, a host of thirty characters, `/#`.

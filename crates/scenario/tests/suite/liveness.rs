@@ -3,7 +3,7 @@
 
 use raft::NodeId;
 use scenario::{Language, corpus, parse, print};
-use sim::{Run, RoleKind, Time};
+use sim::{RoleKind, Run, Time};
 
 /// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use super::client::{ClientAct, resolve_target};
 use super::server::running;
 use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
-use crate::client::request::{ClientId, RequestStatus, Outcome, Target, ClientOperation};
+use crate::client::request::{ClientId, ClientOperation, Outcome, RequestStatus, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -69,11 +69,16 @@ fn may_retry(cluster: &Cluster, id: RequestId) -> Result<(), Refusal> {
         return Err(Refusal::AskedAgain(id, last));
     }
     match (&request.wish, &request.life) {
-        (ClientOperation::Session | ClientOperation::Change(_), _) => return Err(Refusal::NotAClients(id)),
+        (ClientOperation::Session | ClientOperation::Change(_), _) => {
+            return Err(Refusal::NotAClients(id));
+        }
         (_, RequestStatus::Watching(_)) => return Err(Refusal::Answered(id)),
         (
             ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),
-            RequestStatus::Settled { outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. }, .. },
+            RequestStatus::Settled {
+                outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. },
+                ..
+            },
         ) => return Err(Refusal::Answered(id)),
         (
             ClientOperation::Command(_) | ClientOperation::Read(..) | ClientOperation::Watch(_),

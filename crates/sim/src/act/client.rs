@@ -2,7 +2,7 @@
 
 use super::server::{awake, running};
 use super::verb::{Kind, Operand, Prior, Value, Verb, verbs, words_of};
-use crate::client::request::{ClientId, ReadBy, Target, ClientOperation};
+use crate::client::request::{ClientId, ClientOperation, ReadBy, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;

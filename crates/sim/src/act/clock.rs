@@ -10,7 +10,7 @@ use crate::server::clock::Clock;
 use crate::server::state::Server;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
-use raft::{NodeId, Timer, StableHash};
+use raft::{NodeId, StableHash, Timer};
 
 verbs! {
     /// Acts on clocks, and on the timers that run by them.
@@ -66,13 +66,12 @@ impl ClockAct {
         match self {
             Self::Rate(id, rate) => change(cluster, *id, |clock| clock.set_rate(*rate, now)),
             Self::Jump(id, by) => change(cluster, *id, |clock| clock.jump(by.0 as i64, now)),
-            Self::JumpBack(id, by) => {
-                change(cluster, *id, |clock| clock.jump(-(by.0 as i64), now))
-            }
+            Self::JumpBack(id, by) => change(cluster, *id, |clock| clock.jump(-(by.0 as i64), now)),
             Self::Align() => {
                 let all = waiting(cluster);
                 let first = all.first().map_or(now, |(ends_at, _)| *ends_at);
-                all.iter().for_each(|(_, id)| cluster.set_timer_deadline(*id, Timer::Election, first));
+                all.iter()
+                    .for_each(|(_, id)| cluster.set_timer_deadline(*id, Timer::Election, first));
             }
             Self::Spread() => {
                 let all = waiting(cluster);

@@ -5,7 +5,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::message::MessageId;
-use raft::{NodeId, RequestId, Timer, StableHash};
+use raft::{NodeId, RequestId, StableHash, Timer};
 
 /// An event that happens by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use super::server::{restart, server};
 use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
-use crate::client::request::{ClientId, Target, ClientOperation};
+use crate::client::request::{ClientId, ClientOperation, Target};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -89,7 +89,13 @@ impl MemberAct {
             }
         };
         let operation = ClientOperation::Change(change.clone());
-        let id = cluster.record_request(ClientId::FIRST, Target::Leader, leader, operation, consequences);
+        let id = cluster.record_request(
+            ClientId::FIRST,
+            Target::Leader,
+            leader,
+            operation,
+            consequences,
+        );
         cluster.step_server(leader, Input::Change(id, change), consequences);
         Ok(())
     }

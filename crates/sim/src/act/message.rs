@@ -1,6 +1,6 @@
 //! Acts on messages in flight.
 
-use super::verb::{Kind, Operand, Several, Prior, Value, Verb, verbs, words_of};
+use super::verb::{Kind, Operand, Prior, Several, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::{Cluster, passes};
@@ -89,7 +89,11 @@ impl MessageAct {
     ) -> Result<(), Refusal> {
         match self {
             Self::Drop(id) => {
-                consequences.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: false });
+                consequences.rerouted.push(Rerouted {
+                    id: *id,
+                    ends_at: cluster.now,
+                    arrives: false,
+                });
                 cluster.lose(*id, consequences)?;
             }
             Self::Duplicate(id) => {
@@ -103,7 +107,11 @@ impl MessageAct {
                 delay(cluster, flight, *by, consequences);
             }
             Self::Deliver(id) => {
-                consequences.rerouted.push(Rerouted { id: *id, ends_at: cluster.now, arrives: true });
+                consequences.rerouted.push(Rerouted {
+                    id: *id,
+                    ends_at: cluster.now,
+                    arrives: true,
+                });
                 let is_frozen = cluster.server(id.to).is_some_and(Server::is_frozen);
                 if is_frozen {
                     cluster.hold(*id, consequences)

@@ -29,7 +29,7 @@ pub use random_faults::TroubleAct;
 pub(crate) use random_faults::inject;
 pub use server::ServerAct;
 pub use setting::SettingAct;
-pub use verb::{Kind, Leaves, Several, Prior, Value, Verb, Which};
+pub use verb::{Kind, Leaves, Prior, Several, Value, Verb, Which};
 
 use crate::client::request::ClientId;
 use crate::cluster::consequences::Consequences;

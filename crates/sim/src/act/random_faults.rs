@@ -72,7 +72,8 @@ fn schedule_next(cluster: &mut Cluster) {
         return cluster.queue.cancel_random_fault();
     };
     let range = SpanRange { least: Span(every / 2), most: Span(every + every / 2) };
-    let Span(wait) = cluster.draws.within(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
+    let Span(wait) =
+        cluster.draws.within(Purpose::TroubleWait, 0, cluster.random_fault_count, range);
     cluster.queue.set_random_fault(cluster.now + Span(wait.max(1)));
 }
 
@@ -102,7 +103,11 @@ impl Picker<'_> {
     /// A candidate for the next random act. A fault and its repair are equally likely.
     fn act(&self, attempt: u64) -> Option<Act> {
         let draw = |what: u64| {
-            self.cluster.draws.word(Purpose::Trouble, attempt << 8 | what, self.cluster.random_fault_count)
+            self.cluster.draws.word(
+                Purpose::Trouble,
+                attempt << 8 | what,
+                self.cluster.random_fault_count,
+            )
         };
         let kinds = (0..Faults::IDS.len()).filter(|position| self.trouble.faults.has(*position));
         let kind = nth(kinds, draw(0))?;
@@ -117,7 +122,11 @@ impl Picker<'_> {
             1 => ServerAct::Resume(id).into(),
             2 if breaks => {
                 let to = nth(servers.iter().filter(|to| *to != id), draw(4))?;
-                let links = [LinkSelector::one(id, to), LinkSelector::between(id, to), LinkSelector::around(id)];
+                let links = [
+                    LinkSelector::one(id, to),
+                    LinkSelector::between(id, to),
+                    LinkSelector::around(id),
+                ];
                 LinkAct::Cut(*nth(links.iter(), draw(5))?).into()
             }
             2 => LinkAct::Mend(LinkSelector::ALL).into(),

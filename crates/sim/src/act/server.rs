@@ -9,7 +9,7 @@ use crate::network::message::{Fate, InFlight};
 use crate::server::cached::CachedMachine;
 use crate::server::state::{Frozen, Running, Server, Status};
 use alloc::vec::Vec;
-use raft::{Input, Node, NodeId, Role, Timer, StableHash};
+use raft::{Input, Node, NodeId, Role, StableHash, Timer};
 
 const UP: Kind = Kind::Server(Which::Up);
 const DOWN: Kind = Kind::Server(Which::Down);

@@ -62,20 +62,21 @@ impl Durability {
         let is_short = !is_majority(&self.configuration, holders);
         let (index, of_term) = self.acknowledged;
         let has = |server: &Server| {
-            checks.holds(server.node.log(), index, of_term) || has_entry(server, checks, index, of_term)
+            checks.holds(server.node.log(), index, of_term)
+                || has_entry(server, checks, index, of_term)
         };
         let is_gone = Index::ZERO < index && !servers.iter().any(has);
-        let mut says = |property, index, term| {
+        let mut report = |property, index, term| {
             let server = servers.iter().find(|server| !has_entry(server, checks, index, term));
             let server = server.or(servers.first()).map(|server| server.node.id());
             let violation = |server| Violation { property, server, other: None, term, index };
             broken.extend(server.map(violation));
         };
         if is_short && !self.is_short {
-            says(Property::CommittedIsKept, last, term);
+            report(Property::CommittedIsKept, last, term);
         }
         if is_gone && !self.is_gone {
-            says(Property::AcknowledgedIsKept, index, of_term);
+            report(Property::AcknowledgedIsKept, index, of_term);
         }
         (self.is_short, self.is_gone) = (is_short, is_gone);
     }

@@ -225,7 +225,10 @@ impl Requests {
     pub(crate) fn key(&self, id: RequestId) -> Option<&str> {
         match &self.open.get(&id)?.wish {
             ClientOperation::Read(key, _) => Some(key),
-            ClientOperation::Command(_) | ClientOperation::Watch(_) | ClientOperation::Change(_) | ClientOperation::Session => None,
+            ClientOperation::Command(_)
+            | ClientOperation::Watch(_)
+            | ClientOperation::Change(_)
+            | ClientOperation::Session => None,
         }
     }
 
@@ -249,7 +252,8 @@ impl Requests {
         if id.0 == 0 || self.asked < id.0 {
             return None;
         }
-        let mut ended = (0..self.settled.len()).rev().filter_map(|position| self.settled.get(position));
+        let mut ended =
+            (0..self.settled.len()).rev().filter_map(|position| self.settled.get(position));
         self.open.get(&id).or_else(|| ended.find(|request| request.id == id))
     }
 
@@ -273,7 +277,9 @@ impl Requests {
     ) -> Option<&RequestLife> {
         let mut request = self.open.remove(&id)?;
         self.watching -= u64::from(matches!(request.life, RequestStatus::Watching(_)));
-        if let (ClientOperation::Command(_), Outcome::Acknowledged { .. }) = (&request.wish, &outcome) {
+        if let (ClientOperation::Command(_), Outcome::Acknowledged { .. }) =
+            (&request.wish, &outcome)
+        {
             self.acknowledged += 1;
         }
         request.life = RequestStatus::Settled { at, outcome };
@@ -300,8 +306,7 @@ impl Requests {
 
     /// The number of requests that ended before `time`.
     pub(crate) fn ended_before(&self, time: Time) -> usize {
-        let ended =
-            |request: &RequestLife| matches!(request.life, RequestStatus::Settled { at, .. } if at < time);
+        let ended = |request: &RequestLife| matches!(request.life, RequestStatus::Settled { at, .. } if at < time);
         self.settled.partition_point(ended)
     }
 

@@ -26,7 +26,12 @@ use raft::{Answer, Effect, Index, Input, NodeId, Payload, RequestId, Timer, Writ
 impl Cluster {
     /// Hands `input` to a server, and carries out its effects. A server that is down receives nothing;
     /// for one that is frozen the input waits.
-    pub(crate) fn step_server(&mut self, id: NodeId, input: Input, consequences: &mut Consequences) {
+    pub(crate) fn step_server(
+        &mut self,
+        id: NodeId,
+        input: Input,
+        consequences: &mut Consequences,
+    ) {
         self.step_server_with(id, input, &mut StepResults::default(), consequences);
     }
 
@@ -61,7 +66,8 @@ impl Cluster {
         }
         consequences.server = Some(id);
         consequences.rules.append(&mut output.rules);
-        consequences.passed_over = consequences.passed_over.or(core::mem::take(&mut output.passed_over));
+        consequences.passed_over =
+            consequences.passed_over.or(core::mem::take(&mut output.passed_over));
         consequences.counted.append(&mut output.counted);
         if self.settings.own.is_some() {
             self.collect_program_output(id, &mut output, consequences);
@@ -82,7 +88,12 @@ impl Cluster {
 
     /// Takes over what only another program says.
     #[inline(never)]
-    fn collect_program_output(&mut self, server: NodeId, output: &mut StepOutput, consequences: &mut Consequences) {
+    fn collect_program_output(
+        &mut self,
+        server: NodeId,
+        output: &mut StepOutput,
+        consequences: &mut Consequences,
+    ) {
         let (record, time) = (self.record_number, self.now);
         if !output.printed.is_empty() || output.fault.is_some() {
             let console = Arc::make_mut(self.console.get_or_insert_default());
@@ -102,7 +113,12 @@ impl Cluster {
         }
     }
 
-    fn check_properties(&mut self, position: usize, before: &Summary, consequences: &mut Consequences) {
+    fn check_properties(
+        &mut self,
+        position: usize,
+        before: &Summary,
+        consequences: &mut Consequences,
+    ) {
         let committed = self.checks.committed_through();
         let Some(server) = self.servers.get(position) else { return };
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
@@ -155,7 +171,9 @@ impl Cluster {
     ) {
         match effect {
             Effect::Send(message) => self.send(message, None, consequences),
-            Effect::Persist(write_id, write) => self.persist(id, before, write_id, write, consequences),
+            Effect::Persist(write_id, write) => {
+                self.persist(id, before, write_id, write, consequences)
+            }
             Effect::Reset(timer) => self.reset_timer(id, timer),
             Effect::Stop(timer) => self.stop_timer(id, timer),
             Effect::Apply { first, last } => {
@@ -164,7 +182,8 @@ impl Cluster {
             Effect::Reply(request, answer) => {
                 let log = self.servers.get(position).map(|server| server.node.log());
                 if let (Answer::Applied { index }, Some(log)) = (&answer, log) {
-                    self.durability.on_acknowledged(*index, log.term_at(*index).unwrap_or_default());
+                    self.durability
+                        .on_acknowledged(*index, log.term_at(*index).unwrap_or_default());
                 }
                 self.reply(position, request, answer, results, consequences);
             }
@@ -307,7 +326,12 @@ impl Cluster {
         }
         let Some(to) = self.index_of(id.to) else { return };
         if let Some(server) = self.servers.get_mut(to) {
-            server.tally.count_received(MessageKind::from(&flight.message.body), id.from, after, now);
+            server.tally.count_received(
+                MessageKind::from(&flight.message.body),
+                id.from,
+                after,
+                now,
+            );
         }
     }
 
@@ -352,11 +376,11 @@ impl Cluster {
     pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
         let Some(position) = self.index_of(id) else { return };
         let Some(server) = self.servers.get_mut(position) else { return };
-        let stood = server.disk.state() == DiskState::Stalled;
+        let was_stalled = server.disk.state() == DiskState::Stalled;
         server.disk.set_state(state);
         match (state, server.disk.is_syncing()) {
             (DiskState::Stalled, _) => self.queue.stop(id, Alarm::Sync),
-            (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if stood => {
+            (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if was_stalled => {
                 self.schedule_sync(id);
             }
             (DiskState::Fine | DiskState::Slow | DiskState::Full, _) => self.begin_sync(id),

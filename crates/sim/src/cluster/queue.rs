@@ -227,14 +227,15 @@ impl Queue {
     pub(crate) fn take(&mut self, id: MessageId) -> Option<InFlight> {
         let is_it = |flight: &Option<InFlight>| flight.as_ref().is_some_and(|one| one.id == id);
         let first = self.order.peek().map(|Reverse((_, position))| *position);
-        let position = if let Some(position) = first.filter(|position| is_it(&self.flights[*position])) {
-            self.order.pop();
-            position
-        } else {
-            let position = self.flights.iter().position(is_it)?;
-            self.order.retain(|Reverse((_, other))| *other != position);
-            position
-        };
+        let position =
+            if let Some(position) = first.filter(|position| is_it(&self.flights[*position])) {
+                self.order.pop();
+                position
+            } else {
+                let position = self.flights.iter().position(is_it)?;
+                self.order.retain(|Reverse((_, other))| *other != position);
+                position
+            };
         self.free.push(position);
         self.flights[position].take()
     }

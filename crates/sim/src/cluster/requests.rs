@@ -3,7 +3,9 @@
 //!
 //! Invariant: a request has one end, and this is the only door to it.
 
-use crate::client::request::{ClientId, RequestStatus, Outcome, ReadBy, RequestLife, Target, ClientOperation};
+use crate::client::request::{
+    ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
+};
 use crate::client::sessions::{ClientTimeout, NextStep};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
@@ -50,7 +52,8 @@ impl Cluster {
         wish: ClientOperation,
         consequences: &mut Consequences,
     ) -> RequestId {
-        let (asked_at, known, life) = (self.now, self.durability.acknowledged(), RequestStatus::Pending);
+        let (asked_at, known, life) =
+            (self.now, self.durability.acknowledged(), RequestStatus::Pending);
         let (again, serial, entry, records) = (None, None, None, (self.record_number, 0));
         let id = self.requests.add(|id| RequestLife {
             id,
@@ -138,17 +141,28 @@ impl Cluster {
         match request.wish.clone() {
             ClientOperation::Read(_, ReadBy::Local) => self.read_locally(server, id, consequences),
             ClientOperation::Read(_, ReadBy::ReadIndex) => {
-                self.step_server_with(server, Input::Read(id, ReadMode::Index), results, consequences);
+                self.step_server_with(
+                    server,
+                    Input::Read(id, ReadMode::Index),
+                    results,
+                    consequences,
+                );
             }
             ClientOperation::Read(_, ReadBy::Lease) => {
-                self.step_server_with(server, Input::Read(id, ReadMode::Lease), results, consequences);
+                self.step_server_with(
+                    server,
+                    Input::Read(id, ReadMode::Lease),
+                    results,
+                    consequences,
+                );
             }
             ClientOperation::Session => {
                 let max = self.settings.clients.sessions;
                 self.propose(server, id, Asked::Session(max).encode(), results, consequences);
             }
             ClientOperation::Command(command) => {
-                let turn = serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
+                let turn =
+                    serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
                 match turn {
                     NextStep::Sends(serial) => {
                         self.requests.open_mut(id).iter_mut().for_each(|request| {
@@ -158,7 +172,13 @@ impl Cluster {
                         self.propose(server, id, asked.encode(), results, consequences);
                     }
                     NextStep::Registers => {
-                        let session = self.record_request(client, target, server, ClientOperation::Session, consequences);
+                        let session = self.record_request(
+                            client,
+                            target,
+                            server,
+                            ClientOperation::Session,
+                            consequences,
+                        );
                         self.sessions.start_registration(client, session);
                         consequences.session = Some(session);
                         self.deliver_request(session, results, consequences);
@@ -208,7 +228,13 @@ impl Cluster {
 
     /// Records the log position of a request that the server has just appended, as one of `of`. A
     /// server that refused it has no position.
-    fn record_log_position(&mut self, id: NodeId, request: RequestId, command: &Command, of: usize) {
+    fn record_log_position(
+        &mut self,
+        id: NodeId,
+        request: RequestId,
+        command: &Command,
+        of: usize,
+    ) {
         let Some(log) = self.server(id).map(|server| server.node.log()) else { return };
         // A change of the members that was waiting may follow.
         let first = log.last_index().0.saturating_sub(of as u64);
@@ -238,7 +264,8 @@ impl Cluster {
         consequences: &mut Consequences,
     ) -> Vec<RequestId> {
         let end = End::of(&outcome);
-        let Some(request) = self.requests.complete(id, (self.now, self.record_number), outcome.clone())
+        let Some(request) =
+            self.requests.complete(id, (self.now, self.record_number), outcome.clone())
         else {
             return Vec::new();
         };
@@ -304,7 +331,9 @@ impl Cluster {
                 Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None if waits => {
                     Outcome::Failed { leader: None }
                 }
-                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None => Outcome::Unknown,
+                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None => {
+                    Outcome::Unknown
+                }
             };
             self.complete_request(id, outcome, consequences);
         }

@@ -52,7 +52,13 @@ impl Cluster {
     /// The arrival time of a message sent now: it waits until the link is free, takes its latency,
     /// and overtakes no message on a link that keeps the order.
     #[inline]
-    fn arrival_time(&mut self, id: MessageId, ends: (usize, usize), link: &Link, bytes: u32) -> Time {
+    fn arrival_time(
+        &mut self,
+        id: MessageId,
+        ends: (usize, usize),
+        link: &Link,
+        bytes: u32,
+    ) -> Time {
         let (who, count) = (link_key(id), u64::from(id.number));
         let takes = self.draws.within(Purpose::Latency, who, count, link.latency);
         let is_slow = self.chance(Purpose::Tail, id, link.tail_ppm);
@@ -67,7 +73,8 @@ impl Cluster {
             soonest = soonest + link.tail;
         }
         if self.draws.happens(Purpose::Overtaken, who, count, link.overtaken_ppm) {
-            return soonest + self.draws.within(Purpose::HeldBack, who, count, link.reorder_delay());
+            return soonest
+                + self.draws.within(Purpose::HeldBack, who, count, link.reorder_delay());
         }
         if 0 < self.settings.revision && soonest < traffic.last_arrival {
             traffic.last_arrival = traffic.last_arrival.min(last_in_flight(&self.queue, id));

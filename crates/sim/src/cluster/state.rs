@@ -2,7 +2,7 @@
 
 use crate::check::agreement::AgreementWatch;
 use crate::check::durability::Durability;
-use crate::check::liveness::{LeaderWatch, ClusterView};
+use crate::check::liveness::{ClusterView, LeaderWatch};
 use crate::check::properties::{Checks, Property, Violation};
 use crate::client::request::Requests;
 use crate::client::sessions::ClientSessions;
@@ -176,13 +176,25 @@ impl Cluster {
     pub(crate) fn check_kept(&mut self, consequences: &mut Consequences) {
         let last = self.checks.committed_through();
         let Some(term) = self.checks.committed_term(last) else { return };
-        self.durability.check((last, term), &self.checks, &self.servers, &mut consequences.violations);
+        self.durability.check(
+            (last, term),
+            &self.checks,
+            &self.servers,
+            &mut consequences.violations,
+        );
     }
 
     /// A timer of this server ran out: an election timer does so again and again without a leader, and
     /// a heartbeat timer with one.
-    pub(crate) fn check_liveness(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
-        let Some(position) = self.index_of(id).filter(|_| self.random_faults.is_none()) else { return };
+    pub(crate) fn check_liveness(
+        &mut self,
+        id: NodeId,
+        timer: Timer,
+        consequences: &mut Consequences,
+    ) {
+        let Some(position) = self.index_of(id).filter(|_| self.random_faults.is_none()) else {
+            return;
+        };
         let Self { settings, servers, partition, links, .. } = self;
         let is_usual = |from, to| links.of(from, to, settings) == &settings.link;
         let connects = |from, to| passes(partition, links, from, to) && is_usual(from, to);

@@ -1,7 +1,7 @@
 //! Watches: a server notifies a client of every change of some keys as it applies them. The changes
 //! are committed and in log order, but may be late.
 
-use crate::client::request::{RequestStatus, Outcome, Requests};
+use crate::client::request::{Outcome, RequestStatus, Requests};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::machine::watch::{Told, Watched};
@@ -40,25 +40,32 @@ impl Cluster {
 
     /// Ends a watch.
     pub(crate) fn end_watch(&mut self, id: RequestId, consequences: &mut Consequences) {
-        if let Some(RequestStatus::Watching(watched)) = self.requests.open(id).map(|open| &open.life) {
+        if let Some(RequestStatus::Watching(watched)) =
+            self.requests.open(id).map(|open| &open.life)
+        {
             let outcome = Outcome::Closed(watched.clone());
             self.complete_request(id, outcome, consequences);
         }
     }
 
     /// Reports changes to the clients that watch at a server.
-    pub(crate) fn notify_watchers(&mut self, server: NodeId, changes: &[Told], consequences: &mut Consequences) {
-        for told in changes {
+    pub(crate) fn notify_watchers(
+        &mut self,
+        server: NodeId,
+        changes: &[Told],
+        consequences: &mut Consequences,
+    ) {
+        for event in changes {
             for request in self.requests.watched_mut().filter(|it| it.server == server) {
                 let (Some(keys), RequestStatus::Watching(watched)) =
                     (request.wish.watches(), &mut request.life)
                 else {
                     continue;
                 };
-                if keys.has(&told.key) {
+                if keys.has(&event.key) {
                     watched.changes += 1;
-                    watched.last = Some(told.clone());
-                    consequences.told.push((request.id, told.clone()));
+                    watched.last = Some(event.clone());
+                    consequences.told.push((request.id, event.clone()));
                 }
             }
         }

@@ -23,7 +23,9 @@ impl Journal {
         let skipped = self.before(first);
         let lines = (skipped as u64 + 1..).zip(self.0.iter_from(skipped));
         let asked = lines.take_while(|(position, _)| *position <= last.0);
-        Response::found(asked.map(|(position, line)| (position.to_string().into(), Arc::clone(line))))
+        Response::found(
+            asked.map(|(position, line)| (position.to_string().into(), Arc::clone(line))),
+        )
     }
 
     /// The last line; [`Index::ZERO`] if there is none.

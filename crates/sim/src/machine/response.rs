@@ -66,8 +66,8 @@ impl Response {
 
     /// As many of the found pairs as a response can hold.
     pub(crate) fn found(mut pairs: impl Iterator<Item = (Arc<str>, Arc<str>)>) -> Self {
-        let said: Arc<[_]> = pairs.by_ref().take(Self::MAX_FOUND).collect();
-        Self::Found { pairs: said, more: pairs.next().is_some() }
+        let listed: Arc<[_]> = pairs.by_ref().take(Self::MAX_FOUND).collect();
+        Self::Found { pairs: listed, more: pairs.next().is_some() }
     }
 
     /// The value or the found pairs, as a person writes them; none without a value.

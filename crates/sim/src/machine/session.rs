@@ -137,10 +137,10 @@ impl<R: Clone> Sessions<R> {
             let count = session.responses.iter().count() as u64;
             let numbers = [at.0, session.used_at.0, session.lowest_open, count];
             numbers.into_iter().for_each(|it| put_number(bytes, it));
-            for (number, (done_at, said)) in session.responses.iter() {
+            for (number, (done_at, reply)) in session.responses.iter() {
                 put_number(bytes, *number);
                 put_number(bytes, done_at.0);
-                response(said, bytes);
+                response(reply, bytes);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::network::message::MessageId;
 use crate::time::{Span, Time};
-use raft::{Body, Term, Verdict, StableHash};
+use raft::{Body, StableHash, Term, Verdict};
 
 /// The kinds of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -63,8 +63,8 @@ mod tests {
             traffic.link_mut(from, to).unwrap().sent = (10 * from + to) as u32;
         }
         traffic.grow();
-        let sent =
-            [(0, 1), (1, 0), (0, 2), (2, 1)].map(|(from, to)| traffic.link_mut(from, to).unwrap().sent);
+        let sent = [(0, 1), (1, 0), (0, 2), (2, 1)]
+            .map(|(from, to)| traffic.link_mut(from, to).unwrap().sent);
         assert_eq!(sent, [1, 10, 0, 0]);
         assert!(traffic.link_mut(2, 3).is_none());
     }

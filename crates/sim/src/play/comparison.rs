@@ -5,8 +5,8 @@
 
 use crate::act::{Act, CallerAct, SettingAct};
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{ComparedPosition, Branch, BranchId};
-use crate::play::run::{TimedAction, Run};
+use crate::play::branch::{Branch, BranchId, ComparedPosition};
+use crate::play::run::{Run, TimedAction};
 use crate::play::timeline::{NotActed, Timeline};
 use crate::play::world::World;
 use crate::settings::setting::{Amount, Mutability, Setting};
@@ -68,7 +68,8 @@ impl Timeline {
             return;
         };
         let run = Run::new(branch.script());
-        self.beside = Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
+        self.beside =
+            Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));
         self.follow(usize::MAX);
     }
 

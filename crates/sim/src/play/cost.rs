@@ -3,7 +3,7 @@
 //! What it shared with others is counted in full: the cost is what would be seen on the way and at the
 //! disks, and how many went together is said beside it.
 
-use crate::client::request::{RequestStatus, RequestLife, ClientOperation};
+use crate::client::request::{ClientOperation, RequestLife, RequestStatus};
 use crate::network::message::InFlight;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
@@ -38,9 +38,19 @@ impl Trail {
     fn of(request: &RequestLife) -> Option<Self> {
         let (has, said) = (NodeSet::EMPTY, NodeSet::EMPTY);
         match (&request.wish, request.entry) {
-            (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => Some(Self::Entry { at, has, said }),
-            (ClientOperation::Read(..), _) => Some(Self::Read { id: request.id, asked: None, round: None }),
-            (ClientOperation::Command(_) | ClientOperation::Session | ClientOperation::Watch(_) | ClientOperation::Change(_), _) => None,
+            (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => {
+                Some(Self::Entry { at, has, said })
+            }
+            (ClientOperation::Read(..), _) => {
+                Some(Self::Read { id: request.id, asked: None, round: None })
+            }
+            (
+                ClientOperation::Command(_)
+                | ClientOperation::Session
+                | ClientOperation::Watch(_)
+                | ClientOperation::Change(_),
+                _,
+            ) => None,
         }
     }
 

@@ -1,6 +1,6 @@
 //! The costs of a run since a moment, and the answers that its clients got.
 
-use crate::client::request::{RequestStatus, Outcome, ClientOperation};
+use crate::client::request::{ClientOperation, Outcome, RequestStatus};
 use crate::play::branch::Branch;
 use crate::play::world::World;
 use crate::server::role_kind::RoleKind;
@@ -61,13 +61,13 @@ impl Figures {
     pub fn of(branch: &Branch, world: &World, since: &Baseline) -> Self {
         let (now, from) = (world.now(), since.time);
         let history = branch.history();
-        let stood = history.changes().iter().filter(|change| {
+        let candidacies = history.changes().iter().filter(|change| {
             from <= change.time && change.time <= now && change.to == RoleKind::Candidate
         });
         let (messages, bytes) = sent(world);
         let mut figures = Self {
             leaderless: leaderless(branch, from, now),
-            elections: stood.count(),
+            elections: candidacies.count(),
             messages: messages.saturating_sub(since.messages),
             bytes: bytes.saturating_sub(since.bytes),
             requests: world.pending().count(),

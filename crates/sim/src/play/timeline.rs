@@ -3,8 +3,8 @@
 use crate::act::Act;
 use crate::cluster::manual::STEP;
 use crate::cluster::refusal::Refusal;
-use crate::play::branch::{ComparedPosition, Branch, BranchId, Kept, copy_of};
-use crate::play::run::{TimedAction, Run, Script};
+use crate::play::branch::{Branch, BranchId, ComparedPosition, Kept, copy_of};
+use crate::play::run::{Run, Script, TimedAction};
 use crate::play::world::World;
 use crate::records::history::History;
 use crate::records::mark::{Mark, Marker};

@@ -46,9 +46,9 @@ impl Digest {
             request.words(&mut sink);
             outcome.words(&mut sink);
         }
-        for (request, told) in &consequences.told {
+        for (request, event) in &consequences.told {
             request.words(&mut sink);
-            told.words(&mut sink);
+            event.words(&mut sink);
         }
         // The text of the mistake is that of an engine, and may change with it.
         if let Some(fault) = &consequences.fault {

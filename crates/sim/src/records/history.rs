@@ -278,7 +278,8 @@ impl History {
     #[must_use]
     pub fn taken_by(&self, edge: Edge, record: u64) -> (usize, Option<&RoleChange>) {
         let places = &self.of_edge[edge as usize];
-        let count = places.partition_point(|position| self.changes[*position as usize].record <= record);
+        let count =
+            places.partition_point(|position| self.changes[*position as usize].record <= record);
         let last = count.checked_sub(1).map(|last| &self.changes[places[last] as usize]);
         (count, last)
     }

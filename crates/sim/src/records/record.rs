@@ -61,7 +61,7 @@ impl Record {
     /// True if it changed more than heartbeats and their answers do.
     #[must_use]
     pub fn is_notable(&self) -> bool {
-        let told = |rule: &Fired| {
+        let is_reported = |rule: &Fired| {
             !matches!(
                 rule,
                 Fired::SendsHeartbeat { .. }
@@ -81,7 +81,7 @@ impl Record {
             || !changes.is_empty()
             || !violations.is_empty()
             || self.followed.fault.is_some()
-            || rules.iter().any(told)
+            || rules.iter().any(is_reported)
         {
             return true;
         }

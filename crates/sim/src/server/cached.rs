@@ -57,7 +57,8 @@ mod tests {
         let mut machine = StateMachine::default();
         let put = Command::Put { key: "x".into(), value: "1".into() };
         machine.apply(Index(1), &Asked::Command(put), RuleSet::NONE, &mut Vec::new());
-        let kept = CachedMachine { machine: machine.clone(), log: log(&[1, 1, 2]), through: Index(3) };
+        let kept =
+            CachedMachine { machine: machine.clone(), log: log(&[1, 1, 2]), through: Index(3) };
         (Some(kept), machine)
     }
 

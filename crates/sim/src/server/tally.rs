@@ -44,7 +44,13 @@ impl Tally {
         self.outward = (self.outward.0 + after.0, self.outward.1 + 1);
     }
 
-    pub(crate) fn count_received(&mut self, kind: MessageKind, from: NodeId, after: Span, now: Time) {
+    pub(crate) fn count_received(
+        &mut self,
+        kind: MessageKind,
+        from: NodeId,
+        after: Span,
+        now: Time,
+    ) {
         self.received[kind as usize] += 1;
         self.inward = (self.inward.0 + after.0, self.inward.1 + 1);
         self.heard.insert(from, now);

@@ -40,8 +40,10 @@ impl InitialLogs {
     pub fn set_log(&mut self, id: NodeId, terms: &[u8]) -> bool {
         let log =
             self.logs.get_mut(row(id)).filter(|_| terms.len() <= ENTRIES && !terms.contains(&0));
-        log.map(|log| *log = core::array::from_fn(|position| terms.get(position).copied().unwrap_or(0)))
-            .is_some()
+        log.map(|log| {
+            *log = core::array::from_fn(|position| terms.get(position).copied().unwrap_or(0))
+        })
+        .is_some()
     }
 
     /// The `currentTerm` that was given for a server.

@@ -442,10 +442,14 @@ mod tests {
     #[test]
     fn a_setting_out_of_its_bounds_says_what_it_may_be() {
         let mut settings = Settings { servers: 26, ..Settings::default() };
-        let describe = |settings: &Settings| settings.check().map_err(|why| alloc::format!("{why}"));
+        let describe =
+            |settings: &Settings| settings.check().map_err(|why| alloc::format!("{why}"));
         assert_eq!(describe(&settings), Err("servers: expected a number from 1 to 25".into()));
         settings = Settings { heartbeat: Span(99), ..Settings::default() };
-        assert_eq!(describe(&settings), Err("heartbeat: expected a time from 100us to 3600s".into()));
+        assert_eq!(
+            describe(&settings),
+            Err("heartbeat: expected a time from 100us to 3600s".into())
+        );
         settings = Settings::default();
         settings.link.latency = SpanRange::ms(2, 1);
         let expected = "network latency: expected a range of at most 3600s, shortest first";

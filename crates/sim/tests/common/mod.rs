@@ -4,10 +4,10 @@
 
 use raft::{NodeId, NodeSet};
 use sim::{
-    Act, Amount, ClientAct, Command, TimedAction, Kind, LinkAct, MessageAct, MessageId, Run, Script,
+    Act, Amount, ClientAct, Command, Kind, LinkAct, MessageAct, MessageId, Run, Script, TimedAction,
 };
+use sim::{LinkSelector, Several, Timeline, Which, World};
 use sim::{ServerAct, Setting, Settings, Span, SpanRange, Target, Time, Value, Verb};
-use sim::{Several, Timeline, LinkSelector, Which, World};
 use std::fmt::Write;
 
 /// Dice that fall the same way every time.

@@ -3,8 +3,8 @@
 use crate::common::{does, on};
 use raft::{NodeId, Rule};
 use sim::{
-    CausalChain, Act, ClientAct, Command, LinkAct, Property, Script, ServerAct, Settings, Span,
-    SpanRange, Step, Target, Time, Timeline, LinkSelector,
+    Act, CausalChain, ClientAct, Command, LinkAct, LinkSelector, Property, Script, ServerAct,
+    Settings, Span, SpanRange, Step, Target, Time, Timeline,
 };
 
 /// The server, what was done to it or else the most telling of its rules, and which rule was missed.

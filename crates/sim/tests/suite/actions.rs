@@ -3,11 +3,11 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Act, Action, Amount, Command, Edge, Event, Fate, RequestStatus, LinkAct, MessageAct, MessageId,
-    MessageKind, Outcome, Property, Record, Setting, SettingAct,
+    Act, Action, Amount, Command, Edge, Event, Fate, LinkAct, MessageAct, MessageId, MessageKind,
+    Outcome, Property, Record, RequestStatus, Setting, SettingAct,
 };
 use sim::{Refusal, Run, Script, ServerAct};
-use sim::{Settings, Span, SpanRange, RoleKind, Target, Time, World};
+use sim::{RoleKind, Settings, Span, SpanRange, Target, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 const LEADER: Target = Target::Leader;

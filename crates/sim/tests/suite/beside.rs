@@ -2,8 +2,8 @@
 
 use raft::{NodeId, Rule};
 use sim::{
-    Act, Amount, ClientAct, TimedAction, LinkAct, NotActed, DivergenceSearch, Refusal, Run, Script, ServerAct,
-    Setting, Target, Time, Timeline, LinkSelector,
+    Act, Amount, ClientAct, DivergenceSearch, LinkAct, LinkSelector, NotActed, Refusal, Run,
+    Script, ServerAct, Setting, Target, Time, TimedAction, Timeline,
 };
 
 fn setting(name: &str) -> &'static Setting {
@@ -16,7 +16,9 @@ fn id(number: u8) -> NodeId {
 
 /// S5 is cut off from 600 ms to 1 s.
 fn script() -> Script {
-    let ways = |from: u8, to: u8| [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))];
+    let ways = |from: u8, to: u8| {
+        [LinkSelector::one(id(from), id(to)), LinkSelector::one(id(to), id(from))]
+    };
     let all = || (1..5).flat_map(move |other| ways(5, other));
     let at = |ms: u64, act: Act| TimedAction { at: Time::ms(ms), after: 0, act };
     let mut acts: Vec<TimedAction> = all().map(|ways| at(600, LinkAct::Cut(ways).into())).collect();

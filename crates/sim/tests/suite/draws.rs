@@ -6,10 +6,10 @@
 use crate::common::{Dice, act, ask, do_something, lived, put, report, server};
 use raft::{NodeId, Timer};
 use sim::{
-    Act, TimedAction, Draws, Flight, LinkAct, MessageId, Purpose, Record, Run, Script, ServerAct, Settings,
-    Span,
+    Act, Draws, Flight, LinkAct, MessageId, Purpose, Record, Run, Script, ServerAct, Settings,
+    Span, TimedAction,
 };
-use sim::{SpanRange, RoleKind, Target, Time};
+use sim::{RoleKind, SpanRange, Target, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 const END: Time = Time::ms(2_000);

@@ -4,9 +4,9 @@ use crate::common::{does, message, on, server};
 use raft::{Index, NodeId};
 use sim::{
     Act, Amount, ClientAct, Clock, ClockAct, Command, DiskAct, DiskState, Edge, Fate, Faults,
-    Flight, InFlight, Kind, Link, LinkAct, Mark, MessageAct, MessageId, MessageKind, NotActed,
-    Property, Script, ServerAct, Setting, Settings, Several, Span, SpanRange, RoleKind, Status,
-    Target, Time, Timeline, TroubleAct, Value, Verb, LinkSelector,
+    Flight, InFlight, Kind, Link, LinkAct, LinkSelector, Mark, MessageAct, MessageId, MessageKind,
+    NotActed, Property, RoleKind, Script, ServerAct, Setting, Settings, Several, Span, SpanRange,
+    Status, Target, Time, Timeline, TroubleAct, Value, Verb,
 };
 use std::fmt::Write as _;
 
@@ -290,7 +290,10 @@ fn healing_undoes_partitions_cuts_and_whatever_single_ways_were_set_to() {
     let mut timeline = timeline(Settings::default(), 1_000);
     let loss = Setting::numbered(5).expect("loss");
     does(&mut timeline, LinkAct::Cut(LinkSelector::around(server(2))));
-    does(&mut timeline, LinkAct::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))));
+    does(
+        &mut timeline,
+        LinkAct::Turn(LinkSelector::one(server(1), server(3)), (loss, Amount::Share(9))),
+    );
     does(&mut timeline, LinkAct::Heal());
     assert_eq!(refused(&timeline, LinkAct::Heal()), "not-partitioned");
     assert_eq!(timeline.world().link(server(1), server(3)), &Link::default());

@@ -4,8 +4,8 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId};
 use sim::{
-    ClientAct, RequestStatus, MessageKind, Outcome, Script, ServerAct, Settings, Span, SpanRange, Target,
-    Timeline,
+    ClientAct, MessageKind, Outcome, RequestStatus, Script, ServerAct, Settings, Span, SpanRange,
+    Target, Timeline,
 };
 
 fn start(set: impl FnOnce(&mut Settings)) -> (Timeline, NodeId) {

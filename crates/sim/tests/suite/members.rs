@@ -3,8 +3,8 @@
 use crate::common::{both, does, on, server, set};
 use raft::{Index, Rule};
 use sim::{
-    ClientAct, Command, Edge, RequestStatus, LinkAct, MemberAct, NotActed, Outcome, Refusal, Script,
-    ServerAct, Settings, RoleKind, Target, Time, Timeline, ClientOperation,
+    ClientAct, ClientOperation, Command, Edge, LinkAct, MemberAct, NotActed, Outcome, Refusal,
+    RequestStatus, RoleKind, Script, ServerAct, Settings, Target, Time, Timeline,
 };
 
 fn timeline(servers: u8, catch_up_rounds: u32) -> Timeline {

@@ -3,8 +3,9 @@
 use crate::common::{both, does, on};
 use raft::{Index, NodeId, Rule};
 use sim::{
-    ClientAct, ClockAct, Command, RequestStatus, LinkAct, NotActed, Outcome, Property, ReadBy, Refusal,
-    RequestLife, Response, Script, ServerAct, Settings, Target, Time, Timeline, LinkSelector,
+    ClientAct, ClockAct, Command, LinkAct, LinkSelector, NotActed, Outcome, Property, ReadBy,
+    Refusal, RequestLife, RequestStatus, Response, Script, ServerAct, Settings, Target, Time,
+    Timeline,
 };
 
 fn timeline(settings: Settings) -> Timeline {

@@ -4,9 +4,9 @@
 use crate::common::{does, on, server};
 use raft::{Index, NodeId, RequestId, Rule, RuleSet};
 use sim::{
-    Applied, Asked, CallerAct, ClientAct, ClientId, ClientSettings, Command, RequestStatus, LinkAct,
-    NotActed, Outcome, Property, Refusal, RequestLife, Response, Script, Serial, ServerAct,
-    Settings, Span, StateMachine, Target, Timeline, ClientOperation,
+    Applied, Asked, CallerAct, ClientAct, ClientId, ClientOperation, ClientSettings, Command,
+    LinkAct, NotActed, Outcome, Property, Refusal, RequestLife, RequestStatus, Response, Script,
+    Serial, ServerAct, Settings, Span, StateMachine, Target, Timeline,
 };
 
 fn cluster(sessions: u32) -> Timeline {
@@ -92,7 +92,11 @@ fn committed_without_an_answer(timeline: &mut Timeline) -> RequestId {
     while !acknowledged(timeline) {
         timeline.step_forward();
     }
-    assert_eq!(request(timeline, id).life, RequestStatus::Pending, "the leader does not know it yet");
+    assert_eq!(
+        request(timeline, id).life,
+        RequestStatus::Pending,
+        "the leader does not know it yet"
+    );
     does(timeline, ServerAct::Crash(old));
     on(timeline, 1_500);
     let asked = request(timeline, id);
@@ -298,7 +302,11 @@ fn a_client_that_loses_its_patience_asks_whoever_leads_then() {
     does(&mut timeline, append("1"));
     let id = last(&timeline).id;
     on(&mut timeline, 890);
-    assert_eq!(request(&timeline, id).life, RequestStatus::Pending, "it still waits for the old leader");
+    assert_eq!(
+        request(&timeline, id).life,
+        RequestStatus::Pending,
+        "it still waits for the old leader"
+    );
     on(&mut timeline, 700);
     let again = last(&timeline);
     assert_eq!(again.again, Some(id));
@@ -320,7 +328,8 @@ fn a_client_asks_again_as_often_as_is_said_and_no_more() {
     let all = requests(&timeline);
     assert_eq!(all.len(), 4);
     assert!(
-        all.iter().all(|it| matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }))
+        all.iter()
+            .all(|it| matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. }))
     );
 }
 
@@ -351,8 +360,7 @@ fn what_waits_for_a_session_ends_with_it() {
     does(&mut timeline, ClientAct::Append("x".into(), "1".into(), to));
     assert!(requests(&timeline).iter().all(|it| it.entry.is_none()), "a follower puts it nowhere");
     let refused = Outcome::Failed { leader: Some(leader(&timeline)) };
-    let settled =
-        |it: &RequestLife| matches!(&it.life, RequestStatus::Settled { outcome, .. } if *outcome == refused);
+    let settled = |it: &RequestLife| matches!(&it.life, RequestStatus::Settled { outcome, .. } if *outcome == refused);
     assert!(requests(&timeline).iter().all(settled), "the session and the command");
     // A leader that crashes takes the session with it.
     does(&mut timeline, append("2"));

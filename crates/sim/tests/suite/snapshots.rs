@@ -4,8 +4,9 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RuleSet};
 use sim::{
-    Asked, ClientAct, Command, Faults, Flight, LinkAct, MessageKind, NotActed, Refusal, Script,
-    Serial, ServerAct, Settings, Span, StateMachine, Target, Time, Timeline, TroubleAct, LinkSelector,
+    Asked, ClientAct, Command, Faults, Flight, LinkAct, LinkSelector, MessageKind, NotActed,
+    Refusal, Script, Serial, ServerAct, Settings, Span, StateMachine, Target, Time, Timeline,
+    TroubleAct,
 };
 
 fn settings(every: u32, tail: u32, chunk: u32) -> Settings {

@@ -2,7 +2,7 @@
 
 use crate::common::{does, on};
 use raft::NodeId;
-use sim::{ClientAct, ReadBy, RequestLife, Script, Settings, Span, RequestCost, Target, Timeline};
+use sim::{ClientAct, ReadBy, RequestCost, RequestLife, Script, Settings, Span, Target, Timeline};
 
 fn cluster(settings: Settings) -> Timeline {
     let settings = Settings { servers: 3, ..settings };
@@ -32,7 +32,8 @@ fn a_command_costs_a_round_of_messages_and_a_majoritys_writes() {
     let mut timeline = cluster(Settings::default());
     does(&mut timeline, put(1));
     on(&mut timeline, 200);
-    let RequestCost { messages, bytes, disk_writes, together } = spent(&timeline).expect("it ended");
+    let RequestCost { messages, bytes, disk_writes, together } =
+        spent(&timeline).expect("it ended");
     assert!((3..=4).contains(&messages), "two requests and one or two answers: {messages}");
     assert!((2..=3).contains(&disk_writes), "the leader's and one or two more: {disk_writes}");
     assert_eq!(together, 1);

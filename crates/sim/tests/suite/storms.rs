@@ -4,9 +4,9 @@
 use crate::common::{Dice, do_something, report};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
-    Act, Amount, Applied, Asked, ClientSettings, Command, TimedAction, RequestStatus, LinkAct, MessageKind, Outcome,
-    ReadBy, Record, Response, Run, Script, ServerAct, Setting, SettingAct, Settings, RoleKind,
-    StateMachine, Told, Watched, ClientOperation,
+    Act, Amount, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAct, MessageKind,
+    Outcome, ReadBy, Record, RequestStatus, Response, RoleKind, Run, Script, ServerAct, Setting,
+    SettingAct, Settings, StateMachine, TimedAction, Told, Watched,
 };
 use sim::{Clock, ClockAct, DiskAct, DiskState, Span, SpanRange, Time, TroubleAct, World};
 use std::collections::BTreeSet;
@@ -360,7 +360,10 @@ impl Storm {
             };
             let wished = match &request.wish {
                 ClientOperation::Command(command) => Some(command),
-                ClientOperation::Read(..) | ClientOperation::Watch(_) | ClientOperation::Change(_) | ClientOperation::Session => None,
+                ClientOperation::Read(..)
+                | ClientOperation::Watch(_)
+                | ClientOperation::Change(_)
+                | ClientOperation::Session => None,
             };
             let is_it = |place: usize| asked[place].as_ref().and_then(Asked::command) == wished;
             let done = |place: &usize| applied[*place].as_ref().is_some_and(|it| it.executed);
@@ -384,7 +387,9 @@ impl Storm {
                 // A read saw its value at a moment between its request and its answer.
                 Outcome::Read { as_of, response, is_stale } => {
                     self.tally.read += 1;
-                    let ClientOperation::Read(key, by) = &request.wish else { panic!("{request:?}") };
+                    let ClientOperation::Read(key, by) = &request.wish else {
+                        panic!("{request:?}")
+                    };
                     assert!(!is_stale || *by == ReadBy::Local, "{request:?}");
                     let mut later = states.iter().skip(as_of.0 as usize);
                     let seen = |state: &StateMachine| state.store().read(key) == *response;
@@ -517,7 +522,9 @@ fn judge_watch(watched: &Watched, states: &[StateMachine]) -> u64 {
 fn judge_watches(world: &World, script: &Script, states: &[StateMachine]) -> u64 {
     let mut changes = 0;
     for request in world.pending() {
-        let (ClientOperation::Watch(keys), RequestStatus::Watching(watched)) = (&request.wish, &request.life) else {
+        let (ClientOperation::Watch(keys), RequestStatus::Watching(watched)) =
+            (&request.wish, &request.life)
+        else {
             continue;
         };
         changes += judge_watch(watched, states);

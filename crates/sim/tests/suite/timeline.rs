@@ -4,7 +4,7 @@ use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, 
 use raft::NodeId;
 use sim::{
     Act, Action, Amount, BranchId, Digest, Event, Flight, LinkAct, Mark, MessageAct, NotActed,
-    Refusal, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange, RoleKind,
+    Refusal, RoleKind, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange,
     Time, Timeline,
 };
 use std::collections::BTreeMap;

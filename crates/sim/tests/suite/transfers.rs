@@ -3,8 +3,8 @@
 use crate::common::{both, does, on};
 use raft::Rule;
 use sim::{
-    ClientAct, Command, DiskAct, DiskState, LinkAct, NotActed, Outcome, Refusal, Script, ServerAct,
-    Settings, Target, Time, Timeline, LinkSelector,
+    ClientAct, Command, DiskAct, DiskState, LinkAct, LinkSelector, NotActed, Outcome, Refusal,
+    Script, ServerAct, Settings, Target, Time, Timeline,
 };
 
 fn timeline() -> Timeline {

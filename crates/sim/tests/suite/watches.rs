@@ -3,8 +3,8 @@
 use crate::common::{does, on};
 use raft::{Index, NodeId, RequestId};
 use sim::{
-    CallerAct, ClientAct, RequestStatus, NotActed, Outcome, Refusal, RequestLife, Script, ServerAct,
-    Settings, Target, Timeline, Told, Watched,
+    CallerAct, ClientAct, NotActed, Outcome, Refusal, RequestLife, RequestStatus, Script,
+    ServerAct, Settings, Target, Timeline, Told, Watched,
 };
 
 fn cluster(settings: Settings) -> Timeline {

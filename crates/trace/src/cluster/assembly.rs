@@ -18,7 +18,7 @@ use alloc::rc::Rc;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{History, Sorted, RoleKind, Time};
+use sim::{History, RoleKind, Sorted, Time};
 
 /// The clusters of a log, with the guesses from which they were built.
 #[derive(Clone, Debug, Default)]

@@ -16,7 +16,7 @@ use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::{Index, Term};
 use sim::internal::{add_change, add_marker};
-use sim::{Edge, History, Mark, Marker, RoleChange, ServerAct, RoleKind, Time};
+use sim::{Edge, History, Mark, Marker, RoleChange, RoleKind, ServerAct, Time};
 
 /// The parts of a log that all clusters share.
 #[derive(Clone, Copy)]
@@ -151,7 +151,8 @@ impl Builder {
                     || !trace.has_own_terms
                     || report.standing.is_some();
                 let name = name.unwrap_or(context.reader.names.get(leader));
-                let hear = || self.leaders.record_named_leader(&mut trace.leaders, (name, now), heard);
+                let hear =
+                    || self.leaders.record_named_leader(&mut trace.leaders, (name, now), heard);
                 Some((is_useful.then(hear)??, id))
             })
         };

@@ -11,7 +11,7 @@ use crate::line::report::Basis;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::{Property, Sorted, RoleKind, Violation, ascend};
+use sim::{Property, RoleKind, Sorted, Violation, ascend};
 
 /// A property that broke, with the lines that show it.
 #[derive(Clone, Debug, PartialEq)]
@@ -273,11 +273,11 @@ impl Checks {
         if first.server == vote {
             return;
         }
-        let told = |vote| if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) };
+        let fact_of = |vote| if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) };
         let start = self.start_between(now.server, first.record, now.record);
         let cause = if start.is_some() { Cause::NotOnDisk } else { Cause::ForgotVote };
         let evidence =
-            [Some((first.record, told(first.server))), start, Some((now.record, told(vote)))];
+            [Some((first.record, fact_of(first.server))), start, Some((now.record, fact_of(vote)))];
         let sources = [first.term, term].map(|it| (it, Fact::InTerm(now.state.term)));
         let about = (Property::OneVotePerTerm, Some(first.server), Index(0));
         self.report(now, about, &evidence, &sources, Some(cause));

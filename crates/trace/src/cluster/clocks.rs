@@ -4,7 +4,7 @@ use crate::cluster::event::Event;
 use crate::line::names::Slot;
 use crate::line::report::{Basis, Report};
 use alloc::vec::Vec;
-use sim::{Sorted, RoleKind};
+use sim::{RoleKind, Sorted};
 
 /// Clocks that differ by less are left as they are, in microseconds: a follower hears of a commit with
 /// the next heartbeat only.
@@ -31,11 +31,11 @@ pub(crate) fn ahead(all: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
         // Candidates that do not hear each other reach the same terms at unrelated times.
         let campaigns = matches!(report.basis, Basis::Asks | Basis::Begins)
             || matches!(report.standing, Some(RoleKind::Candidate | RoleKind::PreCandidate));
-        let told = [
+        let estimates = [
             report.term.term().filter(|_| !campaigns).map(|term| term.0),
             report.commit.index().map(|commit| commit.0),
         ];
-        for (list, value) in events.entry(*server, Events::default).0.iter_mut().zip(told) {
+        for (list, value) in events.entry(*server, Events::default).0.iter_mut().zip(estimates) {
             let last = list.last().map_or(0, |(last, _)| *last);
             if let Some(value) = value.filter(|value| last < *value && list.len() < MAX) {
                 list.push((value, *time));

@@ -7,7 +7,7 @@ use crate::line::report::{Basis, Origin, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, RoleKind};
+use sim::{RoleKind, Sorted};
 
 /// The files and the servers in which a product was recognized.
 ///
@@ -127,8 +127,8 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
         |writer: &Slot| !reader.parts.is_file(*writer) && reader.parts.is_prefix(*writer);
     let mut pairs: Vec<(Slot, Slot)> = Vec::new();
     for report in events.iter().map(report).filter(|it| it.basis == Basis::Event && !it.is_word) {
-        let says = report.standing.is_some() || report.term.term().is_some();
-        let pair = report.server.zip(report.writer.filter(is_container)).filter(|_| says);
+        let has_state = report.standing.is_some() || report.term.term().is_some();
+        let pair = report.server.zip(report.writer.filter(is_container)).filter(|_| has_state);
         pairs.extend(pair.filter(|pair| pairs.len() < MAX_PAIRS && !pairs.contains(pair)));
     }
     let differs = |(one, by): &(Slot, Slot)| {

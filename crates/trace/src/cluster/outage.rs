@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use raft::{NodeId, Term};
-use sim::{Sorted, RoleKind, Time};
+use sim::{RoleKind, Sorted, Time};
 
 /// A line and its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -195,10 +195,10 @@ impl Sources {
         let carried =
             term.filter(|_| is_record).map(|it| it.assuming(!is_complete, Assumption::Unchanged));
         // "To begin an election, a follower … votes for itself" (§5.2).
-        let stands = report.basis == Basis::State
+        let is_candidacy = report.basis == Basis::State
             && new.standing == RoleKind::Candidate
             && (old.standing, old.term) != (new.standing, new.term);
-        if report.vote.is_some() || stands {
+        if report.vote.is_some() || is_candidacy {
             let vote = if is_record && report.vote.is_some() { term } else { carried };
             proof.vote = if states_term || is_complete { Some(support) } else { vote };
         }

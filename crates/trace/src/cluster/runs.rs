@@ -13,7 +13,7 @@ use crate::line::names::Slot;
 use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, RoleKind};
+use sim::{RoleKind, Sorted};
 
 /// The most events after a possible boundary that are examined.
 const AHEAD: usize = 2_000;

@@ -13,7 +13,7 @@ use crate::line::names::{Names, Roster, Slot, are_alike, numbered};
 use crate::line::report::{Basis, Number, Origin, Report};
 use crate::text::words::{has_digit, is_number, is_one_of};
 use alloc::vec::Vec;
-use sim::{Sorted, RoleKind};
+use sim::{RoleKind, Sorted};
 
 /// The names in a line, and how it uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -111,8 +111,7 @@ impl Times {
         // One kind of time counts: numbers since a start cannot be compared with dates.
         let range = range.filter(|_| all <= 2 * count);
         Self {
-            unit: range
-                .map(|(least, max)| unit.unwrap_or(Unit::of(least, max, count, fractions))),
+            unit: range.map(|(least, max)| unit.unwrap_or(Unit::of(least, max, count, fractions))),
             is_unit_guessed: unit.is_none() && range.is_some_and(|(least, _)| !least.is_unix()),
             is_timeless: all == 0,
             first_cyclic: first_cyclic.map(|it| it.microseconds(Unit::Seconds)),

@@ -218,13 +218,17 @@ impl Pattern {
     /// The reason why the text is no pattern.
     pub fn read(text: &str) -> Result<Self, NoPattern> {
         let pattern = Self::of_format(text)?;
-        let says = |part: &Part| match part {
+        let is_informative = |part: &Part| match part {
             Part::Word(Capture::Group) => pattern.is_around,
             Part::Word(capture) => matches!(capture, Capture::Field(_) | Capture::Leader),
             Part::Role(_) | Part::Symptom(_) => true,
             Part::Text(_) | Part::Words | Part::Group(_) => false,
         };
-        if pattern.parts.iter().any(says) { Ok(pattern) } else { Err(NoPattern::NoServer) }
+        if pattern.parts.iter().any(is_informative) {
+            Ok(pattern)
+        } else {
+            Err(NoPattern::NoServer)
+        }
     }
 
     /// Reads a pattern that may also say nothing, so that its lines are not misread.
@@ -304,13 +308,13 @@ impl Pattern {
             let mut before = words[server + 1..*vote].iter().map(|word| plain(word));
             role.is_none() && server + 1 < *vote && before.all(|word| is_one_of(word, &VOTES))
         });
-        let told = role.or(vote)?;
+        let position = role.or(vote)?;
         let is_number = |place: &usize| words.get(*place).and_then(|it| Value(plain(it)).number());
         let named = |word: &str| is_one_of(word, &["term"]);
         let term = rest().find(|(place, word)| {
             term_in(word).is_some() || named(plain(words[place - 1])) && is_number(place).is_some()
         });
-        let last = told.max(term.map_or(0, |(place, _)| place));
+        let last = position.max(term.map_or(0, |(place, _)| place));
         let mut text = String::new();
         for (place, word) in words.iter().enumerate().take(last + 1).skip(server) {
             let plain = plain(word);

@@ -25,7 +25,7 @@ use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::{Unit, Written};
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{Sorted, RoleKind};
+use sim::{RoleKind, Sorted};
 
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -177,14 +177,14 @@ impl Reader {
             };
             values.take_all(&mut members);
             // Some loggers print the text first, and its fields as an object behind it.
-            values.print = values.print.or(Some(before).filter(|before| prose::may_have_event(before)));
+            values.print =
+                values.print.or(Some(before).filter(|before| prose::may_have_event(before)));
             values.is_structured |= values.print.is_some();
             let print = values.print;
             return (self.take_line(line, &values, print, false), members.behind());
         }
         let shape = Shape::of(text);
-        if MAX_NOTICED <= self.noticed && self.ways.get(shape).is_some_and(|way| way.says_nothing)
-        {
+        if MAX_NOTICED <= self.noticed && self.ways.get(shape).is_some_and(|way| way.says_nothing) {
             return (Err(Unread::Print), None);
         }
         let (spans, rest) = spans(text, &mut values);
@@ -383,8 +383,9 @@ impl Reader {
         };
         self.parts.current().above = Some(Above { stamp, group, term: report.term });
         let named = report.server.or(report.writer);
-        let tells = self.take_messages(values, named, report.term.term()) || report.has_information();
-        if !tells && report.symptom.is_none() {
+        let has_information =
+            self.take_messages(values, named, report.term.term()) || report.has_information();
+        if !has_information && report.symptom.is_none() {
             return Err(Unread::Nothing);
         }
         self.add(report);

@@ -152,16 +152,16 @@ impl Reader {
                 | Capture::Nothing => {}
             }
         }
-        let says = all.says(&STATE_FIELDS) && (own_term.is_none() || all.says(&OF_SENTENCES));
+        let has_fields = all.says(&STATE_FIELDS) && (own_term.is_none() || all.says(&OF_SENTENCES));
         if all.symptom.is_some() {
             // Fields such as `peer` and `id` name the other server here.
             let (own, peer) = symptom::servers(line.text);
             all.set(Field::Server, all.get(Field::Server).or(own.map(Value)));
             all.peer = all.peer.or(peer);
-            let basis = if says { Basis::Event } else { Basis::Mention };
+            let basis = if has_fields { Basis::Event } else { Basis::Mention };
             return self.take_of(line, &all, basis, writer_of(line));
         }
-        if !says && all.leader.is_none() {
+        if !has_fields && all.leader.is_none() {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut all, values);
@@ -219,7 +219,7 @@ impl Reader {
                 values.set(Field::Server, Some(value));
             }
         }
-        let says = values.says(&OF_SENTENCES) || values.leader.is_some();
+        let has_fields = values.says(&OF_SENTENCES) || values.leader.is_some();
         let begins = matches!(basis, Basis::Asks | Basis::Begins) && values.says(&[Field::Term]);
         // Anything can crash or start, so only a server that has reported its state counts.
         let process =
@@ -227,7 +227,7 @@ impl Reader {
         let known = process.and_then(|it| self.last.get(it.place()));
         let is_known = known
             .is_some_and(|(role, term)| role.is_some() || event.starts && term.term().is_some());
-        if !says && !begins && !is_known {
+        if !has_fields && !begins && !is_known {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut values, &fields);

@@ -8,8 +8,8 @@ use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
 use scenario::say;
 use sim::{
-    Act, CallerAct, ClientId, Command, RequestStatus, Outcome, ReadBy, RequestLife, Response, Span, RequestCost,
-    Target, Told, Watched, ClientOperation,
+    Act, CallerAct, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost, RequestLife,
+    RequestStatus, Response, Span, Target, Told, Watched,
 };
 use std::borrow::Cow;
 
@@ -209,7 +209,9 @@ fn told(watched: &Watched, language: Language) -> String {
 /// The request as text: `put x 2`, `C2: get x`, `↻ append x 1`.
 fn wished(request: &RequestLife, language: Language) -> String {
     let mut text = match &request.wish {
-        ClientOperation::Command(command @ (Command::Get { .. } | Command::Delete { .. })) => short(command),
+        ClientOperation::Command(command @ (Command::Get { .. } | Command::Delete { .. })) => {
+            short(command)
+        }
         ClientOperation::Command(command) => command.to_string(),
         ClientOperation::Read(key, _) => short(&Command::Get { key: key.clone() }),
         ClientOperation::Watch(key) => format!("watch {key}"),

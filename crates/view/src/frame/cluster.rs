@@ -10,7 +10,7 @@ use playback::messages::{self, Concern};
 use playback::{Observed, Seen};
 use raft::{Index, NodeId, NodeSet, Role, Term, VoteResult};
 use scenario::say;
-use sim::{Fate, InFlight, LinkAct, Server, RoleKind, Status, World};
+use sim::{Fate, InFlight, LinkAct, RoleKind, Server, Status, World};
 
 /// The ring of servers.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -252,11 +252,11 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     let id = node.id();
     let configuration = node.configuration().0;
     let (members, _) = world.configuration();
-    let hears = |other: &&Server| {
+    let can_reach = |other: &&Server| {
         let there = other.node().id();
         other.standing() != RoleKind::Down && world.connects(id, there)
     };
-    let heard_by = world.servers().iter().filter(hears).map(|other| other.node().id());
+    let heard_by = world.servers().iter().filter(can_reach).map(|other| other.node().id());
     let agreed = configuration.vote_result(heard_by.collect(), NodeSet::EMPTY);
     ServerView {
         cut_off: server.standing() == RoleKind::Leader && agreed != VoteResult::Won,

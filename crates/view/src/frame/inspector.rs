@@ -10,7 +10,7 @@ use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
-use sim::{Act, InFlight, LinkAct, MessageAct, Server, ServerAct, RoleKind, LinkSelector};
+use sim::{Act, InFlight, LinkAct, LinkSelector, MessageAct, RoleKind, Server, ServerAct};
 
 /// The inspector.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,7 +8,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
-use sim::{LinkAct, MessageAct, MessageId, Server, ServerAct, RoleKind};
+use sim::{LinkAct, MessageAct, MessageId, RoleKind, Server, ServerAct};
 
 /// The state on which a key's meaning depends.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -9,7 +9,7 @@ use playback::messages::{self, Concern, command, entry};
 use playback::{Observed, OpenLog, Seen};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
-use sim::{Server, RoleKind, World};
+use sim::{RoleKind, Server, World};
 
 /// The log tables.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,8 +11,8 @@ use crate::text::fields::message_field_list;
 use raft::{Index, NodeId, Role, Term, Timer};
 use scenario::{say, say_amount};
 use sim::{
-    Act, Amount, Clock, ClockAct, DiskAct, DiskState, InFlight, LinkAct, MemberAct, MessageAct,
-    MessageKind, ServerAct, Setting, Several, Span, SpanRange, RoleKind, LinkSelector,
+    Act, Amount, Clock, ClockAct, DiskAct, DiskState, InFlight, LinkAct, LinkSelector, MemberAct,
+    MessageAct, MessageKind, RoleKind, ServerAct, Setting, Several, Span, SpanRange,
 };
 
 /// The menu of the selection.

@@ -74,7 +74,10 @@ pub(crate) fn named(
                 | Amount::Range(_)
                 | Amount::Rules(_) => say_amount(amount),
             };
-            (language.part("setting", &setting.id(), 0), [setting.get(settings), amount].map(describe))
+            (
+                language.part("setting", &setting.id(), 0),
+                [setting.get(settings), amount].map(describe),
+            )
         }
         Change::Profile(profile) => {
             let name = |profile: &Profile| language.part("profile", profile.id, 0).to_owned();

@@ -14,7 +14,7 @@ use raft::{NodeId, Term};
 use scenario::say;
 use sim::MessageKind;
 use sim::internal::{is_routine, manual_since, steps, switches_manual};
-use sim::{Act, TimedAction, Flight, History, Mark, MarkKind, Marker, Span, RoleKind, Time};
+use sim::{Act, Flight, History, Mark, MarkKind, Marker, RoleKind, Span, Time, TimedAction};
 
 /// The timeline.
 #[derive(Clone, Debug, PartialEq)]

@@ -127,7 +127,7 @@ fn why(store: &Store, record: &Record) -> Why {
             .and_then(|id| world.server(id))
             .map_or(Term(0), |server| server.node().current_term()),
     };
-    let told = |fired: &Fired| {
+    let reason_of = |fired: &Fired| {
         let explained = scenario::explain_in(record, fired, language);
         Reason {
             text: format!("{} → {}", explained.reason, explained.consequence),
@@ -144,7 +144,7 @@ fn why(store: &Store, record: &Record) -> Why {
         } else {
             scenario::headline(record, language)
         },
-        reasons: scenario::by_weight(&record.followed.rules).into_iter().map(told).collect(),
+        reasons: scenario::by_weight(&record.followed.rules).into_iter().map(reason_of).collect(),
         detail: record.followed.message.as_ref().map(message_fields).unwrap_or_default(),
     }
 }

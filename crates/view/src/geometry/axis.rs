@@ -1,7 +1,7 @@
 //! The timeline: where a moment lies, which ticks are marked, which labels have room.
 
 use super::Point;
-use sim::{Span, RoleKind, Time};
+use sim::{RoleKind, Span, Time};
 
 /// The horizontal axis of time.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -179,8 +179,8 @@ fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
         edges.push(short(true, along(Edge::WinsPreVote, wins, rows)));
         let (low, over) = (top + 6, top - 14);
         let path = format!("M{} {low}C150 {over} 310 {over} {} {low}", starts.0, starts.1 - 2.0);
-        let told = line(Edge::StartsElection, path, 270.0, y - 5.0, Anchor::Middle);
-        edges.push(EdgeLine { once_taken: true, ..unbroken(told) });
+        let edge_line = line(Edge::StartsElection, path, 270.0, y - 5.0, Anchor::Middle);
+        edges.push(EdgeLine { once_taken: true, ..unbroken(edge_line) });
     } else {
         edges.push(along(Edge::StartsElection, starts, rows));
     }
@@ -297,7 +297,7 @@ fn tall_as_in_the_paper() -> Diagram {
 }
 
 fn tall_with_pre_vote() -> Diagram {
-    let told =
+    let edge_line =
         line(Edge::StartsElection, "M212 106C236 140 236 200 214 232", 234.0, 148.0, Anchor::Start);
     Diagram {
         size: Size { width: 346.0, height: 366.0 },
@@ -329,7 +329,7 @@ fn tall_with_pre_vote() -> Diagram {
                 262.0,
                 Anchor::Start,
             ),
-            EdgeLine { once_taken: true, ..told },
+            EdgeLine { once_taken: true, ..edge_line },
             short(true, unbroken(line(Edge::Crashes, "M300 14H224", 340.0, 36.0, Anchor::End))),
         ],
     }

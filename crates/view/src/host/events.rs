@@ -115,9 +115,9 @@ impl Teller {
     /// Adds the records since the last call, in order. After a step back only the last one.
     fn push_records(&mut self, store: &Store, news: &mut Vec<Told>) {
         let here = store.timeline().record();
-        let told = self.record.filter(|told| *told <= here);
-        let is_new = |record: &&Record| told.is_none_or(|told| told < record.number);
-        let max = if told.is_some() { usize::MAX } else { 1 };
+        let reported = self.record.filter(|reported| *reported <= here);
+        let is_new = |record: &&Record| reported.is_none_or(|reported| reported < record.number);
+        let max = if reported.is_some() { usize::MAX } else { 1 };
         let mut new: Vec<&Record> =
             store.timeline().recent().rev().take_while(is_new).take(max).collect();
         new.reverse();

@@ -7,7 +7,7 @@ use crate::frame::{Motion, Moving};
 use crate::state::plan::{Plan, cuts};
 use playback::Playback;
 use raft::{Index, NodeId, Term};
-use sim::{Edge, MessageKind, Span, RoleKind, Time};
+use sim::{Edge, MessageKind, RoleKind, Span, Time};
 
 /// The picture at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,12 +118,12 @@ impl Stage {
         let has_news = |id: NodeId| {
             stage.servers.iter().any(|it| it.id == id && it.log.iter().any(|entry| !entry.is_safe))
         };
-        let told = motion
+        let described = motion
             .messages
             .iter()
             .filter(|it| it.kind != MessageKind::Acknowledgement || has_news(it.id.from))
             .filter(|it| stage.servers.iter().any(|to| to.id == it.id.to && is_up(to)));
-        stage.flights = told.filter_map(|moving| stage.flight(moving)).collect();
+        stage.flights = described.filter_map(|moving| stage.flight(moving)).collect();
         stage
     }
 

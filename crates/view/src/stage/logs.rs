@@ -51,7 +51,8 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
     if plan.has_indexes {
         let first = first_index(world, plan);
         let covers = compacted.index.next().0.saturating_sub(first.0) as usize;
-        let snapshot = EntryView { term: compacted.term, covers, is_safe: true, ..EntryView::default() };
+        let snapshot =
+            EntryView { term: compacted.term, covers, is_safe: true, ..EntryView::default() };
         let entries = log.iter_from(first.max(compacted.index.next())).map(cell);
         return (0 < covers).then_some(snapshot).into_iter().chain(entries).collect();
     }

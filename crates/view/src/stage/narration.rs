@@ -48,17 +48,18 @@ impl Narration {
         };
         let scene = Scene { is_free: store.takes_faults(), ..scene };
         let [above, rest, status] = Default::default();
-        let mut told = Self { scene, number: None, above, large, rest, word: None, status };
+        let mut narration = Self { scene, number: None, above, large, rest, word: None, status };
         if frame.embed.is_some() {
-            return Some(told);
+            return Some(narration);
         }
         let (lesson, view) = (play.lesson()?, frame.lesson.as_ref()?);
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
-        told.number = place.map(|place| place + 1);
-        told.word = store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
-        told.narrate(lesson, view, play);
+        narration.number = place.map(|place| place + 1);
+        narration.word =
+            store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
+        narration.narrate(lesson, view, play);
         if let Some(note) = lesson.scenario.notes.get(lesson.place).filter(|_| play.is_at_note()) {
-            mark(&mut told.scene.stage, lesson, note, play.timeline().world());
+            mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
         }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
@@ -66,22 +67,23 @@ impl Narration {
         if let Some(passage) = lesson.passage {
             // The last note no longer describes the picture.
             if view.question.is_none() {
-                (told.above, told.rest) = Default::default();
-                told.large = leadership(&told.scene.stage, language);
+                (narration.above, narration.rest) = Default::default();
+                narration.large = leadership(&narration.scene.stage, language);
             }
             let last = lesson.scenario.script.acts.iter().rfind(|timed| timed.at <= play.now());
             let last = last.filter(|timed| passage.until < timed.at + passage.length);
-            told.status = last.map(|timed| scenario::mark(&timed.act, language)).unwrap_or_default();
+            narration.status =
+                last.map(|timed| scenario::mark(&timed.act, language)).unwrap_or_default();
         } else if let Some(last) = frame
             .client
             .requests
             .first()
             .filter(|_| speaks && !has_reply && !is_asking && has_request(lesson))
         {
-            told.status =
+            narration.status =
                 format!("{}: {} · {}", say!(language, "panel.client"), last.text, last.outcome);
         }
-        Some(told)
+        Some(narration)
     }
 
     /// True if the large sentence is so long that it is set smaller.

@@ -9,7 +9,7 @@ use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::{Line, key};
-use sim::{Act, ClientAct, Command, LinkAct, Script, ServerAct, Span, RoleKind, Target, Time};
+use sim::{Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time};
 
 /// The sentence, by what it is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -297,7 +297,8 @@ impl Live {
     fn plan(&mut self, language: Language) {
         let (mut ahead, begin) = (self.clone(), self.play.now());
         let end = begin + Self::AHEAD;
-        while ahead.play.now() < end && ahead.caption == self.caption && step(&mut ahead.play, end) {
+        while ahead.play.now() < end && ahead.caption == self.caption && step(&mut ahead.play, end)
+        {
             ahead.follow();
         }
         let until = ahead.play.now().since(begin).0 as f64;

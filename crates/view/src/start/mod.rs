@@ -13,9 +13,9 @@ use crate::state::choice::Theme;
 use crate::text::words::Language;
 use live::Live;
 use playback::{Playback, Visit};
-use questions::{QUESTIONS, Played};
+use questions::{Played, QUESTIONS};
 use raft::NodeId;
-use sim::{Act, ClientAct, Command, TimedAction, Script, Target, Time};
+use sim::{Act, ClientAct, Command, Script, Target, Time, TimedAction};
 
 /// The fragment of the address.
 pub const ADDRESS: &str = "start";

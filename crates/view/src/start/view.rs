@@ -1,7 +1,7 @@
 //! The contents of the first screen, as plain values.
 
-use super::live::{Offer, Live};
-use super::questions::{CUT, QUESTIONS, LESSONS, Passage};
+use super::live::{Live, Offer};
+use super::questions::{CUT, LESSONS, Passage, QUESTIONS};
 use super::{Open, Room, Start};
 use crate::stage::{Button, Kind, Place, Scene, Stage};
 use crate::state::choice::Theme;

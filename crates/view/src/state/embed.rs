@@ -192,7 +192,11 @@ impl Embed {
                 | Msg::Look
                 | Msg::Stretch(_)
                 | Msg::Drawer(
-                    DrawerMsg::Open(_) | DrawerMsg::OpenLog(..) | DrawerMsg::ShowRule(_) | DrawerMsg::Shut | DrawerMsg::Widen(_)
+                    DrawerMsg::Open(_)
+                        | DrawerMsg::OpenLog(..)
+                        | DrawerMsg::ShowRule(_)
+                        | DrawerMsg::Shut
+                        | DrawerMsg::Widen(_)
                 )
         );
         let has_console = self.panels.contains(&Panel::Tab(Tab::Client));

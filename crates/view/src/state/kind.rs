@@ -34,7 +34,11 @@ impl Intent {
         matches!(
             self,
             Self::Msg(Msg::Drawer(
-                DrawerMsg::Write(..) | DrawerMsg::File(_) | DrawerMsg::Correct(_) | DrawerMsg::NewLesson | DrawerMsg::Reread
+                DrawerMsg::Write(..)
+                    | DrawerMsg::File(_)
+                    | DrawerMsg::Correct(_)
+                    | DrawerMsg::NewLesson
+                    | DrawerMsg::Reread
             )) | Self::TypeNote(_)
                 | Self::RestoreDraft
                 | Self::Pin(_)

@@ -9,7 +9,9 @@ use crate::tools::share::animation::AnimationOptions;
 use playback::Visit;
 use raft::{Index, NodeId, RequestId, Rule};
 use scenario::{Change, Profile};
-use sim::{Act, Amount, BranchId, Edge, MessageId, ReadBy, Setting, Time, RandomFaults, LinkSelector};
+use sim::{
+    Act, Amount, BranchId, Edge, LinkSelector, MessageId, RandomFaults, ReadBy, Setting, Time,
+};
 pub use trace::Unit;
 
 /// A message from a person, the clock or the browser.
@@ -306,3 +308,6 @@ pub enum Copied {
     /// A server's status.
     Status,
 }
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::DrawerMsg as Ask;

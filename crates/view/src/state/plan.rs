@@ -92,13 +92,13 @@ fn speaks_of_indexes(scenario: &Scenario) -> bool {
     !scenario.script.settings.start.is_empty()
         || marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
         || words.any(|word| {
-            let says = |language: &Language| {
+            let is_used = |language: &Language| {
                 scenario
                     .notes
                     .iter()
                     .any(|note| word.find(note.text.read(*language), *language).is_some())
             };
-            Language::ALL.iter().any(says)
+            Language::ALL.iter().any(is_used)
         })
 }
 

@@ -1,7 +1,7 @@
 //! The request that is open in the client's list, and its cost.
 
 use raft::RequestId;
-use sim::{RequestStatus, RequestCost, Time, Timeline};
+use sim::{RequestCost, RequestStatus, Time, Timeline};
 
 /// The open request.
 #[derive(Clone, Debug)]

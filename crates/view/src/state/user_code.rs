@@ -75,3 +75,6 @@ pub(crate) fn lacks(act: &Act) -> bool {
                 | Act::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
         )
 }
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::UserCode as Foreign;

@@ -93,8 +93,9 @@ impl Store {
         let tab = (self.layout.tab != first && !(self.play.is_manual() && self.play.is_at_note()))
             .then(|| self.layout.tab.id().to_owned());
         // The text of a lesson has its answers.
-        let tells = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
-        let tool = self.drawer.tool.filter(|tool| !tells(tool)).map(|tool| tool.id().to_owned());
+        let shows_lesson = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
+        let tool =
+            self.drawer.tool.filter(|tool| !shows_lesson(tool)).map(|tool| tool.id().to_owned());
         let mut words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
         if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
             words.push(LAB.to_owned());

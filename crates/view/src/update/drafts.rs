@@ -16,7 +16,9 @@ impl Store {
         let continues = matches!(
             intent,
             Intent::RestoreDraft
-                | Intent::Msg(Msg::Drawer(DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run))
+                | Intent::Msg(Msg::Drawer(
+                    DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run
+                ))
         );
         (!continues && intent.kind() != Kind::View).then(|| draft.text.clone())
     }

@@ -1,7 +1,7 @@
 //! The messages about the drawer, and the tools to which they go.
 
 use crate::state::choice::{Place, Tool};
-use crate::state::msg::{DrawerMsg, Copied, Msg};
+use crate::state::msg::{Copied, DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
 use crate::tools::handler::ToolId;
 use scenario::Scenario;
@@ -11,7 +11,9 @@ impl Store {
         let mut delegate = |id, msg| self.delegate(id, Msg::Drawer(msg));
         match msg {
             DrawerMsg::Open(tool) => self.toggle_tool(tool),
-            DrawerMsg::Shut => return self.drawer.tool.take().map(|it| Request::Focus(Place::Tool(it))),
+            DrawerMsg::Shut => {
+                return self.drawer.tool.take().map(|it| Request::Focus(Place::Tool(it)));
+            }
             DrawerMsg::Widen(is_wide) => self.drawer.is_wide = is_wide,
             DrawerMsg::Turn => self.turn_pair(),
             DrawerMsg::ToDifference => self.seek_difference(),
@@ -59,7 +61,10 @@ impl Store {
             | DrawerMsg::Hear(..)
             | DrawerMsg::OpenFound
             | DrawerMsg::Copy(Copied::Found) => return delegate(ToolId::Find, msg),
-            DrawerMsg::Differ(_) | DrawerMsg::DifferBy(_) | DrawerMsg::DifferFromStart(_) | DrawerMsg::Compare => {
+            DrawerMsg::Differ(_)
+            | DrawerMsg::DifferBy(_)
+            | DrawerMsg::DifferFromStart(_)
+            | DrawerMsg::Compare => {
                 return delegate(ToolId::Compare, msg);
             }
             DrawerMsg::OpenLog(..)

@@ -55,8 +55,8 @@ impl Store {
     fn paced(&self, passage: Passage) -> Passage {
         const SEVERAL: usize = 3;
         let acts = self.timeline().branch().script().acts.iter();
-        let within =
-            acts.filter(|timed| timed.at <= passage.until && passage.until < timed.at + passage.length);
+        let within = acts
+            .filter(|timed| timed.at <= passage.until && passage.until < timed.at + passage.length);
         if within.count() < SEVERAL {
             passage
         } else {

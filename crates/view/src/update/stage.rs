@@ -10,7 +10,7 @@ use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use raft::NodeId;
 use scenario::{Choice, Word};
-use sim::{Act, ClientAct, Command, ServerAct, RoleKind, Target};
+use sim::{Act, ClientAct, Command, RoleKind, ServerAct, Target};
 
 impl Store {
     /// The place in which the run is shown.

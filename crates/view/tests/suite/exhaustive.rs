@@ -246,7 +246,8 @@ fn the_shortest_run_says_how_it_counts_a_restart() {
 fn the_random_search_starts_from_the_moment_with_all_rules_on() {
     let mut store = open("raft-scenario 1\nservers 3\nraft paxos on\n");
     store.dispatch(Msg::Seek(Time::ms(400)));
-    for intent in [Intent::Exhaustive(SearchMsg::Random), Msg::Drawer(DrawerMsg::Find(None)).into()] {
+    for intent in [Intent::Exhaustive(SearchMsg::Random), Msg::Drawer(DrawerMsg::Find(None)).into()]
+    {
         let task = store.dispatch(intent).into_iter().find_map(|it| {
             if let Effect::Request(Request::Search(task)) = it { task } else { None }
         });

@@ -6,7 +6,7 @@ use sim::{Property, Time};
 use view::choice::{Theme, Tool};
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
 use view::frame::{Content, FindView, FoundView, Frame};
-use view::msg::{DrawerMsg, Copied, Msg};
+use view::msg::{Copied, DrawerMsg, Msg};
 use view::store::{Request, Store};
 use view::words::Language;
 
@@ -82,7 +82,8 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
     for rule in ["confirms-leadership", "lease-ends-with-transfer", "has-entries", "steps-back"] {
         let mut store = open();
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
-        let task = asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+        let task =
+            asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
         let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
         let mut news = (0..200).map(|_| finder.advance());
         let text = news.find_map(|news| news.found).expect("a run breaks");
@@ -124,7 +125,8 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     let first = asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
     store.update(Msg::Seek(Time::ms(500)));
     let mix = Mix::default().with(Fault::Crashes, Share::Never);
-    let quest = SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
+    let quest =
+        SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
     let task = asked(store.update(Msg::Drawer(DrawerMsg::Quest(quest)))).flatten().expect("a task");
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);

@@ -2,7 +2,7 @@
 //! is there. `UPDATE=1` writes it anew.
 
 use raft::{NodeId, Timer};
-use sim::{MessageKind, Span, RoleKind, Time, Timeline};
+use sim::{MessageKind, RoleKind, Span, Time, Timeline};
 use view::choice::Theme;
 use view::shapes::shape_id;
 use view::start::{PAINTED_MS, Start};

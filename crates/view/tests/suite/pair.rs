@@ -179,12 +179,18 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     tell(&mut store, [Msg::Drawer(DrawerMsg::Compare)]);
     assert_eq!(pair(&store).names.sides, ["on", "off"]);
 
-    tell(&mut store, [Msg::Drawer(DrawerMsg::EndComparison), Msg::Drawer(DrawerMsg::Open(Tool::Settings))]);
+    tell(
+        &mut store,
+        [Msg::Drawer(DrawerMsg::EndComparison), Msg::Drawer(DrawerMsg::Open(Tool::Settings))],
+    );
     tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
     let choices = view(&store).choices;
     let servers =
         choices.iter().flat_map(|(_, of)| of).find(|(_, says)| says == "Servers 7").unwrap();
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(servers.0)), Msg::Drawer(DrawerMsg::DifferBy("3".into()))]);
+    tell(
+        &mut store,
+        [Msg::Drawer(DrawerMsg::Differ(servers.0)), Msg::Drawer(DrawerMsg::DifferBy("3".into()))],
+    );
     let open = view(&store).choosing.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),

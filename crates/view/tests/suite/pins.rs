@@ -118,7 +118,10 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
 #[test]
 fn drafts_survive_a_reload() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write("raft-scenario 1\nat 1s cra".into(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(
+        "raft-scenario 1\nat 1s cra".into(),
+        String::new(),
+    )));
     store.dispatch(Intent::TypeNote(Some("Half a".into())));
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);

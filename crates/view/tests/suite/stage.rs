@@ -9,7 +9,7 @@ use view::embed::Embed;
 use view::frame::Frame;
 use view::intent::Intent;
 use view::msg::{DrawerMsg, Msg};
-use view::stage::{Lane, Press, Ring, Screen, Narration};
+use view::stage::{Lane, Narration, Press, Ring, Screen};
 use view::store::Store;
 
 fn open(run: &str) -> Store {

@@ -3,7 +3,7 @@
 use raft::{Index, NodeId};
 use scenario::Language;
 use sim::{
-    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, ServerAct, Setting, Span, RoleKind,
+    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, RoleKind, ServerAct, Setting, Span,
     Time,
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
@@ -855,7 +855,10 @@ fn servers_are_put_into_any_number_of_groups() {
 #[test]
 fn the_second_digit_of_two_takes_back_what_the_first_did() {
     let mut store = open("");
-    store.update(Msg::Drawer(DrawerMsg::Set(Setting::numbered(1).unwrap(), sim::Amount::Number(12))));
+    store.update(Msg::Drawer(DrawerMsg::Set(
+        Setting::numbered(1).unwrap(),
+        sim::Amount::Number(12),
+    )));
     store.update(Msg::Drawer(DrawerMsg::Start));
     store.update(Msg::Compose(Composed::Partition));
     store.update(Msg::SwitchSide(server(2)));

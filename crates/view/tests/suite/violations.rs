@@ -8,7 +8,7 @@ use playback::messages::BrokenView;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
-use sim::{MessageKind, Run, Script, Settings, Span, RoleKind, Time, World};
+use sim::{MessageKind, RoleKind, Run, Script, Settings, Span, Time, World};
 use std::collections::BTreeSet;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.

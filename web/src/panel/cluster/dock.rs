@@ -48,7 +48,7 @@ fn strip(joint: &Joint, language: Language) -> Html {
             let text = if *has { format!("{id}✓") } else { id.to_string() };
             html! { <span key={text.clone()} class={has.then_some("has-it")}>{ text }</span> }
         };
-        let says = if is_agreed {
+        let description = if is_agreed {
             say!(language, "quorum-agreed", has = has, of = quorum.len())
         } else {
             say!(language, "quorum", has = has, of = quorum.len(), needs = needs)
@@ -57,7 +57,7 @@ fn strip(joint: &Joint, language: Language) -> Html {
             <tr>
                 <th scope="row">{ name }</th>
                 <td class="chips" translate="no">{ for quorum.iter().map(chip) }</td>
-                <td key={says.clone()} class={is_agreed.then_some("is-agreed")}>{ says }</td>
+                <td key={description.clone()} class={is_agreed.then_some("is-agreed")}>{ description }</td>
             </tr>
         }
     };

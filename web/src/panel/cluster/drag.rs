@@ -77,15 +77,15 @@ fn follow(drag: &mut Drag, event: &PointerEvent) {
 /// Shows above the pointer what letting go does.
 fn show_hint(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
     let Some((place, onto)) = aims(drag, event, ring) else { return };
-    let says = match onto {
+    let label = match onto {
         Some(other) => say!(language, "drop-together", server = drag.id, other = other),
         None => say!(language, "drop-alone", server = drag.id),
     };
     if let Some(hint) = hint(drag) {
-        let x = ring.inside(place.x, text_width(&says, HINT_SIZE));
+        let x = ring.inside(place.x, text_width(&label, HINT_SIZE));
         let above = Point::new(x, place.y - ring.radius - HINT_GAP);
         drop(hint.set_attribute("transform", &translate(above)));
-        hint.set_text_content(Some(&says));
+        hint.set_text_content(Some(&label));
     }
 }
 
@@ -102,8 +102,8 @@ fn hint(drag: &Drag) -> Option<Element> {
 /// The position of the dragged server, and the server under it.
 fn aims(drag: &Drag, event: &PointerEvent, ring: &Ring) -> Option<(Point, Option<NodeId>)> {
     let ((x, y), scale) = (gone(drag, event), scale(&drag.element));
-    let stood = ring.place(drag.id)?;
-    let place = Point::new(stood.x + x / scale, stood.y + y / scale);
+    let origin = ring.place(drag.id)?;
+    let place = Point::new(origin.x + x / scale, origin.y + y / scale);
     let near =
         |(id, at): &&(NodeId, Point)| *id != drag.id && at.distance(place) < 1.6 * ring.radius;
     Some((place, ring.places().iter().find(near).map(|(id, _)| *id)))

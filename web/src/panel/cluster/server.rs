@@ -275,8 +275,8 @@ fn click(id: NodeId, msg: Msg, is_composing: bool, dispatch: &Dispatch) -> Callb
 /// The additions to a server's role.
 fn besides(props: &Server, language: Language) -> Vec<String> {
     let Server { server, composed, .. } = props;
-    let mut said = server.besides(language);
-    said.extend(match composed {
+    let mut sentence = server.besides(language);
+    sentence.extend(match composed {
         None | Some((Composed::Partition | Composed::Several, 0)) => None,
         Some((Composed::Several, _)) => Some(say!(language, "chosen").to_owned()),
         Some((Composed::Partition, _)) => Some(say!(language, "other-side").to_owned()),
@@ -284,7 +284,7 @@ fn besides(props: &Server, language: Language) -> Vec<String> {
         Some((Composed::Members, 1)) => Some(say!(language, "listens").to_owned()),
         Some((Composed::Members, _)) => Some(say!(language, "no-member").to_owned()),
     });
-    said
+    sentence
 }
 
 /// The label outside the circle: the role and the faults.

@@ -117,11 +117,11 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
         html! { <path class={classes!("lead", *term)} d={data.clone()} stroke-width={thick.px().to_string()} /> }
     };
     let id = lane.id;
-    let told = dispatch.clone();
+    let sender = dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if crate::panel::presses(&event) {
             event.prevent_default();
-            told.emit(Msg::Branch(id));
+            sender.emit(Msg::Branch(id));
         }
     };
     let onclick = on_click(dispatch, Msg::Branch(id));

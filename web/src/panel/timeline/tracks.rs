@@ -8,7 +8,7 @@ use crate::panel::part::Part;
 use crate::panel::{standing_class, term_class};
 use raft::NodeId;
 use sim::internal::Stamped;
-use sim::{Note, Sorted, RoleKind, Time};
+use sim::{Note, RoleKind, Sorted, Time};
 use std::fmt::Write as _;
 use view::frame::{Band, BesideView, BrokenView, FlightView, MarkerKind, MarkerView, StepView};
 use view::geometry::{Point, Round, Scale, Tracks, place_labels, text_width};

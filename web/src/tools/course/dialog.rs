@@ -35,7 +35,7 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
         };
         html! { <i {class} /> }
     };
-    let says = if next.place == 0 {
+    let label = if next.place == 0 {
         say!(language, "course-begin")
     } else {
         say!(language, "course-continue")
@@ -46,7 +46,7 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
             <b key={title.clone()}>{ title }</b>
             if 0 < next.place { <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span> }
             <span key={next.told.clone()} class="told">{ &next.told }</span>
-            <button key={says} class="primary" autofocus=true onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ says }</button>
+            <button key={label} class="primary" autofocus=true onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ label }</button>
         </div>
     }
 }

@@ -9,7 +9,7 @@ use view::finder::{Fault, SearchOptions, Share};
 use view::frame::{FindView, FoundView, StepsView};
 use view::intent::Intent;
 use view::internal::SearchMsg;
-use view::msg::{DrawerMsg, Copied, Msg};
+use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -67,7 +67,8 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     };
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
-    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Find(rule.filter(|_| view.off.len() == 1))));
+    let onclick =
+        on_click(dispatch, Msg::Drawer(DrawerMsg::Find(rule.filter(|_| view.off.len() == 1))));
     html! { <button key={says} class="primary" {onclick}>{ says }</button> }
 }
 
@@ -111,7 +112,8 @@ fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     let (quest, asks) = (view.quest, |quest| Msg::Drawer(DrawerMsg::Quest(quest)));
     let shares = Share::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
-        let choose = move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
+        let choose =
+            move |share| asks(SearchOptions { mix: quest.mix.with(fault, share), ..quest });
         let says = language.part("choice", fault.id(), 0);
         select(says, &shares, quest.mix.share(fault), choose, dispatch)
     };

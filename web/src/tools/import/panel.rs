@@ -124,7 +124,8 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
         let form: Element = event.target_unchecked_into();
         let area = form.query_selector("textarea").ok().flatten();
         if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            dispatch.emit(Msg::Drawer(DrawerMsg::OpenLog(String::new(), area.value().into_bytes())));
+            dispatch
+                .emit(Msg::Drawer(DrawerMsg::OpenLog(String::new(), area.value().into_bytes())));
         }
     };
     html! {

@@ -143,12 +143,12 @@ impl Source {
     }
 }
 
-/// Unpacks gzip until more than `most` bytes are there. Returns them, and true if the archive was complete.
-async fn decompress(bytes: &[u8], most: usize) -> Option<(Vec<u8>, bool)> {
+/// Unpacks gzip until more than `max` bytes are there. Returns them, and true if the archive was complete.
+async fn decompress(bytes: &[u8], max: usize) -> Option<(Vec<u8>, bool)> {
     let body = get(&construct("Response", &Uint8Array::from(bytes).into())?, "body");
     let stream = call(&body, "pipeThrough", &[construct("DecompressionStream", &"gzip".into())?])?;
     let (reader, mut text) = (call(&stream, "getReader", &[])?, Vec::new());
-    while text.len() <= most
+    while text.len() <= max
         && let Some(next) = wait(&reader, "read", &[]).await
     {
         if get(&next, "done").is_truthy() {

@@ -7,7 +7,7 @@ use crate::ports;
 use scenario::{Completion, say};
 use view::frame::{Mistake, State, TextView, VerdictView};
 use view::intent::Intent;
-use view::msg::{DrawerMsg, Copied, Msg};
+use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, HtmlInputElement, HtmlTextAreaElement};

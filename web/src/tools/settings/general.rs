@@ -127,7 +127,8 @@ fn was(row: &RowView, dispatch: &Dispatch) -> Html {
 fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     match (row.setting, row.amount) {
         (Some(setting), Amount::Switch(on)) => {
-            let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, Amount::Switch(!on))));
+            let onclick =
+                on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, Amount::Switch(!on))));
             switch(on, row.name, language, onclick)
         }
         (Some(setting), Amount::Number(number)) => html! {
@@ -138,7 +139,8 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
             </>
         },
         (None, _) => {
-            let fresh = dispatch.reform(|_: MouseEvent| Msg::Drawer(DrawerMsg::Seed(ports::seed())));
+            let fresh =
+                dispatch.reform(|_: MouseEvent| Msg::Drawer(DrawerMsg::Seed(ports::seed())));
             let label = say!(language, "fresh-seed");
             html! {
                 <>

@@ -6,7 +6,7 @@ use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::say;
 use view::frame::StatusView;
-use view::msg::{DrawerMsg, Copied, Msg};
+use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 

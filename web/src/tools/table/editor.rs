@@ -40,7 +40,7 @@ impl Drawing for LogEditor {
             };
             self.button(name, true, Edit::Preset(place))
         };
-        let (count, most) = (view.rows.len() as u8, InitialLogs::MAX_SERVERS as u8);
+        let (count, max) = (view.rows.len() as u8, InitialLogs::MAX_SERVERS as u8);
         html! {
             <main class="log-editor">
                 <section class="panel votes" aria-label={say!(language, "table-what-if")}>
@@ -55,7 +55,7 @@ impl Drawing for LogEditor {
                         { self.button(say!(language, "table-clear").to_owned(), true, Edit::Clear) }
                         { self.button(say!(language, "undo").to_owned(), view.can_undo, Edit::Undo) }
                         { self.button(format!("− S{count}"), 1 < count, Edit::Servers(count - 1)) }
-                        { self.button(format!("+ S{}", count + 1), count < most, Edit::Servers(count + 1)) }
+                        { self.button(format!("+ S{}", count + 1), count < max, Edit::Servers(count + 1)) }
                     </div>
                     if let Some(text) = &view.text { { self.paste(text) } } else { { self.grid() } }
                     { self.pad() }

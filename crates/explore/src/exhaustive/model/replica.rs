@@ -6,7 +6,7 @@ use core::hash::{Hash, Hasher};
 use raft::internal::{dormant, persistent};
 use raft::{
     Effect, Index, Input, LocalTime, Log, Message, Node, Output, Persistent, Request, RequestId,
-    Role, Term, Timer, StableHash, Write, WriteId,
+    Role, StableHash, Term, Timer, Write, WriteId,
 };
 use sim::internal::{Monitor, SentVote, Summary, configure, last_vote, pending_writes};
 use sim::{Command, DiskState, Server, Settings, Violation, World};

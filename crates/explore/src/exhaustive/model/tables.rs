@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::hash::{BuildHasher, Hash, Hasher};
 use foldhash::fast::FixedState;
 use raft::internal::forget_unread;
-use raft::{Body, Index, LocalTime, Log, Message, Role, Term, StableHash};
+use raft::{Body, Index, LocalTime, Log, Message, Role, StableHash, Term};
 use sim::internal::Monitor;
 use sim::{Property, Settings};
 

@@ -247,19 +247,19 @@ fn a_vote_that_is_changed_or_forgotten_within_a_term_breaks_one_vote_per_term() 
 fn a_second_vote_after_a_crash_breaks_one_vote_per_term() {
     let request = Body::RequestVoteRequest { last: LogPosition::default(), disrupt: false };
     let vote = |granted| Body::RequestVoteResponse { granted };
-    let told = |checks: &mut Checks, to, term, body| {
+    let send = |checks: &mut Checks, to, term, body| {
         let (mut broken, term) = (vec![], Term(term));
         checks.on_sent(&Message { from: id(1), to: id(to), term, body }, &mut broken);
         broken.into_iter().map(|violation| violation.property).collect::<Vec<_>>()
     };
     let checks = &mut Checks::default();
-    assert_eq!(told(checks, 2, 1, vote(true)), []);
-    assert_eq!(told(checks, 2, 1, vote(true)), [], "the same vote again");
-    assert_eq!(told(checks, 3, 1, vote(false)), []);
-    assert_eq!(told(checks, 3, 1, vote(true)), [Property::OneVotePerTerm]);
-    assert_eq!(told(checks, 2, 2, request.clone()), [], "for itself, in the next term");
-    assert_eq!(told(checks, 3, 2, request), []);
-    assert_eq!(told(checks, 3, 2, vote(true)), [Property::OneVotePerTerm]);
+    assert_eq!(send(checks, 2, 1, vote(true)), []);
+    assert_eq!(send(checks, 2, 1, vote(true)), [], "the same vote again");
+    assert_eq!(send(checks, 3, 1, vote(false)), []);
+    assert_eq!(send(checks, 3, 1, vote(true)), [Property::OneVotePerTerm]);
+    assert_eq!(send(checks, 2, 2, request.clone()), [], "for itself, in the next term");
+    assert_eq!(send(checks, 3, 2, request), []);
+    assert_eq!(send(checks, 3, 2, vote(true)), [Property::OneVotePerTerm]);
 }
 
 #[test]

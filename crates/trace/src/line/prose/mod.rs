@@ -224,18 +224,20 @@ impl<'a> Print<'a> {
             return Some(event);
         }
         let is_before_vote = self.words.iter().any(|word| is_of_prevote(word.text));
-        let roles: Vec<RoleMention> = (0..self.words.len()).filter_map(|place| self.role(place)).collect();
-        let told = roles.iter().rfind(|told| !told.is_tag).or(roles.last()).copied();
-        let told = told.map(|told| {
-            let is_early = is_before_vote && told.standing == RoleKind::Candidate;
-            let standing = if is_early { RoleKind::PreCandidate } else { told.standing };
-            RoleMention { standing, ..told }
+        let roles: Vec<RoleMention> =
+            (0..self.words.len()).filter_map(|place| self.role(place)).collect();
+        let mention = roles.iter().rfind(|mention| !mention.is_tag).or(roles.last()).copied();
+        let mention = mention.map(|mention| {
+            let is_early = is_before_vote && mention.standing == RoleKind::Candidate;
+            let standing = if is_early { RoleKind::PreCandidate } else { mention.standing };
+            RoleMention { standing, ..mention }
         });
-        let won = self.won().filter(|_| !is_before_vote && told.is_none_or(|told| told.is_tag));
-        let told = won.or(told);
+        let won =
+            self.won().filter(|_| !is_before_vote && mention.is_none_or(|mention| mention.is_tag));
+        let mention = won.or(mention);
         let vote = self.vote().filter(|_| !is_before_vote);
-        if let Some((from, to)) = vote.filter(|_| told.is_none_or(|told| told.is_tag)) {
-            let standing = told.map(|told| told.standing);
+        if let Some((from, to)) = vote.filter(|_| mention.is_none_or(|mention| mention.is_tag)) {
+            let standing = mention.map(|mention| mention.standing);
             let event = self.about(from, to);
             // The term of a column may be the one before the vote.
             let term = event.term.filter(|term| Some(*term) != self.tagged_term());
@@ -245,15 +247,15 @@ impl<'a> Print<'a> {
             let event = self.about(leader.start, leader.end);
             return Some(Event { leader: Some(self.text(leader.end)), ..event });
         }
-        if let Some(told) = told {
-            let event = self.about(told.from, told.to);
-            let asks = told.is_tag && !is_before_vote && self.asks().is_some();
+        if let Some(mention) = mention {
+            let event = self.about(mention.from, mention.to);
+            let asks = mention.is_tag && !is_before_vote && self.asks().is_some();
             return Some(Event {
-                standing: Some(told.standing),
-                is_state: told.is_state,
+                standing: Some(mention.standing),
+                is_state: mention.is_state,
                 // Behind a tag anything may follow, such as the term of a message.
-                term: if told.is_tag && !asks { self.tagged_term() } else { event.term },
-                is_loose: event.is_loose && !told.is_tag,
+                term: if mention.is_tag && !asks { self.tagged_term() } else { event.term },
+                is_loose: event.is_loose && !mention.is_tag,
                 asks,
                 ..event
             });
@@ -310,7 +312,7 @@ impl<'a> Print<'a> {
             gap.ends_with(['[', '(', '/', '<']) && next.starts_with([']', ')', '>', '/']);
         let letter = || self.letter(place).filter(|_| is_alone);
         let standing = field::role_word(self.text(place)).or_else(letter)?;
-        let told = |from, is_state, is_tag| {
+        let mention = |from, is_state, is_tag| {
             Some(RoleMention { standing, from, to: place, is_state, is_tag })
                 .filter(|_| is_tag || !self.is_denied(place))
         };
@@ -318,11 +320,11 @@ impl<'a> Print<'a> {
         // `Candidate -> Leader`, `Candidate {term = 1} -> Leader`.
         if is_arrow(gap) {
             let old = (place.saturating_sub(4)..place).rev().find(is_role);
-            return told(old.unwrap_or(place), false, false);
+            return mention(old.unwrap_or(place), false, false);
         }
         // `from follower to candidate`.
         if 2 < place && self.is(place - 1, "to into") && is_role(&(place - 2)) {
-            return told(place - 2, false, false);
+            return mention(place - 2, false, false);
         }
         // The old role of `follower -> candidate`.
         if is_arrow(next) {
@@ -332,7 +334,7 @@ impl<'a> Print<'a> {
         if let Some(verb) = verb.filter(|_| !gap.contains(['(', ',', '/'])) {
             let has_to = self.has(verb + 1..place, "to into back as");
             if self.is(verb, BECOMES) || self.is(verb, CHANGES) && has_to {
-                return told(verb, false, false);
+                return mention(verb, false, false);
             }
             if self.is(verb, IS) {
                 // `is now leader` begins with `is`.
@@ -340,18 +342,18 @@ impl<'a> Print<'a> {
                 // `S1 thinks bob is leader` says nothing about S1, and `bob` may be no name.
                 let is_hearsay =
                     1 < from && self.is(from - 2, BELIEVES) && self.is_plain_name(from - 1);
-                return told(from, true, false).filter(|_| !is_hearsay);
+                return mention(from, true, false).filter(|_| !is_hearsay);
             }
         }
         // `[n2] leader in term 1`.
         let begins = place == 0 || gap.contains([']', ':', '|']);
         if begins && self.is(place + 1, "in at for of") && self.is(place + 2, "term epoch") {
-            return told(place, true, false);
+            return mention(place, true, false);
         }
         let is_named =
             0 < place && self.is(place - 1, "role state status") && !gap.contains(['[', '(', ',']);
         // `[Node 3/LEADER]` and `[LEADER]`, but not `Node at 10.0.0.1:8300 [Leader]`.
-        (is_named || is_alone).then(|| told(place, true, true))?
+        (is_named || is_alone).then(|| mention(place, true, true))?
     }
 
     /// The role of a letter between the server and its term, as in `[0][L][T3]`.

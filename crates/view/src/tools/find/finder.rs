@@ -124,3 +124,6 @@ pub fn as_scenario(found: &Found) -> Scenario {
     scenario.end = scenario.last_named().max(found.at);
     scenario
 }
+
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::SearchOptions as Quest;

@@ -16,14 +16,14 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
     };
     let failure = failure(property, language);
     scenario.title = Text::default().with(language, &failure);
-    let told = Sentences::of(&scenario, property, at, language);
+    let sentences = Sentences::of(&scenario, property, at, language);
     let effects = effects(&scenario.script, property, at);
     let off: Vec<Rule> = off_in(&scenario).iter().collect();
     if !off.is_empty() {
         scenario.say(Moment::default(), language, &without(&off, language));
     }
     let moments: Vec<Moment> = scenario.script.acts.iter().map(Moment::from).collect();
-    for ((moment, act), effect) in moments.into_iter().zip(&told.acts).zip(effects) {
+    for ((moment, act), effect) in moments.into_iter().zip(&sentences.acts).zip(effects) {
         let note = match effect {
             Effect::LeadsTo { at, server, rules, directly } => {
                 let Some(fired) = scenario::by_weight(&rules).first().copied() else { continue };
@@ -41,7 +41,7 @@ pub fn with_notes(mut scenario: Scenario, language: Language) -> Scenario {
         };
         scenario.say(moment, language, &note);
     }
-    scenario.say(Moment::new(at), language, &told.broken.unwrap_or(failure));
+    scenario.say(Moment::new(at), language, &sentences.broken.unwrap_or(failure));
     scenario
 }
 
@@ -67,7 +67,9 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
 /// The rules that are off from the beginning, or that an act switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
     let switched = scenario.script.acts.iter().filter_map(|timed| {
-        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &timed.act else { return None };
+        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &timed.act else {
+            return None;
+        };
         Some(*off)
     });
     let all = switched.chain([scenario.script.settings.raft.off]);
@@ -104,16 +106,16 @@ impl Sentences {
         until: Time,
         language: Language,
     ) -> Self {
-        let (mut run, mut told) = (Run::new(&scenario.script), Self::default());
+        let (mut run, mut sentences) = (Run::new(&scenario.script), Self::default());
         while let Some(record) = run.step(&scenario.script, until) {
             if let Action::Act(_) = record.action {
-                told.acts.push(scenario::headline(record, language));
+                sentences.acts.push(scenario::headline(record, language));
             }
             let mut broken = record.followed.violations.iter();
             let broken = broken.find(|it| Some(it.property) == property && record.time == until);
             let broken = broken.map(|it| scenario::explain_violation(it, language));
-            told.broken = told.broken.or(broken);
+            sentences.broken = sentences.broken.or(broken);
         }
-        told
+        sentences
     }
 }

@@ -10,7 +10,7 @@ use super::handler::{Handler, ToolId, Views};
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, Copied, Msg};
+use crate::state::msg::{Copied, DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
 use view::FindView;
 

@@ -57,8 +57,8 @@ impl Store {
         let link = ShareLink::to(found.script.clone(), timeline.world());
         let lesson = Lesson::of(found, note).map(|lesson| lesson.reading());
         // Notes can be too much for a link.
-        let told = scenario::link::encode(&ShareLink { lesson, ..link.clone() });
-        told.or_else(|_| scenario::link::encode(&link)).unwrap_or_default()
+        let encoded = scenario::link::encode(&ShareLink { lesson, ..link.clone() });
+        encoded.or_else(|_| scenario::link::encode(&link)).unwrap_or_default()
     }
 
     /// The found run with its notes, and the place of the note at which it opens: where it breaks. One

@@ -5,7 +5,9 @@ use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{say, say_amount};
-use sim::{Amount, Faults, LinkAct, Section, Setting, Settings, RandomFaults, TroubleAct, LinkSelector};
+use sim::{
+    Amount, Faults, LinkAct, LinkSelector, RandomFaults, Section, Setting, Settings, TroubleAct,
+};
 
 /// The network tool.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,7 @@
 
 use crate::state::choice::Listed;
 use raft::NodeId;
-use sim::{Amount, Setting, RandomFaults};
+use sim::{Amount, RandomFaults, Setting};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SettingsState {

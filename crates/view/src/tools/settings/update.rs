@@ -11,7 +11,7 @@ use scenario::{Claim, amount};
 use sim::{
     Amount, Bounds, Faults, LinkAct, Mutability, Script, Setting, SettingAct, Settings, Span,
 };
-use sim::{Time, RandomFaults, TroubleAct, LinkSelector};
+use sim::{LinkSelector, RandomFaults, Time, TroubleAct};
 
 /// Adds the unit beside the control to a plain number, and normalizes ranges: `150-300`, `150 to
 /// 300 ms`.

@@ -80,6 +80,9 @@ impl AnimationOptions {
     }
 }
 
+// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use self::AnimationOptions as Film;
+
 #[cfg(test)]
 mod tests {
     use super::*;

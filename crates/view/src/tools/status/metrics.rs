@@ -6,7 +6,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use raft::Term;
 use scenario::say;
-use sim::{Edge, Flight, RequestStatus, MessageKind, Outcome, Span, RoleKind, Time};
+use sim::{Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Span, Time};
 use std::collections::BinaryHeap;
 
 /// All plots. They have the same bars, and end at the same moment.
@@ -298,9 +298,10 @@ fn acknowledged(store: &Store, from: Time) -> impl Iterator<Item = (Time, u64)> 
     let world = store.timeline().world();
     let ended = world.ended_from(world.ended_before(from));
     ended.filter_map(|request| match &request.life {
-        RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } } => {
-            Some((*at, at.since(request.asked_at).0))
-        }
+        RequestStatus::Settled {
+            at,
+            outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. },
+        } => Some((*at, at.since(request.asked_at).0)),
         RequestStatus::Settled { .. } | RequestStatus::Pending | RequestStatus::Watching(_) => None,
     })
 }

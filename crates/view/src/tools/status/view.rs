@@ -9,7 +9,7 @@ use crate::tools::status::metrics::MetricsView;
 use playback::messages::entry;
 use raft::{NodeId, Role, Rule, Term};
 use scenario::{Language, Metric, cost_of_one, described, say};
-use sim::{Edge, MessageKind, Server, RoleKind, Time, World};
+use sim::{Edge, MessageKind, RoleKind, Server, Time, World};
 
 /// The status of one server.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,7 +82,7 @@ impl StatusView {
         let server = chosen.and_then(|id| world.server(id)).or(world.servers().first())?;
         let node = server.node();
         Some(Self {
-            servers: world.servers().iter().map(stands).collect(),
+            servers: world.servers().iter().map(server_status).collect(),
             chosen: node.id(),
             is_healthy: ailment(world, server, store.language).is_none(),
             facts: facts(store, server),
@@ -122,7 +122,7 @@ impl StatusView {
     }
 }
 
-fn stands(server: &Server) -> (NodeId, RoleKind, Term) {
+fn server_status(server: &Server) -> (NodeId, RoleKind, Term) {
     (server.node().id(), server.standing(), server.node().current_term())
 }
 
@@ -146,8 +146,9 @@ fn ailment(world: &World, server: &Server, language: Language) -> Option<String>
             let there = voters.iter().filter(|id| *id == node.id() || heard(*id)).count();
             let needed = voters.majority();
             let text = || say!(language, "ill.majority", there = there, needed = needed);
-            let stands = matches!(marks::disk(server), Some(Mark::DiskStalled | Mark::DiskFull));
-            let disk = || stands.then(|| say!(language, "ill.disk").to_owned());
+            let is_blocked =
+                matches!(marks::disk(server), Some(Mark::DiskStalled | Mark::DiskFull));
+            let disk = || is_blocked.then(|| say!(language, "ill.disk").to_owned());
             (there < needed).then(text).or_else(disk)
         }
         Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
