@@ -218,7 +218,7 @@ impl App {
         let leaves = (closes && ports::focus_is_within(".dock, .menu"))
             .then(|| self.page.frame.inspector.as_ref()?.server)
             .flatten();
-        let before = (!self.is_embedded && intent.is_deed()).then(|| self.store.visit());
+        let before = (!self.is_embedded && intent.changes_run()).then(|| self.store.visit());
         let opens = |it: &Edit| matches!(it, Edit::Type(Some(text)) if text.is_empty());
         if matches!(&intent, Intent::Edit(it) if opens(it)) {
             // The field replaces the table, so it can have the focus only once it is drawn.

@@ -3,7 +3,7 @@
 
 use crate::state::choice::{Panel, Tab, Theme};
 use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, Msg};
+use crate::state::msg::Msg;
 use crate::state::player::Player;
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
@@ -177,33 +177,11 @@ impl Embed {
     /// True if the message is accepted: its panel exists here, and it changes nothing in a
     /// read-only playground.
     pub(crate) fn accepts(&self, intent: &Intent) -> bool {
-        let Intent::Msg(msg) = intent else {
-            let is_log = matches!(intent, Intent::OpenLogs(_) | Intent::Grow(_) | Intent::Load(_));
-            return !(is_log
-                || matches!(intent, Intent::BeginNote | Intent::Edit(_))
-                || self.is_readonly && intent.is_deed());
-        };
-        let has_no_place = matches!(
-            msg,
-            Msg::Open(_)
-                | Msg::OpenLesson(_)
-                | Msg::Rename(..)
-                | Msg::Show(_)
-                | Msg::Look
-                | Msg::Stretch(_)
-                | Msg::Drawer(
-                    DrawerMsg::Open(_)
-                        | DrawerMsg::OpenLog(..)
-                        | DrawerMsg::ShowRule(_)
-                        | DrawerMsg::Shut
-                        | DrawerMsg::Widen(_)
-                )
-        );
+        let class = intent.class();
         let has_console = self.panels.contains(&Panel::Tab(Tab::Client));
-        let has_place = !has_no_place && (has_console || *msg != Msg::FocusConsole);
-        let changes = msg.is_deed()
-            || matches!(msg, Msg::Menu(_) | Msg::Compose(_) | Msg::Drag(..) | Msg::Type(_));
-        has_place && !(self.is_readonly && changes)
+        let has_panel = !class.is_lab_only
+            && (has_console || !matches!(intent, Intent::Msg(Msg::FocusConsole)));
+        has_panel && !(self.is_readonly && (class.changes_run() || class.prepares_action))
     }
 }
 

@@ -1,4 +1,6 @@
-//! The kind of each message: what it needs of what is shown, and what it changes.
+//! The class of each message: what it needs, what it changes, and where it is allowed.
+//!
+//! Every match here is exhaustive, so that the compiler asks for the class of a new message.
 
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::intent::Intent;
@@ -6,91 +8,104 @@ use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
 use crate::tools::exhaustive::state::SearchMsg;
 use crate::tools::table::state::Edit;
 
-/// The kind of a message.
+/// The relation of a message to the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// Looks, or moves in time. A log can do that too.
+    /// Changes the view or moves in time. An imported log allows that too.
     View,
-    /// Concerns something that only a run has, and changes nothing in it.
+    /// Needs a simulated run, and does not change it.
     Run,
     /// Changes the run.
     Changes,
-    /// A person opens another run.
+    /// The user opens another run.
     Opens,
     /// The browser opens another run.
     Address,
+}
+
+/// The properties of a message that the store acts on before and after its handler.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Class {
+    pub(crate) kind: Kind,
+    /// True if it changes a draft or the pins, which the browser's history keeps.
+    pub(crate) edits_draft: bool,
+    /// True if a long seek continues, because no user sent it or it only explains.
+    pub(crate) is_background: bool,
+    /// True if an embed lacks the panel for it.
+    pub(crate) is_lab_only: bool,
+    /// True if it prepares an action, so that a read-only embed ignores it.
+    pub(crate) prepares_action: bool,
+}
+
+const VIEW: Class = Class::of(Kind::View);
+const RUN: Class = Class::of(Kind::Run);
+const CHANGES: Class = Class::of(Kind::Changes);
+const OPENS: Class = Class::of(Kind::Opens);
+const ADDRESS: Class = Class::of(Kind::Address);
+
+impl Class {
+    const fn of(kind: Kind) -> Self {
+        Self {
+            kind,
+            edits_draft: false,
+            is_background: false,
+            is_lab_only: false,
+            prepares_action: false,
+        }
+    }
+
+    const fn draft(self) -> Self {
+        Self { edits_draft: true, ..self }
+    }
+
+    const fn background(self) -> Self {
+        Self { is_background: true, ..self }
+    }
+
+    const fn lab_only(self) -> Self {
+        Self { is_lab_only: true, ..self }
+    }
+
+    const fn prepares(self) -> Self {
+        Self { prepares_action: true, ..self }
+    }
+
+    /// True if the message can change or replace the run.
+    pub(crate) const fn changes_run(self) -> bool {
+        matches!(self.kind, Kind::Changes | Kind::Opens)
+    }
 }
 
 impl Intent {
     /// True if the intent can change the run itself, not only the view of it.
     #[doc(hidden)]
     #[must_use]
-    pub const fn is_deed(&self) -> bool {
-        matches!(self.kind(), Kind::Changes | Kind::Opens)
+    pub const fn changes_run(&self) -> bool {
+        self.class().changes_run()
     }
 
-    /// True if the intent changes a draft or the pins, which the browser's history keeps.
-    pub(crate) const fn edits_draft(&self) -> bool {
-        matches!(
-            self,
-            Self::Msg(Msg::Drawer(
-                DrawerMsg::Write(..)
-                    | DrawerMsg::File(_)
-                    | DrawerMsg::Correct(_)
-                    | DrawerMsg::NewLesson
-                    | DrawerMsg::Reread
-            )) | Self::TypeNote(_)
-                | Self::RestoreDraft
-                | Self::Pin(_)
-                | Self::PinSelected
-                | Self::Edit(_)
-                | Self::Exhaustive(SearchMsg::Open | SearchMsg::Start(_))
-        )
-    }
-
-    /// True if the intent cancels a long seek. Those that no person sends, or that only explain, do not.
-    pub(crate) const fn cancels_seek(&self) -> bool {
-        !matches!(
-            self,
-            Self::Msg(
-                Msg::Tick(_) | Msg::Columns(_) | Msg::Option(..) | Msg::Drawer(DrawerMsg::Hear(..))
-            ) | Self::Explain(_)
-                | Self::LogWidth(_)
-                | Self::Screen(_)
-                | Self::Load(_)
-                | Self::Exhaustive(SearchMsg::Progress(..))
-        )
-    }
-
-    pub(crate) const fn kind(&self) -> Kind {
+    pub(crate) const fn class(&self) -> Class {
         match self {
-            Self::Msg(msg) => msg.kind(),
-            Self::Explain(_)
-            | Self::OpenLogs(_)
-            | Self::Grow(_)
-            | Self::Load(_)
-            | Self::CanFollow(_)
-            | Self::Follow(_)
-            | Self::LogWidth(_)
-            | Self::ShrinkLogs(_)
-            | Self::ShowCluster(_) => Kind::View,
+            Self::Msg(msg) => msg.class(),
+            Self::CanFollow(_) | Self::Follow(_) | Self::ShrinkLogs(_) | Self::ShowCluster(_) => {
+                VIEW
+            }
+            Self::Explain(_) | Self::LogWidth(_) => VIEW.background(),
+            Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
+            Self::Load(_) => VIEW.lab_only().background(),
             Self::ShareFromStart(_)
-            | Self::Screen(_)
+            | Self::ShareInLab(_)
             | Self::Replay
             | Self::Advance
-            | Self::Pin(_)
-            | Self::PinSelected
-            | Self::Preview(_)
-            | Self::BeginNote
-            | Self::TypeNote(_)
-            | Self::RestoreDraft
-            | Self::ShareInLab(_) => Kind::Run,
-            Self::Edit(Edit::Run | Edit::Show(_)) => Kind::Opens,
-            Self::Exhaustive(SearchMsg::Play(_) | SearchMsg::FromFind | SearchMsg::Figure8(_)) => {
-                Kind::Opens
+            | Self::Preview(_) => RUN,
+            Self::Screen(_) => RUN.background(),
+            Self::Pin(_) | Self::PinSelected | Self::TypeNote(_) | Self::RestoreDraft => {
+                RUN.draft()
             }
-            Self::Edit(_) | Self::Exhaustive(_) => Kind::Run,
-            Self::Press(_) | Self::SaveNote => Kind::Changes,
+            Self::BeginNote => RUN.lab_only(),
+            Self::Press(_) | Self::SaveNote => CHANGES,
+            Self::Edit(edit) => edit.class().draft().lab_only(),
+            Self::Exhaustive(msg) => msg.class(),
         }
     }
 }
@@ -99,13 +114,12 @@ impl Msg {
     /// True if the message can change the run itself, not only the view of it.
     #[must_use]
     pub const fn is_deed(&self) -> bool {
-        matches!(self.kind(), Kind::Changes | Kind::Opens)
+        self.class().changes_run()
     }
 
-    pub(crate) const fn kind(&self) -> Kind {
+    const fn class(&self) -> Class {
         match self {
-            Self::Tick(_)
-            | Self::PlayOrPause
+            Self::PlayOrPause
             | Self::StepForward
             | Self::StepBack
             | Self::ToStart
@@ -122,26 +136,23 @@ impl Msg {
             | Self::Center(_)
             | Self::Fit
             | Self::Select(_)
-            | Self::Menu(_)
             | Self::Deselect
             | Self::ScrollLogs(_)
-            | Self::Show(Tab::Why | Tab::Logs | Tab::Roles)
-            | Self::Look
-            | Self::Stretch(_)
-            | Self::Columns(_)
-            | Self::Open(Opening::Menu | Opening::Lessons | Opening::Help)
             | Self::Close
             | Self::Dismiss
             | Self::Speak(_)
             | Self::Paint(_)
-            | Self::CloseAccount => Kind::View,
+            | Self::CloseAccount => VIEW,
+            Self::Tick(_) | Self::Columns(_) => VIEW.background(),
+            Self::Menu(_) => VIEW.prepares(),
+            Self::Show(Tab::Why | Tab::Logs | Tab::Roles)
+            | Self::Look
+            | Self::Stretch(_)
+            | Self::Open(Opening::Menu | Opening::Lessons | Opening::Help) => VIEW.lab_only(),
             Self::SelectMessage(_)
-            | Self::Compose(_)
             | Self::SwitchSide(_)
             | Self::SwitchInstead(_)
-            | Self::Drag(..)
             | Self::GiveUpComposed
-            | Self::Type(_)
             | Self::Target(_)
             | Self::ReadBy(_)
             | Self::CopyRefused(_)
@@ -153,67 +164,60 @@ impl Msg {
             | Self::PreviousNote
             | Self::CloseLesson
             | Self::ReopenLesson
-            | Self::Show(Tab::Client | Tab::Lesson)
-            | Self::Open(Opening::Share | Opening::Text | Opening::Branches)
             | Self::Copied
-            | Self::FocusConsole
-            | Self::Option(..) => Kind::Run,
+            | Self::FocusConsole => RUN,
+            Self::Option(..) => RUN.background(),
+            Self::Compose(_) | Self::Drag(..) | Self::Type(_) => RUN.prepares(),
+            Self::Show(Tab::Client | Tab::Lesson)
+            | Self::Open(Opening::Share | Opening::Text | Opening::Branches) => RUN.lab_only(),
             Self::Act(_)
             | Self::ActAll(_)
             | Self::Send
             | Self::Branch(_)
             | Self::Undo
-            | Self::PlayAgain
-            | Self::Rename(..) => Kind::Changes,
-            Self::OpenLesson(_) | Self::Restart(_) => Kind::Opens,
-            Self::Fragment(_) | Self::Return(_) | Self::Reload(_) => Kind::Address,
-            Self::Lesson(ask) => ask.kind(),
-            Self::Drawer(ask) => ask.kind(),
+            | Self::PlayAgain => CHANGES,
+            Self::Rename(..) => CHANGES.lab_only(),
+            Self::Restart(_) => OPENS,
+            Self::OpenLesson(_) => OPENS.lab_only(),
+            Self::Fragment(_) | Self::Return(_) | Self::Reload(_) => ADDRESS,
+            Self::Lesson(msg) => msg.class(),
+            Self::Drawer(msg) => msg.class(),
         }
     }
 }
 
 impl LessonAsk {
-    const fn kind(self) -> Kind {
+    const fn class(self) -> Class {
         match self {
-            Self::GoOnWith(_) | Self::OpenOwn(_) => Kind::Opens,
-            Self::DropOwn(_) | Self::PutBackOwn => Kind::View,
-            Self::Answer(_) => Kind::Run,
-            Self::StartAgain => Kind::Changes,
+            Self::DropOwn(_) | Self::PutBackOwn => VIEW,
+            Self::Answer(_) => RUN,
+            Self::StartAgain => CHANGES,
+            Self::GoOnWith(_) | Self::OpenOwn(_) => OPENS,
         }
     }
 }
 
 impl DrawerMsg {
-    const fn kind(&self) -> Kind {
+    const fn class(&self) -> Class {
         match self {
-            Self::Open(Tool::Log)
-            | Self::Shut
-            | Self::Widen(_)
-            | Self::OpenLog(..)
-            | Self::Patterns(_)
+            Self::Patterns(_)
             | Self::LogUnit(_)
             | Self::ReadAgain
             | Self::SaveLog
             | Self::ShowBroken(_)
-            | Self::CloseLog => Kind::View,
-            Self::Open(_)
-            | Self::List(_)
+            | Self::CloseLog => VIEW,
+            Self::Open(Tool::Log) | Self::Shut | Self::Widen(_) | Self::OpenLog(..) => {
+                VIEW.lab_only()
+            }
+            Self::List(_)
             | Self::Words(_)
-            | Self::ShowRule(_)
             | Self::Fold(_)
             | Self::Find(_)
             | Self::Quest(_)
             | Self::StopFinding
-            | Self::Hear(..)
             | Self::Seed(_)
             | Self::TypeSeed(_)
             | Self::Discard
-            | Self::Write(..)
-            | Self::File(_)
-            | Self::Correct(_)
-            | Self::NewLesson
-            | Self::Reread
             | Self::Save
             | Self::Copy(_)
             | Self::Differ(_)
@@ -221,7 +225,12 @@ impl DrawerMsg {
             | Self::DifferFromStart(_)
             | Self::Turn
             | Self::ToDifference
-            | Self::EndComparison => Kind::Run,
+            | Self::EndComparison => RUN,
+            Self::Hear(..) => RUN.background(),
+            Self::Write(..) | Self::File(_) | Self::Correct(_) | Self::NewLesson | Self::Reread => {
+                RUN.draft()
+            }
+            Self::Open(_) | Self::ShowRule(_) => RUN.lab_only(),
             Self::Set(..)
             | Self::Type(..)
             | Self::Way(..)
@@ -236,7 +245,38 @@ impl DrawerMsg {
             | Self::OpenFound
             | Self::Start
             | Self::Run
-            | Self::Compare => Kind::Changes,
+            | Self::Compare => CHANGES,
+        }
+    }
+}
+
+impl Edit {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Open
+            | Self::OpenInitial
+            | Self::Close
+            | Self::Key(..)
+            | Self::Select(..)
+            | Self::Preset(..)
+            | Self::Servers(..)
+            | Self::Clear
+            | Self::Undo
+            | Self::Type(..)
+            | Self::Paste(..)
+            | Self::Choose(..) => RUN,
+            Self::Run | Self::Show(_) => OPENS,
+        }
+    }
+}
+
+impl SearchMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Resume { .. } | Self::Stop | Self::Random => RUN,
+            Self::Open | Self::Start(_) => RUN.draft(),
+            Self::Progress(..) => RUN.background(),
+            Self::Play(_) | Self::FromFind | Self::Figure8(_) => OPENS,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::state::choice::{Opening, Tab};
 use crate::state::intent::Intent;
-use crate::state::kind::Kind;
+use crate::state::kind::{Class, Kind};
 use crate::state::msg::{LessonAsk, Msg};
 use crate::state::notice::Notice;
 use crate::state::request::Opened;
@@ -47,7 +47,7 @@ impl Store {
             return None;
         }
         if self.play.log().is_some() {
-            match intent.kind() {
+            match intent.class().kind {
                 Kind::View => {}
                 // A log has no engine.
                 Kind::Run | Kind::Changes => return None,
@@ -59,14 +59,15 @@ impl Store {
 
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Request> {
-        let (kind, mut requests) = (intent.kind(), Vec::new());
+        let Class { kind, edits_draft, is_background, .. } = intent.class();
+        let mut requests = Vec::new();
         let (actions, previous) = (self.past.deeds, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let (edits, asked) = (intent.edits_draft(), self.entry);
+        let asked = self.entry;
         let preferences = (self.language, self.theme);
         let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
         let draft = self.draft_at_risk(&intent);
-        let is_stopped = intent.cancels_seek() && self.play.stop();
+        let is_stopped = !is_background && self.play.stop();
         // Play/Pause during a long seek cancels the seek.
         if is_stopped && intent == Msg::PlayOrPause.into() {
             self.player.pause();
@@ -100,7 +101,7 @@ impl Store {
         if is_done {
             self.past.keep_what_back_left(self.play.timeline());
             requests.push(Request::Step);
-        } else if is_elsewhere || edits {
+        } else if is_elsewhere || edits_draft {
             requests.push(Request::Follow);
         }
         if (self.language, self.theme) != preferences {

@@ -20,7 +20,7 @@ impl Store {
                     DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run
                 ))
         );
-        (!continues && intent.kind() != Kind::View).then(|| draft.text.clone())
+        (!continues && intent.class().kind != Kind::View).then(|| draft.text.clone())
     }
 
     /// Keeps an earlier draft, unless the editor still has it or nobody has written it.
