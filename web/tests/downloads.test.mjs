@@ -151,6 +151,13 @@ test('a language arrives when it is chosen, also for the open lesson', async (t)
   assert.equal(await page.locator('header select').inputValue(), 'ko');
 });
 
+test('a language that arrives late translates the open example run', async (t) => {
+  const { page } = await open(t, '#lab;rules');
+  await page.getByRole('button', { name: 'A leader that can send but not receive' }).click();
+  await page.locator('header select').selectOption({ label: '한국어' });
+  await page.locator('header').getByText('말은 들리지만 아무것도 듣지 못하는 리더').waitFor();
+});
+
 test('a host that names another type for the files does no harm', async (t) => {
   const { page, answer } = await open(t, '#lab;rules', /\.(wasm|txt|json)$/, { locale: 'ko-KR' });
   answer(async (route) => route.fulfill({ response: await route.fetch(), contentType: 'application/octet-stream' }));

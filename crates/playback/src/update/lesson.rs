@@ -10,7 +10,7 @@ use sim::{Act, MarkKind, Time};
 /// The effect of a press on Next.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
-    /// The run stands at the next note.
+    /// The run is at the next note.
     Stands(Option<Remark>),
     /// The run is to play to the next note.
     Plays,
@@ -55,7 +55,7 @@ impl Playback {
         self.go_to_note(if self.is_at_note() { place.saturating_sub(1) } else { place })
     }
 
-    /// True if the run stands at the moment of the current note.
+    /// True if the run is at the moment of the current note.
     #[must_use]
     pub fn is_at_note(&self) -> bool {
         let note = self.lesson.as_ref().and_then(|it| it.scenario.notes.get(it.place));
@@ -91,20 +91,6 @@ impl Playback {
     #[must_use]
     pub fn lesson_is_left(&self) -> bool {
         self.own_branch() != self.home
-    }
-
-    /// Reads a built-in lesson's texts again if they lack a language, which the page may have fetched since.
-    #[doc(hidden)]
-    pub fn translate_lesson(&mut self, language: scenario::Language) {
-        let open = self.lesson.as_mut().filter(|it| it.scenario.title.get(language).is_none());
-        let Some((built_in, lesson)) =
-            open.and_then(|it| Some((scenario::lessons::find(it.name?)?, it)))
-        else {
-            return;
-        };
-        let scenario::Scenario { title, notes, teaching, .. } = built_in.scenario();
-        (lesson.scenario.title, lesson.scenario.notes, lesson.scenario.teaching) =
-            (title, notes, teaching);
     }
 
     /// Closes the panel of the lesson. One that has a name can be opened again by it; a scenario of the

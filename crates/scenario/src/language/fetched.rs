@@ -3,6 +3,7 @@
 use super::lines::Lines;
 use alloc::boxed::Box;
 use alloc::string::String;
+use alloc::vec::Vec;
 use once_cell::race::OnceBox;
 
 const MAX_LANGUAGES: usize = 16;
@@ -11,6 +12,8 @@ pub(super) struct Fetched {
     pub(super) lines: Lines,
     /// The language's `scenarios.txt`.
     pub(super) scenarios: String,
+    /// Its texts, in English and translated.
+    pub(super) pairs: Vec<[String; 2]>,
 }
 
 static FETCHED: [OnceBox<Fetched>; MAX_LANGUAGES] = [const { OnceBox::new() }; MAX_LANGUAGES];

@@ -11,6 +11,8 @@ mod index;
 mod lines;
 pub(crate) mod phrase;
 pub(crate) mod text;
+#[cfg(any(feature = "fetched-texts", test))]
+mod translations;
 
 pub use fill::fill;
 pub use lines::{Line, line};
@@ -142,14 +144,22 @@ pub fn is_installed(language: Language) -> bool {
 #[must_use]
 pub fn install_language(language: Language, texts: String, scenarios: String) -> bool {
     let lines = language.place().zip(Lines::of_values(texts));
+    let pairs = translations::pairs(&scenarios, language.code());
     lines
-        .map(|(place, lines)| fetched::install(place, fetched::Fetched { lines, scenarios }))
+        .map(|(place, lines)| fetched::install(place, fetched::Fetched { lines, scenarios, pairs }))
         .is_some()
 }
 
 #[cfg(feature = "fetched-texts")]
 pub(crate) fn fetched_scenarios(language: Language) -> &'static str {
     language.place().and_then(fetched::get).map_or("", |it| &it.scenarios)
+}
+
+/// The translation of a text of a built-in scenario, which may have been parsed before the language arrived.
+#[cfg(feature = "fetched-texts")]
+pub(crate) fn fetched_translation(english: &str, language: Language) -> Option<&'static str> {
+    let pairs = &fetched::get(language.place()?)?.pairs;
+    pairs.iter().find(|[it, _]| it == english).map(|[_, translation]| translation.as_str())
 }
 
 /// The `part`-th part of a line, from 0.

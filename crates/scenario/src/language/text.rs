@@ -48,6 +48,13 @@ impl Text {
     /// The text in this language, or in the first language that there is.
     #[must_use]
     pub fn read(&self, language: Language) -> &str {
+        #[cfg(feature = "fetched-texts")]
+        if self.get(language).is_none()
+            && let Some(text) =
+                self.get(Language::ENGLISH).and_then(|it| super::fetched_translation(it, language))
+        {
+            return text;
+        }
         let mut choices = core::iter::once(language).chain(Language::ALL.iter().copied());
         choices.find_map(|language| self.get(language)).unwrap_or_default()
     }

@@ -108,7 +108,7 @@ pub fn title(text: &'static str, language: Language) -> &'static str {
     let own = titles().find(other).and_then(|title| title.split_once(' '));
     let english = titles().next().unwrap_or_default();
     #[cfg(feature = "fetched-texts")]
-    let english = super::fetched::title(english, language).unwrap_or(english);
+    let english = crate::language::fetched_translation(english, language).unwrap_or(english);
     own.map_or(english, |(_, title)| title)
 }
 

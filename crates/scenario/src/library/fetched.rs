@@ -38,10 +38,3 @@ pub(super) fn translated(english: &str) -> String {
         merge(&text, language.code(), fetched_scenarios(*language)).unwrap_or(text)
     })
 }
-
-/// The translation of a built-in scenario's title.
-pub(super) fn title(english: &str, language: Language) -> Option<&'static str> {
-    let titles = fetched_scenarios(language).lines().filter_map(|it| it.strip_prefix("title "));
-    let next = titles.skip_while(|it| *it != english).nth(1)?;
-    next.strip_prefix(language.code())?.strip_prefix(' ')
-}

@@ -80,7 +80,6 @@ impl Store {
         if self.play.log().is_none() {
             self.follow_run(self.past.deeds == actions && kind != Kind::Address);
         }
-        self.play.translate_lesson(self.language);
         self.follow_stage();
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if here != (self.timeline().current(), self.play.now(), self.play.is_manual()) {

@@ -1,0 +1,58 @@
+//! The texts of a language's `scenarios.txt`, by their English text.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Each English text with its translation, both as single lines.
+pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<[String; 2]> {
+    let (mut all, mut previous) = (Vec::<[String; 2]>::new(), ("", false));
+    for line in scenarios.lines().filter(|it| !it.starts_with('#')) {
+        let mut words = line.split_whitespace().peekable();
+        let Some(keyword) = words.next() else { continue };
+        let is_translated = words.next_if_eq(&code).is_some();
+        if !is_translated && previous != (keyword, false) {
+            all.push(Default::default());
+        }
+        previous = (keyword, is_translated);
+        let Some(pair) = all.last_mut() else { continue };
+        let text = &mut pair[usize::from(is_translated)];
+        for word in words {
+            text.extend([if text.is_empty() { "" } else { " " }, word]);
+        }
+    }
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::pairs;
+    use crate::{Choice, Language, corpus, lessons};
+
+    #[test]
+    fn every_built_in_text_is_found_by_its_english() {
+        let all = pairs(include_str!("../languages/ko/scenarios.txt"), "ko");
+        let examples =
+            raft::Rule::ALL.iter().filter_map(|it| corpus::parse(corpus::run_without(*it)?));
+        let mut count = 0;
+        for scenario in lessons::ALL.iter().map(|it| it.scenario()).chain(examples) {
+            let teaching = &scenario.teaching;
+            let mut texts = alloc::vec![&scenario.title, &teaching.about];
+            texts.extend(scenario.notes.iter().map(|it| &it.text));
+            texts.extend(teaching.goals.iter().flat_map(|it| [&it.text, &it.reason]));
+            for question in &teaching.questions {
+                texts.push(&question.text);
+                for answer in &question.answers {
+                    if let Choice::Phrase(text) = &answer.choice {
+                        texts.push(text);
+                    }
+                }
+            }
+            for text in texts.into_iter().filter(|it| it.get(Language::KOREAN).is_some()) {
+                let expected = [Language::ENGLISH, Language::KOREAN].map(|it| text.read(it));
+                assert!(all.iter().any(|it| *it == expected), "{expected:?}");
+                count += 1;
+            }
+        }
+        assert!(200 < count, "{count}");
+    }
+}
