@@ -76,6 +76,8 @@ pub(crate) struct Views {
 pub struct Toolbox {
     pub(crate) installed: Vec<&'static dyn Handler>,
     pub(crate) waiting: Vec<(ToolId, Intent)>,
+    /// True if the user has cancelled a download. An edited table then waits unseen until its tool arrives.
+    pub(crate) is_cancelled: bool,
 }
 
 impl Toolbox {
@@ -85,6 +87,6 @@ impl Toolbox {
 
     /// The same tools. Messages about the previous run are dropped.
     pub(crate) fn for_another_run(&self) -> Self {
-        Self { installed: self.installed.clone(), waiting: Vec::new() }
+        Self { installed: self.installed.clone(), ..Self::default() }
     }
 }

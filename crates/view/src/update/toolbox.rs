@@ -41,7 +41,7 @@ impl Store {
     pub fn missing_tools(&self) -> Option<ToolGroup> {
         let open = [
             self.shown_tool().map(owner),
-            self.editor.as_ref().map(|_| ToolId::Table),
+            (self.editor.is_some() && !self.toolbox.is_cancelled).then_some(ToolId::Table),
             self.asks_what_if().then_some(ToolId::Exhaustive),
             (self.dialogs.open == Some(Opening::Share)).then_some(ToolId::Share),
             (self.dialogs.open == Some(Opening::Lessons)).then_some(ToolId::Course),
@@ -55,6 +55,7 @@ impl Store {
     #[doc(hidden)]
     pub fn cancel_missing_tools(&mut self) {
         self.toolbox.waiting.clear();
+        self.toolbox.is_cancelled = true;
         self.drawer.tool.take_if(|it| self.toolbox.get(owner(*it)).is_none());
         if self.toolbox.get(ToolId::Exhaustive).is_none() {
             (self.entry, self.searches.is_open) = (None, false);

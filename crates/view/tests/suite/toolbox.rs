@@ -81,3 +81,19 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
         assert_eq!((store.missing_tools(), store.install(Toolbox::all())), (None, Vec::new()));
     }
 }
+
+#[test]
+fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
+    let mut whole = open("servers=3&at=1s;edit", Toolbox::all());
+    whole.dispatch(Intent::Edit(Edit::Key("1".into())));
+    let mut bare = open("", Toolbox::default());
+    bare.dispatch(Msg::Reload(Box::new(whole.visit())));
+    bare.cancel_missing_tools();
+    assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));
+    bare.dispatch(Intent::Edit(Edit::Open));
+    assert_eq!(bare.missing_tools(), Some(ToolGroup::Tools));
+    for intent in bare.install(Toolbox::all()) {
+        bare.dispatch(intent);
+    }
+    assert_eq!(bare.visit(), whole.visit());
+}
