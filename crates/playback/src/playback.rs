@@ -61,7 +61,7 @@ impl Playback {
         }
     }
 
-    /// The run, with all its branches. While a log is shown it stands still behind it.
+    /// The run, with all its branches. While a log is shown it is paused.
     #[must_use]
     pub const fn timeline(&self) -> &Timeline {
         &self.timeline

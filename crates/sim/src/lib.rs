@@ -1,11 +1,11 @@
 //! A deterministic world around a Raft cluster: servers, disks, clocks, a network and clients.
 //!
-//! [`World::step`] is the only door: an [`Action`] happens, and the [`Record`] says what followed.
-//! A [`Script`] is all that a person decided; a [`Timeline`] plays it, and travels in it.
+//! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
+//! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
 //!
 //! Invariant: the same script gives the same records on every machine, in every build.
 //! Invariant: nothing here knows how it is drawn: no colour, no coordinate, no text for the page.
-//! Invariant: a broken property is a value in the record, never a panic.
+//! Invariant: a violation is a value in the record, never a panic.
 
 #![no_std]
 #![forbid(unsafe_code)]

@@ -1,4 +1,4 @@
-//! Another program in the place of our algorithm: somebody's own Raft.
+//! The interface of a user server, which runs in place of the built-in Raft.
 //!
 //! After each event it shows its state in the server's [`Node`], so whatever reads a node works for it.
 

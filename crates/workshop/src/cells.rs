@@ -66,7 +66,7 @@ impl Cells {
         self.0.get_mut(place)
     }
 
-    /// True if this text for a cell is a whole file, which somebody has pasted into it.
+    /// True if this text for a cell is a whole file, which the user has pasted into it.
     pub(crate) fn is_file(&self, text: &str) -> bool {
         let ends = text.trim_end().trim_end_matches(';').ends_with("\n})");
         1 < self.0.len() && ends && text.lines().any(|line| line.starts_with("server("))

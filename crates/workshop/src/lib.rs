@@ -3,7 +3,7 @@
 //! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] says what there is to show. Code is tried by a
 //! [`Job`] in a thread that can be ended, which answers with [`News`].
 //!
-//! Invariant: the workshop plays somebody's code only as far as a job has played it before.
+//! Invariant: the workshop plays user code only as far as a job has played it before.
 
 #![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
 

@@ -1,4 +1,4 @@
-//! A run with somebody's code on the stage, up to the moment that a job has reached.
+//! A run with user code on the stage, up to the moment that a job has reached.
 
 use crate::trial::with_server;
 use own::OwnServer;

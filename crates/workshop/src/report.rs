@@ -1,4 +1,4 @@
-//! The result of one run with somebody's code, as plain values that go from a thread to the page.
+//! The result of one run with user code, as plain values that go from a thread to the page.
 
 use serde::{Deserialize, Serialize};
 

@@ -100,7 +100,7 @@ pub(crate) enum Notice {
     Link(LinkError),
 }
 
-/// Something that a person did, or that a thread said.
+/// A user's input, or a worker's result.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
     /// Milliseconds of real time.
@@ -147,7 +147,7 @@ pub enum Msg {
     Lab,
     /// Go to the next exercise.
     Next,
-    /// A thread said something.
+    /// A worker sent a result.
     Hear(News),
     /// A thread was ended because it did not answer.
     Silence,

@@ -1,4 +1,4 @@
-//! The ways in which a search avoids states that can show nothing new.
+//! The reductions by which a search avoids states that can show nothing new.
 
 use crate::exhaustive::bounds::{Bound, Bounds};
 use raft::Rule;
@@ -32,7 +32,7 @@ impl Reductions {
         let config = &settings.raft;
         // A crash can lower a term that is not on disk, and a stale pre-vote counts if it is taken for a vote.
         let prunes = bounds[Bound::Stalls] == 0 && !config.off.contains(Rule::PreVoteIsNoVote);
-        // With these two, a server's answer depends on whom it heard in an earlier term.
+        // With these two, a server's answer depends on who contacted it in an earlier term.
         let orders = prunes && !config.pre_vote && !config.stickiness;
         // Without these rules, the core's choice depends on the servers' numbers.
         let uses_numbers =

@@ -60,7 +60,7 @@ pub struct Start {
     pub(super) recovery: Vec<Act>,
     pub(super) settings: Settings,
     pub(super) replicas: Vec<Replica>,
-    /// The time on each server's clock, which stands still.
+    /// The time on each server's clock, which does not advance.
     pub(super) clocks: Vec<LocalTime>,
     pub(super) messages: Vec<Message>,
     pub(super) monitor: Monitor,

@@ -21,7 +21,7 @@ const MAX_MOMENTS: usize = 64;
 #[derive(Clone, Debug)]
 pub(crate) struct Generator {
     wanted: Wanted,
-    /// The run from whose end each one goes on; none if each begins anew.
+    /// The run from whose end each one continues; none if each starts from scratch.
     pub(crate) begin: Option<Attempt>,
     rng: Rng,
     /// Runs up to moments at which a rule that is off would have decided. Most runs go on from one.
@@ -50,7 +50,7 @@ impl Generator {
         }
     }
 
-    /// The part that every run has in common; none if each begins anew.
+    /// The part that every run has in common; none if each starts from scratch.
     pub(crate) fn past(&self) -> Option<Past> {
         let begin = self.begin.as_ref()?;
         Some((begin.script.acts.len(), begin.run.world().now()))

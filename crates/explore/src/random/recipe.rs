@@ -51,7 +51,7 @@ impl Recipe<'_> {
                 self.attempt.play(now + Span::ms(400 + 10 * (self.rng.word() % 10)));
             }
         }
-        // The server hears nobody, and perhaps nobody hears it.
+        // The server receives no messages, and perhaps its own are lost too.
         let deaf = LinkSelector { from: None, to: Some(leader), both: false };
         let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { deaf };
         self.attempt.perform(LinkAct::Cut(cut_off));
@@ -141,7 +141,7 @@ impl Recipe<'_> {
         Some(())
     }
 
-    /// Restarts a server that lacks an entry, with a fast clock, and the leader too: it stands
+    /// Restarts a server that lacks an entry, with a fast clock, and the leader too: it campaigns
     /// before all others, and cannot win.
     fn campaign_with_stale_log(&mut self) -> Option<()> {
         self.needs(Fault::Crashes)?;

@@ -1,4 +1,4 @@
-//! The part that each act of a found run has in its failure: the first event on the way there that does
+//! The part that each act of a found run has in its failure: the first event leading to it that does
 //! not happen without the act.
 
 use crate::judge::{MAX_RECORDS, MAX_WAITING};

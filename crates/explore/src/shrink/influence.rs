@@ -14,7 +14,7 @@ pub(crate) struct Influence {
     /// By the number of the record.
     records: Vec<Acts>,
     /// The acts at which a server decided something at once. Others work by what no longer happens, such
-    /// as a crash, and no message tells of that.
+    /// as a crash, and no message carries that.
     decided: Acts,
 }
 
@@ -55,7 +55,7 @@ struct Now {
     acts: usize,
     /// By the number of the server.
     servers: [Acts; NodeId::MAX as usize + 1],
-    /// The messages on their way.
+    /// The messages in flight.
     messages: Vec<(MessageId, Acts)>,
 }
 
@@ -67,7 +67,7 @@ impl Now {
         server.and_then(|id| self.servers.get(usize::from(id.number()))).copied().unwrap_or(0)
     }
 
-    /// The acts that had reached this message, which is no longer on its way.
+    /// The acts that had reached this message, which is no longer in flight.
     fn end(&mut self, message: MessageId) -> Acts {
         let place = self.messages.iter().position(|(known, _)| *known == message);
         place.map_or(0, |place| self.messages.swap_remove(place).1)

@@ -7,7 +7,7 @@ use crate::judge::{Found, MAX_RECORDS, Played};
 use alloc::vec::Vec;
 use sim::{Amount, Script, Setting, Span, Time, TimedAction};
 
-/// The ways in which a run is made simpler, in the order in which they are tried.
+/// The passes that simplify a run, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
     /// Drops a part of the acts: this many at once.

@@ -44,7 +44,7 @@ impl Diagnosis {
     /// Describes a cluster, and summarizes repetition.
     #[must_use]
     pub fn of(trace: &Trace, language: Language) -> Self {
-        // The first election of a cluster is no outage, unless it had trouble.
+        // The first election of a cluster is no outage, unless it had problems.
         let is_plain = |it: &Outage| {
             it.previous.is_none()
                 && it.end.is_some()

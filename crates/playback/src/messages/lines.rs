@@ -11,7 +11,7 @@ use scenario::{Language, say};
 use sim::RoleKind;
 use trace::{Evidence, Fact, Moment, Trace};
 
-/// The explanation of the broken property that the log stands at.
+/// The explanation of the violation at the log's current position.
 #[must_use]
 pub fn account(log: &OpenLog, language: Language) -> Option<BrokenView> {
     let broken = log.account()?;

@@ -33,7 +33,7 @@ pub struct BrokenView {
 pub struct LineView {
     /// `line 1204`.
     pub number: String,
-    /// The text before, within and after the part that tells it.
+    /// The text before, within and after the part that states it.
     pub text: [String; 3],
 }
 
@@ -60,9 +60,9 @@ pub struct StepView {
     pub section: &'static str,
     /// The rule that is off and was passed over here, with its protection.
     pub off: Option<(String, &'static str)>,
-    /// In a log: the line that tells it.
+    /// In a log: the line that states it.
     pub line: Option<LineView>,
-    /// True if the run stands at this step.
+    /// True if the run is at this step.
     pub is_here: bool,
 }
 

@@ -12,7 +12,7 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Explains what broke at the current record of a run that stands still. True if that is new.
+    /// Explains the violation at the current record of a paused run. True if that is new.
     pub(crate) fn update(&mut self, timeline: &Timeline) -> bool {
         let record = timeline.world().record();
         let here = Some(record.number);

@@ -20,7 +20,7 @@ pub struct Lesson {
     /// True if its panel is closed. A scenario of the reader's own stays with its run: links and the
     /// browser's history keep its title, notes and expectations.
     pub is_closed: bool,
-    /// The reader's answers, by the number of the note at which the question stands.
+    /// The reader's answers, by the number of the note that has the question.
     pub answers: Sorted<usize, Answered>,
     /// The number of faults with which the goal of this note was reached.
     pub reached: Option<usize>,
@@ -121,7 +121,7 @@ impl Lesson {
         scenario::print(&Scenario { script, ..self.scenario.clone() })
     }
 
-    /// The part of a link that tells of it.
+    /// The part of a link that describes it.
     #[must_use]
     pub fn reading(&self) -> Reading {
         Reading {

@@ -1,9 +1,9 @@
-//! The destination of a run that is on its way.
+//! The target of a seek in progress.
 
 use scenario::link::ShareLink;
 use sim::Time;
 
-/// The destination of a run that is on its way.
+/// The target of a seek in progress.
 #[derive(Clone, Debug)]
 pub(crate) struct SeekTarget {
     pub(crate) time: Time,

@@ -14,7 +14,7 @@ impl Playback {
         self.log = None;
     }
 
-    /// Changes what was typed about the log, or reads it anew.
+    /// Changes what was typed about the log, or reads it again.
     pub fn change_log(&mut self, change: impl FnOnce(OpenLog) -> OpenLog) {
         self.log = self.log.take().map(change);
     }

@@ -1,4 +1,4 @@
-//! The ways in which a playback changes, one file for each subject.
+//! The operations on a playback, one file for each subject.
 
 pub(crate) mod actions;
 mod explanation;

@@ -86,7 +86,7 @@ impl Playback {
         self.advance_seek(Self::MAX_AT_ONCE)
     }
 
-    /// True if it is on its way to a distant moment.
+    /// True if a long seek is in progress.
     #[must_use]
     pub const fn is_on_its_way(&self) -> bool {
         self.heading.is_some()
@@ -107,7 +107,7 @@ impl Playback {
         None
     }
 
-    /// Stays at the moment that was reached. True if it was on its way.
+    /// Cancels a seek at the moment that it has reached. True if one was in progress.
     pub fn stop(&mut self) -> bool {
         self.heading.take().is_some()
     }

@@ -35,7 +35,7 @@ pub struct Visit {
     /// The run beside the current one. Older visits have none.
     #[serde(default)]
     pub(crate) pair: Option<SavedPair>,
-    /// True if its servers ran somebody's own code, without which it is another run.
+    /// True if its servers ran user code, without which it is another run.
     #[serde(default)]
     pub(crate) is_foreign: bool,
     /// The branch that the notes are about.

@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The election timeout, drawn anew at each reset (§5.2). It runs in followers and candidates;
+    /// The election timeout, randomized at each reset (§5.2). It runs in followers and candidates;
     /// in a leader only for check-quorum and to abort a leadership transfer.
     Election,
     /// The heartbeat interval of a leader, shorter than any election timeout.
@@ -65,7 +65,7 @@ pub struct Request {
     pub command: Command,
 }
 
-/// The ways in which a leader makes sure that a read is not stale. A read can also go through the
+/// The methods by which a leader ensures that a read is not stale. A read can also go through the
 /// log as a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ReadMode {

@@ -174,7 +174,7 @@ fn some(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Ref
 
 fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, consequences: &mut Consequences) {
     flight.arrives_at = flight.arrives_at + by;
-    // A message that will be lost halfway has not come so far yet: its way is longer now.
+    // A message that will be lost halfway is not halfway yet, because it now takes longer.
     let (id, ends_at) = (flight.id, flight.ends_at());
     let arrives = flight.fate != Fate::LostHalfway;
     consequences.rerouted.push(Rerouted { id, ends_at, arrives });

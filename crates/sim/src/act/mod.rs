@@ -1,7 +1,7 @@
 //! The acts of a person, by subject.
 //!
 //! One file per subject: its verbs as rows, whether they can be done now, and what they do. The two
-//! stand side by side, because they look at the same things.
+//! are side by side, because they read the same things.
 
 pub(crate) mod action;
 mod caller;

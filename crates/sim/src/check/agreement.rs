@@ -1,5 +1,5 @@
 //! The watch over agreement: "the leader retries AppendEntries RPCs indefinitely […] until all followers
-//! eventually store all log entries" (§5.3). A member that its leader reaches never stands still while it
+//! eventually store all log entries" (§5.3). A member that its leader reaches never stalls while it
 //! lacks a committed entry.
 
 use crate::check::liveness::{ClusterView, is_healthy};
@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft::{Index, NodeId, Role};
 
 /// The number of election timeouts without an act before the watch begins, and for which a member may
-/// then stand still. How long it takes to catch up depends on what it lacks, so only a standstill counts.
+/// then make no progress. How long it takes to catch up depends on what it lacks, so only a stall counts.
 const TIMEOUTS: u64 = 10;
 
 /// The members that lack committed entries.
@@ -41,7 +41,7 @@ struct Progress {
 }
 
 impl AgreementWatch {
-    /// Looks at the members of this leader, whose heartbeat is due. Returns one that stands still, with
+    /// Checks the members of this leader, whose heartbeat is due. Returns one that has stalled, with
     /// the index that it lacks.
     pub(crate) fn check(
         &mut self,

@@ -45,7 +45,7 @@ pub enum Property {
     /// A request of a client's session takes effect once, however often it is asked, and on every server
     /// at the same place.
     AppliedOnce,
-    /// A member that the leader reaches receives what is committed: it never stands still for ten
+    /// A member that the leader reaches receives what is committed: it never stalls for ten
     /// election timeouts while it lacks an entry.
     AgreementInTime,
 }

@@ -49,7 +49,7 @@ pub enum Target {
     Server(NodeId),
 }
 
-/// The ways to answer a read without a log entry (thesis §6.4).
+/// The methods of serving a read without a log entry (thesis §6.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadBy {
     /// The leader confirms that it still leads; a follower asks the leader how far it must be.

@@ -22,7 +22,7 @@ pub struct Rerouted {
     pub arrives: bool,
 }
 
-/// The consequences of an action: fired rules, sent messages, broken properties.
+/// The consequences of an action: fired rules, sent messages, violations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Consequences {
     /// The server that took a step, if one did.
@@ -51,18 +51,18 @@ pub struct Consequences {
     pub told: Vec<(RequestId, Told)>,
     /// The change of a server's role.
     pub change: Option<RoleChange>,
-    /// The properties that broke just now.
+    /// The violations that it caused.
     pub violations: Vec<Violation>,
-    /// The sums behind some of the rules, where the rule's own numbers cannot tell them.
+    /// The sums behind some of the rules, if the rule's own numbers do not explain it.
     pub counted: Vec<(Rule, Sums)>,
-    /// The mistake that ended another program.
+    /// The error that stopped a user server.
     pub fault: Option<Fault>,
-    /// The first deviation of another program from ours.
+    /// The first deviation of a user server from the built-in Raft.
     pub deviation: Option<Deviation>,
 }
 
 impl Consequences {
-    /// Makes room for the next one; the lists keep their memory.
+    /// Clears it for the next action, and keeps the allocations.
     pub(crate) fn clear(&mut self) {
         self.server = None;
         self.message = None;

@@ -1,31 +1,28 @@
-//! The effects that a server asks for, carried out: messages, writes, timers, answers.
+//! One step of a server in the cluster: its input, and the effects that it requests.
+//!
+//! Invariant: effects are performed in the order in which the server emitted them. The digest depends on it.
 
 use crate::check::properties::{Property, Violation};
 use crate::client::request::Outcome;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Stamped;
 use crate::cluster::output::StepOutput;
-use crate::cluster::queue::Alarm;
-use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
-use crate::draw::Purpose;
 use crate::machine::response::Response;
 use crate::machine::state::{Applied, Asked, StateMachine};
 use crate::machine::watch::{Held, differences};
 use crate::network::flight::MessageKind;
 use crate::network::message::InFlight;
-use crate::server::disk::{Disk, DiskState};
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
-use crate::server::state::{Countdown, Server, Status, Summary};
-use crate::time::{Span, Time};
+use crate::server::state::{Server, Status, Summary};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Answer, Effect, Index, Input, NodeId, Payload, RequestId, Timer, Write, WriteId};
+use raft::{Answer, Effect, Index, Input, NodeId, Payload, RequestId};
 
 impl Cluster {
-    /// Hands `input` to a server, and carries out its effects. A server that is down receives nothing;
-    /// for one that is frozen the input waits.
+    /// Passes `input` to a server, and performs its effects. A server that is down receives nothing, and a paused
+    /// (frozen) one queues the input.
     pub(crate) fn step_server(
         &mut self,
         id: NodeId,
@@ -47,7 +44,7 @@ impl Cluster {
         let Some(server) = self.servers.get_mut(position) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
-            // Settings are read when it wakes.
+            // It reads the current settings when it resumes.
             if !matches!(input, Input::Settings(_)) {
                 frozen.waiting.push(input);
             }
@@ -77,7 +74,7 @@ impl Cluster {
         }
         self.output = output;
         self.check_properties(position, &before, consequences);
-        // Requests that an answer releases are part of the same record, in this order: digests have it.
+        // Requests that waited for a session are sent in the same record. The digest depends on this order.
         for request in core::mem::take(&mut results.released) {
             self.deliver_request(request, results, consequences);
         }
@@ -86,7 +83,7 @@ impl Cluster {
         }
     }
 
-    /// Takes over what only another program says.
+    /// Records what only a user server emits: console output, errors, deviations and annotated messages.
     #[inline(never)]
     fn collect_program_output(
         &mut self,
@@ -113,6 +110,7 @@ impl Cluster {
         }
     }
 
+    /// Checks the safety properties after a server's step.
     fn check_properties(
         &mut self,
         position: usize,
@@ -124,11 +122,12 @@ impl Cluster {
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
         if committed < self.checks.committed_through() {
             self.durability.on_commit(*server.node.configuration().0);
-            self.check_kept(consequences);
+            self.check_durability(consequences);
         }
         self.record_role_change(position, before, consequences);
     }
 
+    /// Records a change of a server's role or term, for the role diagram and the liveness check.
     pub(crate) fn record_role_change(
         &mut self,
         position: usize,
@@ -138,10 +137,10 @@ impl Cluster {
         let Some(server) = self.servers.get_mut(position) else { return };
         let role = server.standing();
         let term = server.node.current_term();
-        let again = before.standing == RoleKind::Candidate && before.term != term;
+        let is_new_election = before.standing == RoleKind::Candidate && before.term != term;
         if before.standing != role || before.term != term {
             let edge = Edge::between(before.standing, role)
-                .filter(|edge| *edge != Edge::NewElection || again);
+                .filter(|edge| *edge != Edge::NewElection || is_new_election);
             if let Some(edge) = edge {
                 server.tally.count_edge(edge);
             }
@@ -223,10 +222,11 @@ impl Cluster {
         let Consequences { rules, violations, .. } = &mut *consequences;
         let (node, off) = (&server.node, server.node.config().off);
         let (is_watched, mut changes) = (self.requests.is_watched(node.id()), Vec::new());
-        let begins = first == Index(1) && !is_watched && off.is_empty();
-        let known = server.cached_machine.as_ref().filter(|_| begins);
-        let known = known.and_then(|known| known.after(node.log(), last));
-        let first = known.map_or(first, |(machine, through)| {
+        // A restarted server would apply its whole log again; the state from before its crash saves that.
+        let is_from_start = first == Index(1) && !is_watched && off.is_empty();
+        let cached = server.cached_machine.as_ref().filter(|_| is_from_start);
+        let cached = cached.and_then(|cached| cached.after(node.log(), last));
+        let first = cached.map_or(first, |(machine, through)| {
             running.machine = machine;
             through.next()
         });
@@ -234,7 +234,7 @@ impl Cluster {
         for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
             let Payload::Command(bytes) = &entry.payload else { continue };
             let Some(asked) = Asked::decode(bytes) else { continue };
-            // Without all rules a log may begin as another did and be of others.
+            // The cache holds no sessions, and it relies on Log Matching, which a disabled rule can violate.
             running.is_uncacheable |= !matches!(asked, Asked::Command(_)) || !off.is_empty();
             let command = asked.command().filter(|_| is_watched);
             let held = command.map(|command| Held::of_command(running.machine.store(), command));
@@ -243,8 +243,8 @@ impl Cluster {
                 held.changed(running.machine.store(), index, &mut changes);
             }
             if let Some(serial) = asked.serial() {
-                let broken = self.checks.once.check(index, serial, executed);
-                violations.extend(broken.then_some(Violation {
+                let violated = self.checks.once.check(index, serial, executed);
+                violations.extend(violated.then_some(Violation {
                     property: Property::AppliedOnce,
                     server: node.id(),
                     other: None,
@@ -317,7 +317,7 @@ impl Cluster {
         Outcome::Read { as_of, response: response.unwrap_or(Response::Value(None)), is_stale }
     }
 
-    /// Counts a message that a server reads now.
+    /// Adds a delivered message to the statistics.
     pub(crate) fn count_arrival(&mut self, flight: &InFlight) {
         let (id, after, now) = (flight.id, self.now.since(flight.sent_at), self.now);
         let Some(from) = self.index_of(id.from) else { return };
@@ -332,124 +332,6 @@ impl Cluster {
                 after,
                 now,
             );
-        }
-    }
-
-    fn persist(
-        &mut self,
-        id: NodeId,
-        before: &Summary,
-        write_id: WriteId,
-        write: Write,
-        consequences: &mut Consequences,
-    ) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
-            let broken = &mut consequences.violations;
-            self.checks.on_write(before, &server.node, *previous, entries, broken);
-            server.tally.count_appended(*previous, entries.len(), self.now);
-        }
-        server.disk.push(write_id, write, self.now);
-        self.begin_sync(id);
-    }
-
-    fn begin_sync(&mut self, id: NodeId) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        if server.disk.begin_sync(self.now + self.settings.group_wait) {
-            self.schedule_sync(id);
-        }
-    }
-
-    fn schedule_sync(&mut self, id: NodeId) {
-        let Some(server) = self.server(id) else { return };
-        let (who, disk) = (u64::from(id.number()), &server.disk);
-        let Span(takes) =
-            self.draws.within(Purpose::DiskSync, who, disk.syncs(), self.settings.disk_sync);
-        let slower = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
-        let begins = self.now.max(disk.batch_deadline());
-        self.queue.set(id, Alarm::Sync, begins + Span(takes * slower));
-    }
-
-    /// Changes the condition of a disk. A sync that was stalled starts again.
-    pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        let was_stalled = server.disk.state() == DiskState::Stalled;
-        server.disk.set_state(state);
-        match (state, server.disk.is_syncing()) {
-            (DiskState::Stalled, _) => self.queue.stop(id, Alarm::Sync),
-            (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if was_stalled => {
-                self.schedule_sync(id);
-            }
-            (DiskState::Fine | DiskState::Slow | DiskState::Full, _) => self.begin_sync(id),
-        }
-    }
-
-    pub(crate) fn complete_sync(
-        &mut self,
-        id: NodeId,
-        consequences: &mut Consequences,
-    ) -> Result<(), Refusal> {
-        let position = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
-        let server = self.servers.get_mut(position).ok_or(Refusal::NoSuchServer(id))?;
-        if !server.disk.is_syncing() {
-            return Err(Refusal::NothingToSync(id));
-        }
-        let (writes, rewrites) = (server.disk.syncing(), server.disk.rewrites());
-        self.queue.stop(id, Alarm::Sync);
-        for _ in 0..writes {
-            let disk = self.servers.get_mut(position).map(|server| &mut server.disk);
-            let Some(write) = disk.and_then(Disk::complete_one) else { break };
-            self.step_server(id, Input::Persisted(write), consequences);
-        }
-        if let Some(server) = self.servers.get_mut(position) {
-            server.disk.end_sync();
-        }
-        // A log that only grows takes nothing from a majority.
-        if rewrites {
-            self.check_kept(consequences);
-        }
-        self.begin_sync(id);
-        Ok(())
-    }
-
-    fn reset_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        let Status::Up(running) = &mut server.status else { return };
-        let takes = match timer {
-            Timer::Heartbeat => self.settings.heartbeat,
-            Timer::Election => {
-                server.elections_drawn += 1;
-                let (who, count) = (u64::from(id.number()), server.elections_drawn);
-                let range = self.settings.election_timeout;
-                self.draws.within(Purpose::ElectionTimeout, who, count, range)
-            }
-        };
-        let ends_at = self.now + server.clock.until(takes);
-        self.queue.set(id, Alarm::Timer(timer), ends_at);
-        *running.timer(timer) = Some(Countdown { set_at: self.now, ends_at });
-    }
-
-    /// A timer that runs runs out at this moment. One of a frozen server does so when that wakes.
-    pub(crate) fn set_timer_deadline(&mut self, id: NodeId, timer: Timer, ends_at: Time) {
-        let Some(running) = self.running_mut(id) else { return };
-        let is_frozen = running.frozen.is_some();
-        let Some(countdown) = running.timer(timer) else { return };
-        countdown.ends_at = ends_at;
-        if !is_frozen {
-            self.queue.set(id, Alarm::Timer(timer), ends_at);
-        }
-    }
-
-    pub(crate) fn stop_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        let Status::Up(running) = &mut server.status else { return };
-        if running.timer(timer).take().is_some() {
-            self.queue.stop(id, Alarm::Timer(timer));
         }
     }
 }

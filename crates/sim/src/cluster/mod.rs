@@ -3,6 +3,7 @@
 
 pub(crate) mod consequences;
 pub(crate) mod console;
+mod disks;
 pub(crate) mod effects;
 pub(crate) mod faults;
 pub(crate) mod manual;
@@ -13,4 +14,5 @@ pub(crate) mod requests;
 pub(crate) mod results;
 pub(crate) mod send;
 pub(crate) mod state;
+mod timers;
 pub(crate) mod watches;

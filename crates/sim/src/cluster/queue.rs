@@ -1,7 +1,7 @@
 //! The pending events, ordered by time, then by insertion.
 //!
 //! Messages come and go in any number and lie in a heap of small keys. Of timers and syncs each
-//! server has one at most, and an election timer is set anew with every heartbeat: they have fixed
+//! server has one at most, and an election timer is reset with every heartbeat: they have fixed
 //! places, of which the soonest is known.
 
 use crate::network::message::{Fate, InFlight, MessageId};
@@ -81,7 +81,7 @@ impl Queue {
             flights: Vec::new(),
             free: Vec::new(),
             order: BinaryHeap::new(),
-            // One for each server's alarm, and the last for patience and for trouble.
+            // One for each server's alarm, and the last two for the client timeout and the random fault.
             alarms: vec![NEVER; usize::from(servers) * Alarm::ALL.len() + NOBODYS],
             soonest: 0,
         }
@@ -122,12 +122,12 @@ impl Queue {
         self.set_place(alarm.place(server), at);
     }
 
-    /// The next fault that happens by itself does so then.
+    /// Schedules the next random fault.
     pub(crate) fn set_random_fault(&mut self, at: Time) {
         self.set_place(self.alarms.len() - 1, at);
     }
 
-    /// None does.
+    /// Cancels the next random fault.
     pub(crate) fn cancel_random_fault(&mut self) {
         self.stop_place(self.alarms.len() - 1);
     }

@@ -1,7 +1,7 @@
-//! Clients: they ask a server, open a session before their first request that needs one, wait, and ask
-//! again (thesis §6.3).
+//! The clients: they send requests, register a session before the first command that needs one, and retry after a
+//! timeout (thesis §6.3).
 //!
-//! Invariant: a request has one end, and this is the only door to it.
+//! Invariant: a request completes at most once, in `Cluster::complete_request`.
 
 use crate::client::request::{
     ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
@@ -18,14 +18,14 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Command, Index, Input, LogPosition, NodeId, Payload, ReadMode, Request, RequestId};
 
-/// The meaning of a request's end for its client.
+/// The meaning of a request's outcome for its client.
 #[derive(Clone, Copy)]
 enum End {
     /// The client has its response; for an entry of the log, at this index.
     Done(Index),
     /// The session is no longer known.
     Expired(Index),
-    /// The client has no response, and may retry at the server it was told, if any.
+    /// The client has no response, and may retry at the leader that the server named, if any.
     Failed(Option<NodeId>),
 }
 
@@ -87,13 +87,13 @@ impl Cluster {
         self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
-    /// A client asks the same once more; `times` says how often it did.
+    /// Sends a retry of a request, with the same serial number. `retries` counts the retries after a timeout.
     pub(crate) fn resubmit(
         &mut self,
         first: RequestId,
         target: Target,
         server: NodeId,
-        times: u32,
+        retries: u32,
         consequences: &mut Consequences,
     ) {
         let Some(known) = self.requests.find(first) else { return };
@@ -105,7 +105,7 @@ impl Cluster {
             (request.again, request.serial) = (Some(first), serial);
         }
         self.requests.record_retry(first, id);
-        self.start_client_timeout(id, times);
+        self.start_client_timeout(id, retries);
         self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
@@ -121,7 +121,7 @@ impl Cluster {
         self.queue.set_client_timeout(self.sessions.next_timeout().map(|(at, _)| at));
     }
 
-    /// Hands a client's request to its server, in a session if clients have them.
+    /// Passes a client's request to its server, in a session if clients have them.
     pub(crate) fn deliver_request(
         &mut self,
         id: RequestId,
@@ -161,9 +161,9 @@ impl Cluster {
                 self.propose(server, id, Asked::Session(max).encode(), results, consequences);
             }
             ClientOperation::Command(command) => {
-                let turn =
+                let step =
                     serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
-                match turn {
+                match step {
                     NextStep::Sends(serial) => {
                         self.requests.open_mut(id).iter_mut().for_each(|request| {
                             request.serial = Some(serial);
@@ -187,13 +187,13 @@ impl Cluster {
                 }
             }
             ClientOperation::Watch(_) => self.begin_watch(server, id, consequences),
-            // The operator of the cluster is no client, and hands requests over themselves.
+            // A membership change is an operator's action, which passes it to the leader itself.
             ClientOperation::Change(_) => {}
         }
     }
 
-    /// Proposes a command, at once or in a batch. A record describes one server: if another one has
-    /// acted in it, this server gathers the command.
+    /// Proposes a command, at once or in a batch. A record describes the step of one server, so the
+    /// command is also batched if another server has already stepped in this record.
     fn propose(
         &mut self,
         id: NodeId,
@@ -220,26 +220,26 @@ impl Cluster {
     pub(crate) fn propose_batch(&mut self, id: NodeId, consequences: &mut Consequences) {
         self.queue.stop(id, Alarm::Batch);
         let Some(running) = self.running_mut(id) else { return };
-        let gathered = core::mem::take(&mut running.batch);
-        self.step_server(id, Input::Clients(gathered.clone()), consequences);
-        let of = gathered.len();
-        gathered.iter().for_each(|one| self.record_log_position(id, one.id, &one.command, of));
+        let batch = core::mem::take(&mut running.batch);
+        self.step_server(id, Input::Clients(batch.clone()), consequences);
+        let batch_len = batch.len();
+        batch.iter().for_each(|one| self.record_log_position(id, one.id, &one.command, batch_len));
     }
 
-    /// Records the log position of a request that the server has just appended, as one of `of`. A
+    /// Records the log position of a request that the server has just appended, in a batch of `batch_len`. A
     /// server that refused it has no position.
     fn record_log_position(
         &mut self,
         id: NodeId,
         request: RequestId,
         command: &Command,
-        of: usize,
+        batch_len: usize,
     ) {
         let Some(log) = self.server(id).map(|server| server.node.log()) else { return };
-        // A change of the members that was waiting may follow.
-        let first = log.last_index().0.saturating_sub(of as u64);
-        let is_it = |payload: &Payload| matches!(payload, Payload::Command(other) if Arc::ptr_eq(other, command));
-        let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| is_it(&entry.payload));
+        // The search starts one entry early, because a configuration entry may follow the batch.
+        let first = log.last_index().0.saturating_sub(batch_len as u64);
+        let is_ours = |payload: &Payload| matches!(payload, Payload::Command(other) if Arc::ptr_eq(other, command));
+        let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| is_ours(&entry.payload));
         let position = found.map(|(index, entry)| LogPosition { term: entry.term, index });
         if let Some(request) = self.requests.open_mut(request) {
             request.entry = position;
@@ -255,7 +255,7 @@ impl Cluster {
         self.complete_request(request, outcome, consequences);
     }
 
-    /// Ends a request, unless it has ended before. Returns the requests that waited for a session, if
+    /// Completes a request, unless it is complete already. Returns the requests that waited for a session, if
     /// this one opened it.
     pub(crate) fn complete_request(
         &mut self,
@@ -302,7 +302,7 @@ impl Cluster {
         }
     }
 
-    /// Ends a client's wait: gives up the current attempt, and retries.
+    /// Handles a client timeout: abandons the current attempt, and retries.
     pub(crate) fn on_client_timeout(&mut self, id: RequestId, consequences: &mut Consequences) {
         let Some(ClientTimeout { again }) = self.sessions.take_timeout(id) else { return };
         self.schedule_client_timeout();
@@ -315,7 +315,7 @@ impl Cluster {
         }
         match self.leader() {
             Some(leader) => self.resubmit(id, Target::Leader, leader, again + 1, consequences),
-            // The client tries later: only asking shows that nobody leads.
+            // Without a leader the attempt fails, and the client retries after another timeout.
             None => self.start_client_timeout(id, again + 1),
         }
     }
@@ -325,10 +325,12 @@ impl Cluster {
         let open: Vec<(ClientId, RequestId)> = self.requests.open_at(server).collect();
         for (client, id) in open {
             // Requests that wait for a session were not sent yet.
-            let waits = self.sessions.waits_for(client, id).is_some();
+            let is_unsent = self.sessions.waits_for(client, id).is_some();
             let outcome = match self.requests.open(id).map(|open| &open.life) {
                 Some(RequestStatus::Watching(watched)) => Outcome::Closed(watched.clone()),
-                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None if waits => {
+                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None
+                    if is_unsent =>
+                {
                     Outcome::Failed { leader: None }
                 }
                 Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None => {

@@ -173,7 +173,7 @@ impl Cluster {
     }
 
     /// Checks that committed entries and acknowledged writes are still on enough disks.
-    pub(crate) fn check_kept(&mut self, consequences: &mut Consequences) {
+    pub(crate) fn check_durability(&mut self, consequences: &mut Consequences) {
         let last = self.checks.committed_through();
         let Some(term) = self.checks.committed_term(last) else { return };
         self.durability.check(

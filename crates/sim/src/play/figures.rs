@@ -21,7 +21,7 @@ pub struct Baseline {
 pub struct Figures {
     /// The time without a leader.
     pub leaderless: Span,
-    /// The number of times that a server stood for election.
+    /// The number of times that a server started an election.
     pub elections: usize,
     /// The messages that servers sent.
     pub messages: u64,

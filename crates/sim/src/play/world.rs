@@ -1,4 +1,6 @@
-//! The whole cluster at one moment, and the one door through which it changes.
+//! The whole cluster at one moment.
+//!
+//! Invariant: [`World::step`] is the only way to change it, and every step adds one record to the digest.
 
 use crate::act::Act;
 use crate::act::action::Action;
@@ -27,7 +29,7 @@ pub struct World {
     pub(crate) cluster: Cluster,
     digest: Digest,
     record: Record,
-    /// Every property that broke so far, with its record.
+    /// Every violation so far, with the number of its record.
     broken: Vec<(u64, Violation)>,
     /// The counts of each rule, by its number.
     firings: [Firing; Rule::ROOM],
@@ -45,7 +47,7 @@ pub struct Firing {
 }
 
 impl World {
-    /// The beginning: every server starts with its initial log, which is empty by default.
+    /// A new cluster. Every server starts with its initial log, which is empty by default.
     #[must_use]
     pub fn new(settings: Settings, seed: u64) -> Self {
         let mut record = Record::empty();
@@ -70,7 +72,7 @@ impl World {
                 let done = act.allows(&self.cluster);
                 let done = done.and_then(|()| act.perform(&mut self.cluster, consequences));
                 self.cluster.leader_watch.restart(self.cluster.now);
-                self.cluster.check_kept(consequences);
+                self.cluster.check_durability(consequences);
                 done
             }
         };
@@ -97,7 +99,7 @@ impl World {
         &self.record
     }
 
-    /// The act with the servers and the message that it names indirectly; none if it names none that way.
+    /// The act with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
     fn resolve(&self, act: &Act) -> Option<Act> {
         let named = act.by_role(self);
         if let (Act::Message(it), true) = (named.as_ref().unwrap_or(act), self.settings().manual) {
@@ -175,7 +177,7 @@ impl World {
         &self.cluster.settings
     }
 
-    /// Every server there is: those of the beginning, and those that joined.
+    /// All servers: the initial ones, and those that were added.
     #[must_use]
     pub fn all(&self) -> NodeSet {
         self.cluster.all()
@@ -218,12 +220,12 @@ impl World {
         self.cluster.server(id)
     }
 
-    /// The messages in flight, ordered by their end.
+    /// The messages in flight, in the order in which they arrive or are lost.
     pub fn messages(&self) -> impl Iterator<Item = &InFlight> {
         self.cluster.queue.messages()
     }
 
-    /// The groups into which the network has fallen apart; none while it is whole.
+    /// The groups of the current partition; empty without one.
     #[must_use]
     pub fn groups(&self) -> &[NodeSet] {
         self.cluster.partition.groups()
@@ -259,12 +261,12 @@ impl World {
         self.cluster.links.dials(from, to)
     }
 
-    /// The requests that wait, in the order of asking.
+    /// The pending requests, oldest first.
     pub fn pending(&self) -> impl Iterator<Item = &RequestLife> {
         self.cluster.requests.pending()
     }
 
-    /// The requests that ended, in the order of ending, from the `place`-th on.
+    /// The completed requests in order of completion, from this position on.
     pub fn ended_from(&self, position: usize) -> impl Iterator<Item = &RequestLife> {
         self.cluster.requests.ended().iter_from(position)
     }
@@ -300,7 +302,7 @@ impl World {
         self.cluster.checks.committed_through()
     }
 
-    /// Every property that broke, with its record, in order.
+    /// Every violation, with the number of its record, in order.
     #[must_use]
     pub fn broken(&self) -> &[(u64, Violation)] {
         &self.broken
@@ -318,8 +320,7 @@ impl World {
         &self.firings[rule as usize]
     }
 
-    /// The server that a client takes for the leader: of those that are up and believe to lead, the
-    /// one of the latest term.
+    /// The leader that clients contact: of the running servers in the leader role, the one with the highest term.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         self.cluster.leader()

@@ -1,8 +1,7 @@
 //! The state machine of a stopped server, kept for its restart.
 //!
-//! A server that starts again applies its log from the beginning (Figure 2), and comes to the same
-//! if its log begins the same. Without this a storm costs more with every entry that there is, as
-//! each restart applies all of them.
+//! A restarted server applies its log from the beginning (Figure 2), and reaches the same state if its log has the
+//! same prefix. Without this cache, each restart would cost time in proportion to the log.
 
 use crate::machine::state::StateMachine;
 use raft::{Index, Log, Node};
@@ -13,13 +12,12 @@ pub(crate) struct CachedMachine {
     machine: StateMachine,
     /// The log that was applied.
     log: Log,
-    /// up to here.
+    /// The last applied index.
     through: Index,
 }
 
 impl CachedMachine {
-    /// A server stops. If it had come further before, that is kept; nothing is if part of its log is
-    /// in a snapshot.
+    /// Caches the state of a server that stops, unless the cache has a later one. A compacted log clears the cache.
     pub(crate) fn keep(kept: &mut Option<Self>, node: &Node, machine: &StateMachine) {
         let (log, through) = (node.log(), node.last_applied());
         let is_whole = log.compacted().index == Index::ZERO;
@@ -28,11 +26,10 @@ impl CachedMachine {
         *kept = before.or_else(|| is_whole.then(now));
     }
 
-    /// The state after some of the first entries of `log`, which are to be applied up to `last`, and
-    /// after which.
+    /// The cached state and its index, if it is that of a prefix of `log` up to at most `last`.
     pub(crate) fn after(&self, log: &Log, last: Index) -> Option<(StateMachine, Index)> {
-        let is_so = self.through <= last && log.begins_as(&self.log, self.through);
-        is_so.then(|| (self.machine.clone(), self.through))
+        let is_prefix = self.through <= last && log.begins_as(&self.log, self.through);
+        is_prefix.then(|| (self.machine.clone(), self.through))
     }
 }
 

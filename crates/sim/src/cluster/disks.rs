@@ -1,0 +1,95 @@
+//! The servers' disks: a write waits for a sync, and the end of the sync is an event.
+//!
+//! Invariant: a server gets `Input::Persisted` for its writes in order, and only once they would survive a crash.
+
+use crate::cluster::consequences::Consequences;
+use crate::cluster::queue::Alarm;
+use crate::cluster::refusal::Refusal;
+use crate::cluster::state::Cluster;
+use crate::draw::Purpose;
+use crate::server::disk::{Disk, DiskState};
+use crate::server::state::Summary;
+use crate::time::Span;
+use raft::{Input, NodeId, Write, WriteId};
+
+impl Cluster {
+    pub(super) fn persist(
+        &mut self,
+        id: NodeId,
+        before: &Summary,
+        write_id: WriteId,
+        write: Write,
+        consequences: &mut Consequences,
+    ) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
+        if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
+            let violated = &mut consequences.violations;
+            self.checks.on_write(before, &server.node, *previous, entries, violated);
+            server.tally.count_appended(*previous, entries.len(), self.now);
+        }
+        server.disk.push(write_id, write, self.now);
+        self.begin_sync(id);
+    }
+
+    fn begin_sync(&mut self, id: NodeId) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
+        if server.disk.begin_sync(self.now + self.settings.group_wait) {
+            self.schedule_sync(id);
+        }
+    }
+
+    fn schedule_sync(&mut self, id: NodeId) {
+        let Some(server) = self.server(id) else { return };
+        let (server_key, disk) = (u64::from(id.number()), &server.disk);
+        let Span(duration) =
+            self.draws.within(Purpose::DiskSync, server_key, disk.syncs(), self.settings.disk_sync);
+        let slowdown = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
+        let start = self.now.max(disk.batch_deadline());
+        self.queue.set(id, Alarm::Sync, start + Span(duration * slowdown));
+    }
+
+    /// Changes the condition of a disk. A sync that was stalled starts again.
+    pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
+        let Some(position) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
+        let was_stalled = server.disk.state() == DiskState::Stalled;
+        server.disk.set_state(state);
+        match (state, server.disk.is_syncing()) {
+            (DiskState::Stalled, _) => self.queue.stop(id, Alarm::Sync),
+            (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if was_stalled => {
+                self.schedule_sync(id);
+            }
+            (DiskState::Fine | DiskState::Slow | DiskState::Full, _) => self.begin_sync(id),
+        }
+    }
+
+    pub(crate) fn complete_sync(
+        &mut self,
+        id: NodeId,
+        consequences: &mut Consequences,
+    ) -> Result<(), Refusal> {
+        let position = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
+        let server = self.servers.get_mut(position).ok_or(Refusal::NoSuchServer(id))?;
+        if !server.disk.is_syncing() {
+            return Err(Refusal::NothingToSync(id));
+        }
+        let (writes, rewrites) = (server.disk.syncing(), server.disk.rewrites());
+        self.queue.stop(id, Alarm::Sync);
+        for _ in 0..writes {
+            let disk = self.servers.get_mut(position).map(|server| &mut server.disk);
+            let Some(write) = disk.and_then(Disk::complete_one) else { break };
+            self.step_server(id, Input::Persisted(write), consequences);
+        }
+        if let Some(server) = self.servers.get_mut(position) {
+            server.disk.end_sync();
+        }
+        // Only a write that replaces entries can remove a committed one from a majority.
+        if rewrites {
+            self.check_durability(consequences);
+        }
+        self.begin_sync(id);
+        Ok(())
+    }
+}
