@@ -129,9 +129,28 @@ fn parts(item: &Item, docs: &Crate) -> Option<Vec<String>> {
     Some(names)
 }
 
+/// Each pair of paths of the same type, as the prefixes of its members.
+fn aliases(surface: &Surface) -> Vec<(String, String)> {
+    let prefix = |signature: &str| {
+        let path = signature.split(['<', '(']).next()?.rsplit(' ').next()?;
+        let generics = signature.split_once(path)?.1.split('(').next()?;
+        Some(format!(" {path}{generics}::"))
+    };
+    let types = || surface.iter().filter(|(_, it)| it.is_type);
+    let pairs = types().flat_map(|one| types().map(move |other| (one, other)));
+    let same = pairs.filter(|(one, other)| one.0 != other.0 && one.1.id == other.1.id);
+    same.filter_map(|(one, other)| prefix(one.0).zip(prefix(other.0))).collect()
+}
+
 /// The edits that break a program written against `released`, and new types that could never grow.
 pub(crate) fn objections(released: &Surface, current: &Surface) -> Vec<String> {
-    let broken = released.iter().filter_map(|(signature, before)| match current.get(signature) {
+    let aliases = aliases(current);
+    // A type with several paths has its methods and constants listed under only one of them.
+    let find = |signature: &String| {
+        let mut others = aliases.iter().map(|(one, other)| signature.replacen(one, other, 1));
+        current.get(signature).or_else(|| others.find_map(|it| current.get(&it)))
+    };
+    let broken = released.iter().filter_map(|(signature, before)| match find(signature) {
         None if current.contains_key(&signature.replacen("pub fn", "pub const fn", 1)) => None,
         None => Some(format!("removed or changed: {signature}")),
         Some(now) if before.parts.is_some() && before.parts != now.parts => {
