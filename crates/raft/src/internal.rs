@@ -26,7 +26,7 @@ pub fn forget_unread(node: &mut Node) {
         Role::Candidate(it) => it.tally.denied = NodeSet::EMPTY,
         Role::Leader(it) => {
             if !config.check_quorum {
-                it.answered = NodeSet::EMPTY;
+                it.recent_active = NodeSet::EMPTY;
             }
             if !config.eager_commit {
                 it.peers.iter_mut().for_each(|peer| peer.sent_commit = Index::ZERO);

@@ -151,9 +151,9 @@ impl Node {
         let SnapshotInfo { last, configuration, configured_at } = about;
         let last_index = self.log().last_index();
         let keeps = if self.log().position(last.index) == Some(last) {
-            !self.config.disregards(Rule::KeepsSuffix, out)
+            !self.config.skips_disabled(Rule::KeepsSuffix, out)
         } else {
-            last.index < last_index && self.config.disregards(Rule::DropsLog, out)
+            last.index < last_index && self.config.skips_disabled(Rule::DropsLog, out)
         };
         if keeps {
             out.fired(Fired::KeepsSuffix { last });
@@ -201,7 +201,7 @@ impl Node {
         if compacted.index <= previous.index {
             return false;
         }
-        if self.config.disregards(Rule::CompactedMatches, out) {
+        if self.config.skips_disabled(Rule::CompactedMatches, out) {
             let index = compacted.index.next();
             if let Some(ours) = self.log().term_at(index) {
                 self.delete_conflict(index, ours, previous.term, out);

@@ -247,7 +247,7 @@ pub fn sentence(trace: &Trace, finding: &Finding, language: Language) -> String 
 }
 
 impl Period {
-    /// Describes one period with its `most` most important symptoms.
+    /// Describes one period with its `max` most important symptoms.
     fn of(trace: &Trace, outage: &Outage, max: usize, language: Language) -> Self {
         let mut all: Vec<&Finding> = findings(outage).collect();
         sim::ascend(&mut all, |it| it.symptom);

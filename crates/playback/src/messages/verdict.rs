@@ -167,7 +167,7 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
     notes
 }
 
-/// The guesses about the whole log, and the files that were skipped. At most `most` are named for each reason.
+/// The guesses about the whole log, and the files that were skipped. At most `max` are named for each reason.
 #[must_use]
 pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
@@ -181,7 +181,7 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     notes
 }
 
-/// One sentence for each reason, which names at most `most` files.
+/// One sentence for each reason, which names at most `max` files.
 #[must_use]
 pub fn skipped_files(mut all: Vec<Note>, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();

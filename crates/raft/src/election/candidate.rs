@@ -2,6 +2,7 @@
 //!
 //! Invariant: a candidate requests votes only after its new term and its vote for itself are on disk.
 
+use crate::io::message::Body;
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
 use crate::node::progress::Progress;
@@ -17,7 +18,7 @@ impl Node {
             Role::Follower(_) | Role::PreCandidate(_) => Fired::ElectionTimeout { term },
             Role::Candidate(_) => Fired::SplitVote { term },
             Role::Leader(_) => {
-                self.on_transfer_timeout(out);
+                self.maybe_abort_transfer(out);
                 return self.check_quorum(out);
             }
         };
@@ -54,13 +55,13 @@ impl Node {
         // Entries from the old term are written under that term.
         self.persist_entries(out);
         self.last_contact = None;
-        self.durable.vote_due = false;
+        self.durable.vote_response_pending = false;
         self.persistent.current_term = term;
         self.persistent.voted_for = Some(self.id);
         self.reject_waiting_reads(out);
-        let learned = self.paxos_uncommitted_entries();
-        self.role = Role::Candidate(Candidate { disrupt, learned, ..Candidate::default() });
-        self.persist_vote(out);
+        let paxos_entries = self.paxos_uncommitted_entries();
+        self.role = Role::Candidate(Candidate { disrupt, paxos_entries, ..Candidate::default() });
+        self.persist_term_and_vote(out);
     }
 
     /// "Send RequestVote RPCs to all other servers", once the candidate's own vote is on disk. If it sent them
@@ -73,10 +74,10 @@ impl Node {
         if !is_durable || has_requested {
             return;
         }
-        candidate.tally.count(id, true);
+        candidate.tally.record_vote(id, true);
         let disrupt = candidate.disrupt;
         out.fired(Fired::VotesForItself { term: self.current_term() });
-        self.report_early_vote(out);
+        self.report_if_vote_not_durable(out);
         let request = self.vote_request_body(disrupt);
         for voter in self.other_voters() {
             self.send(voter, request.clone(), out);
@@ -101,9 +102,9 @@ impl Node {
                 return out.fired(Fired::StaleResponse { from, theirs: term });
             }
         };
-        let count = tally.count(from, granted);
+        let count = tally.record_vote(from, granted);
         if granted {
-            quorum.report_sums(Rule::CountsVote, tally.votes, count, out);
+            quorum.report_quorum_counts(Rule::CountsVote, tally.votes, count, out);
             out.fired(Fired::CountsVote { from, votes: count, needed: quorum.majority() });
             self.check_election_won(out);
         } else {
@@ -116,9 +117,9 @@ impl Node {
         let Role::Candidate(Candidate { tally, .. }) = self.role else { return };
         let (term, quorum) = (self.current_term(), self.quorum());
         let Some(votes) = tally.winning_votes(quorum) else { return };
-        quorum.report_sums(Rule::WinsElection, tally.votes, votes, out);
+        quorum.report_quorum_counts(Rule::WinsElection, tally.votes, votes, out);
         out.fired(Fired::WinsElection { term, votes, needed: quorum.majority() });
-        self.report_early_win(tally, out);
+        self.report_if_joint_majority_missing(tally, out);
         self.become_leader(out);
     }
 
@@ -126,7 +127,7 @@ impl Node {
     /// one in its log" (§5.3). It then announces itself with a no-op entry (§8), or else with a heartbeat.
     fn become_leader(&mut self, out: &mut impl Out) {
         let next_index = if self.config.paxos {
-            self.adopt_learned_entries(out)
+            self.adopt_paxos_entries(out)
         } else {
             self.log().last_index().next()
         };
@@ -145,6 +146,20 @@ impl Node {
             self.append_noop(out);
         } else {
             self.broadcast_heartbeat(out);
+        }
+    }
+
+    /// The term of this server's next election.
+    pub(crate) fn next_term(&self) -> Term {
+        if self.config.paxos { self.next_paxos_term() } else { self.current_term().next() }
+    }
+
+    /// The message that requests a vote.
+    fn vote_request_body(&self, disrupt: bool) -> Body {
+        if self.config.paxos {
+            Body::PaxosVoteRequest { commit_index: self.commit_index, disrupt }
+        } else {
+            Body::RequestVoteRequest { last: self.log().last_position(), disrupt }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Check-quorum (thesis §6.2): a leader that cannot reach a majority steps down, so that its clients look elsewhere.
 //!
-//! Invariant: `Leader::answered` holds the servers that responded since the last check.
+//! Invariant: `Leader::recent_active` holds the servers that responded since the last check.
 
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
@@ -17,13 +17,13 @@ impl Node {
         }
         let (term, quorum) = (self.current_term(), self.quorum());
         let Role::Leader(leader) = &mut self.role else { return };
-        let mut active = core::mem::take(&mut leader.answered);
+        let mut active = core::mem::take(&mut leader.recent_active);
         active.insert(self.id);
         if quorum.vote_result(active, NodeSet::EMPTY) == VoteResult::Won {
             out.effect(Effect::Reset(Timer::Election));
         } else {
             let heard = active.and(quorum.voters).len() as u32;
-            quorum.report_sums(Rule::LosesQuorum, active, heard, out);
+            quorum.report_quorum_counts(Rule::LosesQuorum, active, heard, out);
             out.fired(Fired::LosesQuorum { term, heard, needed: quorum.majority() });
             self.become_follower(None, out);
         }

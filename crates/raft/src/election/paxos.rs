@@ -10,33 +10,21 @@ use crate::io::Out;
 use crate::io::message::Body;
 use crate::log::{Entries, Entry};
 use crate::node::Node;
-use crate::node::role::{Candidate, Leader, Role};
+use crate::node::role::{Candidate, Role};
 use crate::rule::Fired;
 use crate::types::{Index, NodeId, Term};
 use alloc::vec::Vec;
 
 impl Node {
-    /// The term of this server's next election. In Paxos each term belongs to one server: of five, S1 has
-    /// 1, 6, 11, … The result is the current term if the next one would overflow.
-    pub(crate) fn next_term(&self) -> Term {
+    /// The next term that belongs to this server: of five servers, S1 has 1, 6, 11, … The result is the current term
+    /// if that would overflow.
+    pub(crate) fn next_paxos_term(&self) -> Term {
         let current = self.current_term();
-        if !self.config.paxos {
-            return current.next();
-        }
         let servers = self.config.voters.iter().map(|id| u64::from(id.number())).max().unwrap_or(1);
         let own = u64::from(self.id.number()) % servers;
         let ahead = (own + servers - current.0 % servers) % servers;
         let ahead = if ahead == 0 { servers } else { ahead };
         current.0.checked_add(ahead).map_or(current, Term)
-    }
-
-    /// True if this leader has committed an entry of its own, and so knows every earlier commit. In Paxos, the
-    /// entries that it adopted also have its term, but do not count.
-    pub(crate) fn has_committed_in_term(&self) -> bool {
-        let of_own_term = self.log().term_at(self.commit_index) == Some(self.current_term());
-        let is_past = |leader: &Leader| leader.first_own_index <= self.commit_index;
-        of_own_term
-            && (!self.config.paxos || matches!(&self.role, Role::Leader(leader) if is_past(leader)))
     }
 
     /// A Paxos candidate's own entries after its commit index; none in Raft.
@@ -60,7 +48,7 @@ impl Node {
         let reason = if term < current {
             Some(Fired::StaleRequest { ours: current, theirs: term })
         } else if !self.config.paxos || commit_index < self.log().compacted().index {
-            // The entries that the candidate needs are compacted.
+            // This server does not run Paxos, or has compacted entries that the candidate needs.
             Some(Fired::NotInPaxos { term })
         } else {
             other.map(|voted_for| Fired::VotedForAnother { candidate, voted_for })
@@ -72,27 +60,8 @@ impl Node {
             return;
         }
         out.fired(Fired::PromisesEntries { candidate, term, after: commit_index });
-        self.durable.vote_after = commit_index;
+        self.durable.candidate_commit_index = commit_index;
         self.grant_vote(candidate, out);
-    }
-
-    /// The message that requests a vote.
-    pub(crate) fn vote_request_body(&self, disrupt: bool) -> Body {
-        if self.config.paxos {
-            Body::PaxosVoteRequest { commit_index: self.commit_index, disrupt }
-        } else {
-            Body::RequestVoteRequest { last: self.log().last_position(), disrupt }
-        }
-    }
-
-    /// The message that grants a vote.
-    pub(crate) fn granted_vote_body(&self) -> Body {
-        if self.config.paxos {
-            let entries = self.log().entries_from(self.durable.vote_after.next(), usize::MAX);
-            Body::PaxosVoteResponse { granted: true, entries }
-        } else {
-            Body::RequestVoteResponse { granted: true }
-        }
     }
 
     /// Handles the answer to a RequestVote request of Paxos.
@@ -106,13 +75,13 @@ impl Node {
     ) {
         if granted
             && term == self.current_term()
-            && let Role::Candidate(Candidate { learned, .. }) = &mut self.role
+            && let Role::Candidate(Candidate { paxos_entries, .. }) = &mut self.role
         {
             for (offset, entry) in entries.as_slice().iter().enumerate() {
-                match learned.get_mut(offset) {
+                match paxos_entries.get_mut(offset) {
                     Some(known) if known.term < entry.term => *known = entry.clone(),
                     Some(_) => {}
-                    None => learned.push(entry.clone()),
+                    None => paxos_entries.push(entry.clone()),
                 }
             }
         }
@@ -121,17 +90,17 @@ impl Node {
 
     /// Rewrites the entries that a new leader learned from its voters, in its own term. Returns the initial
     /// `nextIndex`.
-    pub(crate) fn adopt_learned_entries(&mut self, out: &mut impl Out) -> Index {
+    pub(crate) fn adopt_paxos_entries(&mut self, out: &mut impl Out) -> Index {
         let (term, previous) = (self.current_term(), self.commit_index);
         let Role::Candidate(candidate) = &mut self.role else {
             return self.log().last_index().next();
         };
-        let mut learned = core::mem::take(&mut candidate.learned);
-        learned.iter_mut().for_each(|entry| entry.term = term);
-        let last = Index(previous.0 + learned.len() as u64);
-        if !learned.is_empty() {
+        let mut paxos_entries = core::mem::take(&mut candidate.paxos_entries);
+        paxos_entries.iter_mut().for_each(|entry| entry.term = term);
+        let last = Index(previous.0 + paxos_entries.len() as u64);
+        if !paxos_entries.is_empty() {
             out.fired(Fired::TakesOverEntries { first: previous.next(), last, term });
-            self.overwrite(previous, &learned.into());
+            self.overwrite(previous, &paxos_entries.into());
         }
         previous.next()
     }
@@ -152,13 +121,13 @@ impl Node {
             }
             return;
         };
-        let known = (first.0 - previous.next().0) as usize;
+        let present = (first.0 - previous.next().0) as usize;
         out.fired(if log.last_index() < first {
             Fired::AppendsEntries { first, last }
         } else {
             Fired::ReplacesEntries { first, last }
         });
-        self.overwrite(first.previous(), &entries.without_first(known));
+        self.overwrite(first.previous(), &entries.without_first(present));
     }
 
     fn overwrite(&mut self, previous: Index, entries: &Entries) {

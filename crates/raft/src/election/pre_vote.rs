@@ -1,7 +1,7 @@
 //! Pre-vote (thesis §9.6): a server that could not win an election does not start one. Its term does not grow, so
 //! it does not disrupt the leader when it returns.
 //!
-//! Invariant: a pre-vote changes no persistent state, and is never counted as a vote.
+//! Invariant: a pre-vote starts no new term, records no vote, and is never counted as a vote.
 
 use crate::io::message::Body;
 use crate::io::{Effect, Out, Timer};
@@ -12,13 +12,13 @@ use crate::types::{LogPosition, NodeId, Term};
 
 impl Node {
     /// Asks all voters, in the current term, whether they would vote for this server in the next
-    /// one.
+    /// one. Unlike in etcd, the request carries the current term, which a receiver that is behind adopts.
     pub(crate) fn become_pre_candidate(&mut self, out: &mut impl Out) {
         let term = self.next_term();
         out.fired(Fired::AsksForPreVotes { term });
         self.reject_waiting_reads(out);
         let mut candidate = PreCandidate::default();
-        candidate.tally.count(self.id, true);
+        candidate.tally.record_vote(self.id, true);
         self.role = Role::PreCandidate(candidate);
         let last = self.log().last_position();
         for other in self.other_voters() {
@@ -27,7 +27,7 @@ impl Node {
         self.check_pre_vote_won(out);
     }
 
-    /// Answers whether this server would vote for `candidate`. The answer is not binding, so nothing
+    /// Answers whether this server would vote for `candidate`. The answer is not binding, so no vote
     /// is written. `Node::receive` has already checked leader stickiness.
     pub(crate) fn on_pre_vote_request(
         &mut self,
@@ -57,7 +57,7 @@ impl Node {
         out: &mut impl Out,
     ) {
         let is_late_grant = granted && matches!(self.role, Role::Candidate(_));
-        if is_late_grant && self.config.disregards(Rule::PreVoteIsNoVote, out) {
+        if is_late_grant && self.config.skips_disabled(Rule::PreVoteIsNoVote, out) {
             return self.on_request_vote_response(from, self.current_term(), true, out);
         }
         let is_stale = term < self.current_term() || !self.configurations.latest.is_voter(from);
@@ -69,10 +69,10 @@ impl Node {
                 return;
             }
         };
-        let count = candidate.tally.count(from, granted);
+        let count = candidate.tally.record_vote(from, granted);
         if granted {
             let needed = quorum.majority();
-            quorum.report_sums(Rule::CountsPreVote, candidate.tally.votes, count, out);
+            quorum.report_quorum_counts(Rule::CountsPreVote, candidate.tally.votes, count, out);
             out.fired(Fired::CountsPreVote { from, votes: count, needed });
             self.check_pre_vote_won(out);
         } else {
@@ -85,8 +85,8 @@ impl Node {
         let quorum = self.quorum();
         if let Some(votes) = candidate.tally.winning_votes(quorum) {
             let (term, needed) = (self.next_term(), quorum.majority());
-            quorum.report_sums(Rule::WinsPreVote, candidate.tally.votes, votes, out);
-            self.report_early_win(candidate.tally, out);
+            quorum.report_quorum_counts(Rule::WinsPreVote, candidate.tally.votes, votes, out);
+            self.report_if_joint_majority_missing(candidate.tally, out);
             out.effect(Effect::Reset(Timer::Election));
             self.become_candidate(Fired::WinsPreVote { term, votes, needed }, false, out);
         }

@@ -12,10 +12,11 @@ use crate::rule::Fired;
 use crate::types::{NodeId, Term};
 
 impl Node {
-    /// Denies a request for a vote or pre-vote while there is a leader. True if `body` was such a request, and
+    /// Denies a request for a vote or pre-vote while there is a leader, or with leases for one election timeout after
+    /// a start. True if `body` was such a request, and
     /// has been denied.
     #[inline]
-    pub(crate) fn denies_disruptive_vote(
+    pub(crate) fn try_deny_disruptive_vote(
         &self,
         candidate: NodeId,
         term: Term,

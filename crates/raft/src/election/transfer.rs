@@ -23,7 +23,7 @@ impl Node {
             }
         };
         out.fired(Fired::BeginsTransfer { target });
-        leader.transfer = Some(Transfer { target, told: false, waited: false });
+        leader.transfer = Some(Transfer { target, told: false, has_skipped_timeout: false });
         // With check-quorum the timer runs already, and resetting it would delay the check.
         if !self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));
@@ -50,12 +50,12 @@ impl Node {
 
     /// Aborts a transfer after an election timeout. With check-quorum the timer ran before the
     /// transfer began, so the first timeout does not count.
-    pub(crate) fn on_transfer_timeout(&mut self, out: &mut impl Out) {
+    pub(crate) fn maybe_abort_transfer(&mut self, out: &mut impl Out) {
         let was_timer_running = self.config.check_quorum;
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = &mut leader.transfer else { return };
-        if was_timer_running && !transfer.waited {
-            transfer.waited = true;
+        if was_timer_running && !transfer.has_skipped_timeout {
+            transfer.has_skipped_timeout = true;
             return;
         }
         out.fired(Fired::AbortsTransfer { target: transfer.target });
@@ -70,7 +70,7 @@ impl Node {
             return;
         }
         match self.role {
-            // The target is a candidate or leads already.
+            // This server is a candidate or the leader already.
             Role::Candidate(_) | Role::Leader(_) => {}
             Role::Follower(_) | Role::PreCandidate(_) if !self.may_campaign(out) => {
                 out.fired(Fired::DoesNotStand { term: ours });
@@ -79,14 +79,6 @@ impl Node {
                 out.effect(Effect::Reset(Timer::Election));
                 self.become_candidate(Fired::TimesOutNow { leader, term: ours.next() }, true, out);
             }
-        }
-    }
-
-    /// The server that a client should ask: the leader, or the target of a transfer.
-    pub(crate) fn leader_hint(&self) -> Option<NodeId> {
-        match &self.role {
-            Role::Leader(leader) => leader.transfer.map_or(Some(self.id), |to| Some(to.target)),
-            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => self.leader(),
         }
     }
 }

@@ -28,7 +28,7 @@ impl Node {
         }
 
         // "… and candidate's log is at least as up-to-date as receiver's log, …" (§5.4.1)
-        // Positions compare by term, then by index.
+        // Positions compare by term, then by index. The second test is true unless the rule is disabled.
         let ours = self.log().last_position();
         if theirs < ours && self.enforces_up_to_date_log(ours, theirs, out) {
             return self.deny_vote(candidate, Fired::LogNotUpToDate { ours, theirs }, out);
@@ -45,7 +45,7 @@ impl Node {
     fn deny_vote(&self, candidate: NodeId, reason: Fired, out: &mut impl Out) {
         out.fired(reason);
         if matches!(self.role, Role::Follower(_))
-            && self.config.disregards(Rule::RefusalKeepsTimer, out)
+            && self.config.skips_disabled(Rule::RefusalKeepsTimer, out)
         {
             out.effect(Effect::Reset(Timer::Election));
         }
@@ -59,8 +59,8 @@ impl Node {
         }
         self.persistent.voted_for = Some(candidate);
         out.effect(Effect::Reset(Timer::Election));
-        self.persist_vote(out);
-        self.durable.vote_due = true;
+        self.persist_term_and_vote(out);
+        self.durable.vote_response_pending = true;
         if self.may_send_vote() {
             // The vote is on disk already if the request is a retry.
             self.send_granted_vote(out);
@@ -73,9 +73,20 @@ impl Node {
     /// Sends the granted vote if it is on disk and has not been sent yet.
     pub(crate) fn send_granted_vote(&mut self, out: &mut impl Out) {
         let Some(candidate) = self.persistent.voted_for else { return };
-        if self.may_send_vote() && core::mem::take(&mut self.durable.vote_due) {
-            self.report_early_vote(out);
+        if self.may_send_vote() && core::mem::take(&mut self.durable.vote_response_pending) {
+            self.report_if_vote_not_durable(out);
             self.send(candidate, self.granted_vote_body(), out);
+        }
+    }
+
+    /// The message that grants a vote.
+    fn granted_vote_body(&self) -> Body {
+        if self.config.paxos {
+            let entries =
+                self.log().entries_from(self.durable.candidate_commit_index.next(), usize::MAX);
+            Body::PaxosVoteResponse { granted: true, entries }
+        } else {
+            Body::RequestVoteResponse { granted: true }
         }
     }
 }

@@ -47,13 +47,13 @@ impl Node {
         out: &mut impl Out,
     ) -> Result<Configuration, Fired> {
         let (index, term) = (self.configurations.index, self.current_term());
-        if self.commit_index < index && !self.config.disregards(Rule::OneChangeAtATime, out) {
+        if self.commit_index < index && !self.config.skips_disabled(Rule::OneChangeAtATime, out) {
             return Err(Fired::OneChangeAtATime { index });
         }
         // Otherwise two leaders could each change the same configuration to ones whose majorities do not overlap.
         // The thesis was corrected in 2015.
         let has_own_commit = self.log().term_at(self.commit_index) == Some(term);
-        if !has_own_commit && !self.config.disregards(Rule::ChangesAfterOwnCommit, out) {
+        if !has_own_commit && !self.config.skips_disabled(Rule::ChangesAfterOwnCommit, out) {
             return Err(Fired::ChangesAfterOwnCommit { term });
         }
         self.configurations.latest.changed(change).map_err(|error| Fired::RefusesChange { error })
@@ -76,7 +76,7 @@ impl Node {
         }
         // A new voter has had no time to respond to check-quorum (thesis §6.2).
         let added = configuration.voters.without(before.voters.or(before.outgoing));
-        leader.answered = leader.answered.or(added);
+        leader.recent_active = leader.recent_active.or(added);
         // A removed member stays a peer until the change is committed: it should learn of its removal.
         for id in configuration.members().iter().filter(|id| *id != self.id) {
             if let Err(position) = leader.peers.binary_search_by_key(&id, |peer| peer.id) {
@@ -99,7 +99,7 @@ impl Node {
     /// the latest.
     pub(crate) fn roll_back_configuration(&mut self, index: Index, out: &mut impl Out) {
         let configured = self.configurations.index;
-        if configured < index || self.config.disregards(Rule::RollsBackConfiguration, out) {
+        if configured < index || self.config.skips_disabled(Rule::RollsBackConfiguration, out) {
             return;
         }
         self.configurations.roll_back(index);
@@ -147,7 +147,7 @@ impl Node {
         let is_removed = !self.configurations.latest.is_voter(self.id);
         if is_removed
             && self.commit_index < self.configurations.index
-            && self.config.disregards(Rule::RemovedLeaderStepsDown, out)
+            && self.config.skips_disabled(Rule::RemovedLeaderStepsDown, out)
         {
             self.become_follower(None, out);
         }
@@ -189,6 +189,6 @@ impl Node {
             return true;
         }
         let needed = self.configurations.since(self.commit_index).any(|one| one.is_voter(self.id));
-        needed && !self.config.disregards(Rule::StandsThoughRemoved, out)
+        needed && !self.config.skips_disabled(Rule::StandsThoughRemoved, out)
     }
 }

@@ -1,7 +1,7 @@
 //! The behaviour of a server whose rules are disabled, for teaching. With all rules enabled, each function here
 //! gives the paper's answer.
 //!
-//! Invariant: a disabled rule that changes a decision is reported, by `Config::disregards` or `Out::passed_over`.
+//! Invariant: a disabled rule that changes a decision is reported, by `Config::skips_disabled` or `Out::passed_over`.
 
 use crate::config::Config;
 use crate::io::Out;
@@ -16,7 +16,7 @@ use crate::types::{Index, LogPosition, NodeId};
 impl Config {
     /// True if `rule` is disabled, which this also reports. Call it only where the rule would decide.
     #[inline]
-    pub(crate) fn disregards(&self, rule: Rule, out: &mut impl Out) -> bool {
+    pub(crate) fn skips_disabled(&self, rule: Rule, out: &mut impl Out) -> bool {
         let off = self.is_off(rule);
         if off {
             out.fired(Fired::Disregards { rule });
@@ -40,7 +40,7 @@ impl Node {
         theirs: LogPosition,
         out: &mut impl Out,
     ) -> bool {
-        theirs.index < ours.index || !self.config.disregards(Rule::LogNotUpToDate, out)
+        theirs.index < ours.index || !self.config.skips_disabled(Rule::LogNotUpToDate, out)
     }
 
     /// None in Raft. With [`Rule::VotesForStrangers`] disabled, a vote is denied unless both servers are voters in
@@ -52,13 +52,14 @@ impl Node {
     ) -> Option<Fired> {
         let (rule, latest) = (Rule::VotesForStrangers, self.configurations.latest);
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
-        (!are_voters && self.config.disregards(rule, out)).then_some(Fired::Disregards { rule })
+        (!are_voters && self.config.skips_disabled(rule, out)).then_some(Fired::Disregards { rule })
     }
 
     /// True if this server may have forgotten promises because its disk was replaced.
     #[inline]
     pub(crate) fn has_replaced_disk(&self, out: &mut impl Out) -> bool {
-        let lost = self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
+        let lost =
+            self.persistent.replaced && !self.config.skips_disabled(Rule::LostItsIdentity, out);
         if lost {
             out.fired(Fired::LostItsIdentity { server: self.id });
         }
@@ -77,7 +78,7 @@ impl Node {
         out: &mut impl Out,
     ) -> Index {
         let is_unchecked =
-            last_new < leader_commit && self.config.disregards(Rule::LearnsCommit, out);
+            last_new < leader_commit && self.config.skips_disabled(Rule::LearnsCommit, out);
         if is_unchecked { self.log().last_index() } else { last_new }
     }
 
@@ -85,7 +86,8 @@ impl Node {
     #[inline]
     pub(crate) fn claimed_match_index(&self, last_new: Index, out: &mut impl Out) -> Index {
         let last_index = self.log().last_index();
-        let overstates = last_new < last_index && self.config.disregards(Rule::Acknowledges, out);
+        let overstates =
+            last_new < last_index && self.config.skips_disabled(Rule::Acknowledges, out);
         if overstates { last_index } else { last_new }
     }
 
@@ -159,7 +161,13 @@ impl Node {
 
 impl Configuration {
     /// Reports the sums of a decision if `count`, the number in its rule, does not explain it alone.
-    pub(crate) fn report_sums(&self, rule: Rule, agree: NodeSet, count: u32, out: &mut impl Out) {
+    pub(crate) fn report_quorum_counts(
+        &self,
+        rule: Rule,
+        agree: NodeSet,
+        count: u32,
+        out: &mut impl Out,
+    ) {
         let sums = self.sums(agree);
         if sums.old.is_some() || sums.new.agree != count {
             out.counted(rule, sums);
@@ -167,10 +175,10 @@ impl Configuration {
     }
 }
 
-/// Reports of disabled rules that have no call to `disregards`.
+/// Reports of disabled rules that have no call to `skips_disabled`.
 impl Node {
     /// Reports if the vote of this term is sent before it is on disk.
-    pub(crate) fn report_early_vote(&self, out: &mut impl Out) {
+    pub(crate) fn report_if_vote_not_durable(&self, out: &mut impl Out) {
         if !self.vote_is_durable() {
             out.passed_over(Rule::VoteOnDisk);
         }
@@ -178,14 +186,14 @@ impl Node {
 
     /// Reports if this index is acknowledged before the disk has it.
     #[inline]
-    pub(crate) fn report_early_acknowledgement(&self, index: Index, out: &mut impl Out) {
+    pub(crate) fn report_if_entries_not_durable(&self, index: Index, out: &mut impl Out) {
         if self.config.is_off(Rule::EntriesOnDisk) && self.durable.last_index() < index {
             out.passed_over(Rule::EntriesOnDisk);
         }
     }
 
     /// Reports if this index would not be committed yet if a disabled rule were enabled.
-    pub(crate) fn report_early_commit(&self, index: Index, out: &mut impl Out) {
+    pub(crate) fn report_if_commit_premature(&self, index: Index, out: &mut impl Out) {
         let off = self.config.off;
         let rules =
             [Rule::CountsItself, Rule::Commits, Rule::BothMajorities, Rule::LeavesItselfOut];
@@ -198,7 +206,7 @@ impl Node {
     }
 
     /// Reports if the votes win without both majorities of a joint configuration.
-    pub(crate) fn report_early_win(&self, tally: Tally, out: &mut impl Out) {
+    pub(crate) fn report_if_joint_majority_missing(&self, tally: Tally, out: &mut impl Out) {
         let rule = Rule::BothMajorities;
         if self.config.is_off(rule) && tally.winning_votes(self.configurations.latest).is_none() {
             out.passed_over(rule);

@@ -18,5 +18,5 @@ pub(crate) struct Pending {
     /// Follower: the index up to which its log agrees with the leader's after a request.
     pub(crate) matched: Option<Index>,
     /// True if a follower's disk completed a write.
-    pub(crate) written: bool,
+    pub(crate) write_completed: bool,
 }

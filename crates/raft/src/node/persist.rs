@@ -19,7 +19,7 @@ impl Node {
 
     /// Requests a write of the term and vote, if they changed since the last request.
     #[inline]
-    pub(crate) fn persist_vote(&mut self, out: &mut impl Out) {
+    pub(crate) fn persist_term_and_vote(&mut self, out: &mut impl Out) {
         let vote @ Vote { term, voted_for } = self.vote();
         if self.durable.request_vote_write(vote) {
             self.persist(WriteId::Vote { term, voted_for }, Write::Vote { term, voted_for }, out);
@@ -63,7 +63,7 @@ impl Node {
         match self.role {
             Role::Follower(_) => {
                 self.send_granted_vote(out);
-                self.pending.written = true;
+                self.pending.write_completed = true;
             }
             Role::PreCandidate(_) => self.send_granted_vote(out),
             Role::Candidate(_) => self.request_votes(out),

@@ -24,7 +24,7 @@ pub struct Progress {
     /// The maximum number of entries in flight to this follower, within the window. It is small
     /// after a gap, and doubles with every acknowledgement: on a network that reorders messages, a
     /// full window after each rejection would be rejected again.
-    pub(crate) room: u32,
+    pub(crate) max_in_flight: u32,
     /// The commit index that was last sent to it.
     pub(crate) sent_commit: Index,
     /// The last round of heartbeats that it answered.
@@ -63,7 +63,7 @@ impl Progress {
             match_index,
             in_flight_from,
             probing: false,
-            room: u32::MAX,
+            max_in_flight: u32::MAX,
             sent_commit,
             round: Round::NONE,
             outgoing: None,
@@ -83,7 +83,7 @@ impl Progress {
         let before = (self.match_index, self.next_index, self.in_flight_from, self.probing);
         if self.match_index < match_index {
             self.match_index = match_index;
-            self.room = self.room.saturating_mul(2);
+            self.max_in_flight = self.max_in_flight.saturating_mul(2);
         }
         let first_unknown = self.match_index.next();
         self.probing &= first_unknown < self.next_index;
@@ -100,7 +100,7 @@ impl Progress {
     /// Restarts from `next_index`, because the log differs or has a gap.
     pub(crate) fn become_probe(&mut self, next_index: Index, batch: u32) {
         (self.next_index, self.in_flight_from, self.probing) = (next_index, next_index, true);
-        self.room = batch.max(1);
+        self.max_in_flight = batch.max(1);
     }
 
     /// Records that the follower needs the chunk from `offset` on. True if it must be sent: forward

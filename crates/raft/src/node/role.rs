@@ -87,7 +87,7 @@ pub(crate) struct Following {
 pub(crate) struct Acknowledgement {
     pub(crate) match_index: Index,
     /// True if it covers everything that agrees with the leader's log.
-    pub(crate) is_complete: bool,
+    pub(crate) is_fully_durable: bool,
     /// True if it covers more than the last acknowledgement.
     pub(crate) is_new: bool,
 }
@@ -117,14 +117,19 @@ impl Following {
     #[inline]
     pub(crate) fn due_acknowledgement(&self, written: Index) -> Option<Acknowledgement> {
         let match_index = self.matched.min(written);
-        let (is_complete, is_new) = (match_index == self.matched, self.acknowledged < match_index);
-        self.acknowledgement_due.then_some(Acknowledgement { match_index, is_complete, is_new })
+        let (is_fully_durable, is_new) =
+            (match_index == self.matched, self.acknowledged < match_index);
+        self.acknowledgement_due.then_some(Acknowledgement {
+            match_index,
+            is_fully_durable,
+            is_new,
+        })
     }
 
     /// Records that this acknowledgement was sent.
     #[inline]
     pub(crate) fn record_acknowledgement(&mut self, sent: Acknowledgement) {
-        self.acknowledgement_due = !sent.is_complete;
+        self.acknowledgement_due = !sent.is_fully_durable;
         self.acknowledged = self.acknowledged.max(sent.match_index);
     }
 }
@@ -147,7 +152,7 @@ pub struct Tally {
 
 impl Tally {
     /// Counts a vote of `from`. Returns the number of servers with the same answer.
-    pub(crate) fn count(&mut self, from: NodeId, granted: bool) -> u32 {
+    pub(crate) fn record_vote(&mut self, from: NodeId, granted: bool) -> u32 {
         let servers = if granted { &mut self.votes } else { &mut self.denied };
         servers.insert(from);
         servers.len() as u32
@@ -176,7 +181,7 @@ pub struct Candidate {
     pub(crate) disrupt: bool,
     /// In Paxos, the entry of the latest term that it or its voters have, for each index after its
     /// commit index.
-    pub(crate) learned: Vec<Entry>,
+    pub(crate) paxos_entries: Vec<Entry>,
 }
 
 /// The state of a leader ("Volatile state on leaders", Figure 2).
@@ -191,7 +196,7 @@ pub struct Leader {
     /// The waiting reads.
     pub(crate) reads: Reads,
     /// The servers that answered since the last quorum check.
-    pub(crate) answered: NodeSet,
+    pub(crate) recent_active: NodeSet,
     /// The clients that wait for their entries to be applied.
     pub(crate) proposals: Proposals,
     /// The index of its first own entry.
@@ -206,7 +211,7 @@ pub struct Transfer {
     /// True if TimeoutNow was sent to the target.
     pub told: bool,
     /// True if an election timeout has begun since the transfer did.
-    pub(crate) waited: bool,
+    pub(crate) has_skipped_timeout: bool,
 }
 
 /// A server that receives the log before it becomes a voter (thesis §4.2.1).

@@ -71,7 +71,7 @@ impl Node {
         if self.has_replaced_disk(out) {
             return;
         }
-        if self.denies_disruptive_vote(from, term, &body, out) {
+        if self.try_deny_disruptive_vote(from, term, &body, out) {
             return;
         }
         // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower".
@@ -122,7 +122,7 @@ impl Node {
             }
         }
         // A new term is written even if the handler wrote no vote.
-        self.persist_vote(out);
+        self.persist_term_and_vote(out);
     }
 
     /// Adopts a higher term (§5.1), in which this server has not voted yet.
@@ -130,7 +130,7 @@ impl Node {
         self.persist_entries(out);
         self.persistent.current_term = term;
         self.persistent.voted_for = None;
-        self.durable.vote_due = false;
+        self.durable.vote_response_pending = false;
         if !matches!(self.role, Role::Follower(_)) {
             out.fired(Fired::RevertsToFollower { term });
         }
@@ -140,7 +140,7 @@ impl Node {
     /// Becomes a follower of `leader` in the current term. The vote of the term stays: a server
     /// that forgot it could vote twice.
     pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
-        if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
+        if self.persistent.voted_for.is_some() && self.config.skips_disabled(Rule::KeepsVote, out) {
             self.persistent.voted_for = None;
         }
         self.reject_waiting_reads(out);
@@ -228,7 +228,7 @@ impl Node {
         self.config = Config { voters: self.config.voters, paxos: self.config.paxos, ..config };
         let Role::Leader(leader) = &mut self.role else { return };
         if !was_checking && config.check_quorum {
-            leader.answered = NodeSet::EMPTY;
+            leader.recent_active = NodeSet::EMPTY;
             out.effect(Effect::Reset(Timer::Election));
         } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
             out.effect(Effect::Stop(Timer::Election));

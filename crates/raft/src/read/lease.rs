@@ -21,10 +21,11 @@ impl Node {
         let drift = u64::from(self.config.clock_drift_ppm);
         let safe = timeout.saturating_mul(1_000_000) / (1_000_000 + drift);
         let within = |span| self.now.is_within(LocalSpan(span), round_start);
-        // `disregards` reports its rule, so it is called only where the rule decides.
+        // `skips_disabled` reports its rule, so it is called only where the rule decides.
         self.has_committed_in_term()
             && (within(safe)
-                || within(timeout) && self.config.disregards(Rule::LeaseAllowsForDrift, out))
-            && (!reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out))
+                || within(timeout) && self.config.skips_disabled(Rule::LeaseAllowsForDrift, out))
+            && (!reads.sent_timeout_now
+                || self.config.skips_disabled(Rule::LeaseEndsWithTransfer, out))
     }
 }

@@ -23,9 +23,14 @@ impl Node {
         }
 
         // "… and log[N].term == currentTerm: …" A smaller N cannot help, because terms only grow along a log.
-        let (theirs, ours) = (self.log().term_at(index).unwrap_or_default(), self.current_term());
-        if theirs != ours && !self.config.disregards(Rule::OldTermNotCounted, out) {
-            return out.fired(Fired::OldTermNotCounted { index, theirs, ours });
+        let (entry_term, current_term) =
+            (self.log().term_at(index).unwrap_or_default(), self.current_term());
+        if entry_term != current_term && !self.config.skips_disabled(Rule::OldTermNotCounted, out) {
+            return out.fired(Fired::OldTermNotCounted {
+                index,
+                theirs: entry_term,
+                ours: current_term,
+            });
         }
 
         // "… set commitIndex = N."
@@ -33,16 +38,17 @@ impl Node {
         self.commit_index = index;
     }
 
-    /// The highest index that a majority has on disk, if the rules in `off` are disabled. None unless this server
-    /// is the leader.
+    /// The highest index that a majority has on disk; none unless this server is the leader. `disabled` is empty in
+    /// Raft as published.
     #[inline]
-    pub(crate) fn majority_match_index(&self, off: RuleSet) -> Option<Index> {
+    pub(crate) fn majority_match_index(&self, disabled: RuleSet) -> Option<Index> {
         let Role::Leader(leader) = &self.role else { return None };
-        let (quorum, matches) = (self.quorum_with_disabled(off), self.match_indexes(leader, off));
-        let index = if off.is_empty() {
+        let (quorum, matches) =
+            (self.quorum_with_disabled(disabled), self.match_indexes(leader, disabled));
+        let index = if disabled.is_empty() {
             quorum.committed_index(matches)
         } else {
-            self.committed_index_with_disabled(quorum, matches, off)?
+            self.committed_index_with_disabled(quorum, matches, disabled)?
         };
         Some(index.min(self.log().last_index()))
     }
@@ -52,10 +58,10 @@ impl Node {
     fn match_indexes<'a>(
         &self,
         leader: &'a Leader,
-        off: RuleSet,
+        disabled: RuleSet,
     ) -> impl Iterator<Item = (NodeId, Index)> + Clone + use<'a> {
         let followers = leader.peers.iter().map(|peer| (peer.id, peer.match_index));
-        followers.chain(core::iter::once((self.id, self.own_match_index(off))))
+        followers.chain(core::iter::once((self.id, self.own_match_index(disabled))))
     }
 
     /// Fires the rule of a commit, with the number of replicas.
@@ -66,10 +72,10 @@ impl Node {
             matches.filter(|(_, matched)| index <= *matched).map(|(id, _)| id).collect();
         let copies = replicas.and(quorum.voters).len() as u32;
         if quorum.is_joint() {
-            quorum.report_sums(Rule::Commits, replicas, copies, out);
+            quorum.report_quorum_counts(Rule::Commits, replicas, copies, out);
         }
         out.fired(Fired::Commits { index, copies, needed: quorum.majority() });
-        self.report_early_commit(index, out);
+        self.report_if_commit_premature(index, out);
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
@@ -98,5 +104,14 @@ impl Node {
         self.on_configuration_committed(out);
         self.forget_old_configurations();
         self.request_snapshot_if_due(out);
+    }
+
+    /// True if this leader has committed an entry of its own, and so knows every earlier commit. In Paxos, the
+    /// entries that it adopted also have its term, but do not count.
+    pub(crate) fn has_committed_in_term(&self) -> bool {
+        let of_own_term = self.log().term_at(self.commit_index) == Some(self.current_term());
+        let is_past = |leader: &Leader| leader.first_own_index <= self.commit_index;
+        of_own_term
+            && (!self.config.paxos || matches!(&self.role, Role::Leader(leader) if is_past(leader)))
     }
 }

@@ -55,13 +55,15 @@ impl Node {
         }
 
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
+        //    `commit_limit` is `last_new`, unless this rule is disabled.
         let index = leader_commit.min(self.commit_limit(last_new, leader_commit, out));
         if self.commit_index < index {
             self.commit_index = index;
             out.fired(Fired::LearnsCommit { index });
         }
 
-        // `send_acknowledgement` replies once the entries are on disk.
+        // `send_acknowledgement` replies once the entries are on disk. The match index is `last_new`, unless that
+        // rule is disabled.
         let match_index = self.claimed_match_index(last_new, out);
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.record_match(match_index);
@@ -87,7 +89,7 @@ impl Node {
         }
         self.last_contact = Some((leader, self.now));
         // The term is written before any entry of that term.
-        self.persist_vote(out);
+        self.persist_term_and_vote(out);
         out.effect(Effect::Reset(Timer::Election));
         true
     }
@@ -109,6 +111,7 @@ impl Node {
         let LogPosition { index, term: theirs } = new;
         let Some(ours) = self.log().term_at(index) else { return true };
         if ours == theirs {
+            // Only a server with this rule disabled truncates entries that match.
             out.fired(Fired::Disregards { rule: Rule::HasEntries });
         } else if index <= self.commit_index {
             out.fired(Fired::ConflictsWithCommitted { index, ours, theirs });
@@ -169,13 +172,13 @@ impl Node {
     pub(crate) fn send_acknowledgement(&mut self, pending: Pending, out: &mut impl Out) {
         let (term, is_term_durable) = (self.current_term(), self.term_is_durable());
         let leader_counts_responses = self.config.check_quorum || !self.round().is_none();
-        let written = self.acknowledgeable_index();
+        let durable_index = self.acknowledgeable_index();
         let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role else {
             return;
         };
-        let Some(due) = following.due_acknowledgement(written) else { return };
-        let Acknowledgement { match_index, is_complete, is_new } = due;
-        let is_ready = is_term_durable && (is_complete || pending.written && is_new);
+        let Some(due) = following.due_acknowledgement(durable_index) else { return };
+        let Acknowledgement { match_index, is_fully_durable, is_new } = due;
+        let is_ready = is_term_durable && (is_fully_durable || (pending.write_completed && is_new));
         if !is_ready {
             // Only a request in this step asks for an early reply.
             let Some(index) = pending.matched else { return };
@@ -187,7 +190,7 @@ impl Node {
         following.record_acknowledgement(due);
         let leader = following.leader;
         out.fired(Fired::Acknowledges { leader, match_index });
-        self.report_early_acknowledgement(match_index, out);
+        self.report_if_entries_not_durable(match_index, out);
         self.send_append_response(leader, Verdict::Success { match_index }, out);
     }
 

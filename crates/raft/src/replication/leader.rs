@@ -45,8 +45,8 @@ impl Node {
         self.append_as_leader(Entry { term, payload: Payload::Noop }, out);
     }
 
-    /// Appends an entry of the leader. It is written and sent at the end of the step, at the same
-    /// time (thesis §10.2.1: "the leader can write to its disk in parallel").
+    /// Appends an entry of the leader. It is written at the end of the step, and with `parallel_disk` sent
+    /// at the same time (thesis §10.2.1: "the leader can write to its disk in parallel").
     pub(crate) fn append_as_leader(&mut self, entry: Entry, out: &mut impl Out) {
         self.adopt_configuration(self.log().last_index().next(), &entry, out);
         self.persistent.log.append(entry);
@@ -104,7 +104,8 @@ impl Node {
             Verdict::Refused { previous, conflict }
                 if repairs_losses && previous == peer.match_index =>
             {
-                // The follower lost entries that it had acknowledged. A lower matchIndex only delays commits.
+                // It rejects the very entry that it acknowledged, so it has lost data, which Raft assumes away.
+                // A lower matchIndex is safe: it only delays commits.
                 peer.match_index = Index::ZERO;
                 self.retry_after_rejection(from, previous, conflict, out);
             }
@@ -129,7 +130,7 @@ impl Node {
             return None;
         }
         let (sender, leader) = self.split_leader()?;
-        leader.answered.insert(from);
+        leader.recent_active.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;
         Some((sender, peer))
     }
@@ -142,7 +143,7 @@ impl Node {
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        let backtracks = !self.config.disregards(Rule::StepsBack, out);
+        let backtracks = !self.config.skips_disabled(Rule::StepsBack, out);
         let earlier = self.backtrack_index(previous, conflict);
         let Some((sender, leader)) = self.split_leader() else { return };
         let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
@@ -152,7 +153,7 @@ impl Node {
         out.fired(Fired::StepsBack { follower, next_index });
         sender.send_probe(peer, out);
         // The bug that this rule prevents: the follower's hint is taken for an acknowledgement.
-        if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
+        if sender.config.skips_disabled(Rule::RefusalMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
             self.pending.check_commit = true;
@@ -170,7 +171,7 @@ impl Node {
     ) {
         // Most responses to a heartbeat leave nothing to do.
         if pending.check_commit || pending.start_round || !pending.send_to.is_empty() {
-            self.broadcast(pending, new, out);
+            self.commit_and_broadcast(pending, new, out);
         }
         if !pending.acknowledged.is_empty() {
             self.advance_catch_up(pending.acknowledged, out);
@@ -180,8 +181,14 @@ impl Node {
         }
     }
 
-    /// Advances the commit index, and sends each follower the entries, round and commit index that it lacks.
-    fn broadcast(&mut self, pending: Pending, new: (Index, &Entries), out: &mut impl Out) {
+    /// Advances the commit index, and sends each follower its entries, the new round and, with
+    /// `eager_commit`, the commit index.
+    fn commit_and_broadcast(
+        &mut self,
+        pending: Pending,
+        new: (Index, &Entries),
+        out: &mut impl Out,
+    ) {
         if pending.check_commit {
             self.advance_commit_index(out);
         }
@@ -200,8 +207,8 @@ impl Node {
         }
     }
 
-    /// The `nextIndex` after a rejection at `previous`: one entry earlier, or with fast backtracking before the
-    /// whole conflicting term.
+    /// The `nextIndex` after a rejection of this prevLogIndex: that index itself, which is one less than before. Fast
+    /// backtracking skips the whole conflicting term, like etcd's `findConflictByTerm`.
     fn backtrack_index(&self, previous: Index, conflict: Conflict) -> Index {
         if !self.config.fast_backtracking {
             return previous;
@@ -215,5 +222,13 @@ impl Node {
             }
         };
         guess.min(previous).max(Index(1))
+    }
+
+    /// The server that a client should ask: the leader, or the target of a transfer.
+    pub(crate) fn leader_hint(&self) -> Option<NodeId> {
+        match &self.role {
+            Role::Leader(leader) => leader.transfer.map_or(Some(self.id), |to| Some(to.target)),
+            Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => self.leader(),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! A leader's requests: entries in batches and pipelined (thesis §10.2.2), heartbeats and snapshot chunks.
 //!
-//! Invariant: at most `window` entries are in flight to a follower, and only one request while it is probed.
+//! Invariant: at most `window` entries are in flight to a follower, and only one request with entries while it is probed.
 
 use crate::config::Config;
 use crate::io::message::{Body, Message, SnapshotInfo};
@@ -66,17 +66,19 @@ impl Sender<'_> {
             }
             return;
         }
-        let window = u64::from(self.config.window.min(peer.room));
+        let (before_appended, appended) = new;
+        let window = u64::from(self.config.window.min(peer.max_in_flight));
         while !peer.probing && peer.next_index <= self.log.last_index() {
             let in_flight = peer.next_index.0.saturating_sub(peer.in_flight_from.0);
-            let room = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
-            let room = room.min(self.sendable_from(peer.next_index));
+            let max_entries = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
+            let max_entries = max_entries.min(self.sendable_from(peer.next_index));
             let bytes = u64::from(self.config.batch_bytes);
-            let is_new = peer.next_index.previous() == new.0 && new.1.len() as u64 <= room;
-            let entries = if is_new && (new.1.len() == 1 || new.1.bytes() <= bytes) {
-                new.1.clone()
+            let is_appended = peer.next_index.previous() == before_appended
+                && appended.len() as u64 <= max_entries;
+            let entries = if is_appended && (appended.len() == 1 || appended.bytes() <= bytes) {
+                appended.clone()
             } else {
-                self.log.run_from(peer.next_index, room as usize, bytes)
+                self.log.run_from(peer.next_index, max_entries as usize, bytes)
             };
             if entries.is_empty() {
                 return;
@@ -110,7 +112,7 @@ impl Sender<'_> {
     /// Sends a heartbeat. A follower that needs compacted entries gets the current snapshot chunk instead.
     pub(crate) fn send_heartbeat(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index
-            && !self.config.disregards(Rule::SnapshotWhenBehind, out)
+            && !self.config.skips_disabled(Rule::SnapshotWhenBehind, out)
         {
             // The chunk may have been lost, and it resets the follower's election timer too.
             if let Some(outgoing) = &mut peer.outgoing {
@@ -125,14 +127,13 @@ impl Sender<'_> {
         self.send_empty_append(peer, out);
     }
 
-    /// Sends an AppendEntries without entries. If the entry before `next_index` is compacted, it
-    /// follows the start of the log, where all logs agree.
+    /// Sends an AppendEntries without entries.
     #[inline]
     pub(crate) fn send_empty_append(&self, peer: &mut Progress, out: &mut impl Out) {
         self.send_append(peer, Entries::None, out);
     }
 
-    /// With `eager_commit`, sends a heartbeat to a follower that has newly committed entries.
+    /// With `eager_commit`, sends a heartbeat to a follower that has entries which it does not know to be committed.
     #[inline]
     pub(crate) fn send_commit_index(&self, peer: &mut Progress, out: &mut impl Out) {
         let is_outdated = || peer.sent_commit < peer.match_index.min(self.commit_index);
@@ -159,6 +160,7 @@ impl Sender<'_> {
     }
 
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
+        // If that entry is compacted, prevLogIndex is 0, which always matches.
         let previous = self.log.position(peer.next_index.previous()).unwrap_or_default();
         let (leader_commit, round) = (self.commit_index, self.round);
         peer.sent_commit = leader_commit;

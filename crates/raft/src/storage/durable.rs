@@ -21,9 +21,9 @@ pub(crate) struct Durable {
     /// The vote that was last requested to be written.
     requested_vote: Vote,
     /// True if that vote was granted to another server, and the response waits for the disk.
-    pub(crate) vote_due: bool,
+    pub(crate) vote_response_pending: bool,
     /// In Paxos, the index after which the candidate that gets it needs this server's entries.
-    pub(crate) vote_after: Index,
+    pub(crate) candidate_commit_index: Index,
     /// The requested writes that are not completed, in order; with the index up to which the log is
     /// still as they have it.
     requested: VecDeque<(WriteId, Index)>,
@@ -47,8 +47,8 @@ impl Durable {
         Self {
             vote,
             requested_vote: vote,
-            vote_due: false,
-            vote_after: Index::ZERO,
+            vote_response_pending: false,
+            candidate_commit_index: Index::ZERO,
             requested: VecDeque::new(),
             last_index,
             requested_index: last_index,

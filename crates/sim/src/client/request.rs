@@ -238,11 +238,11 @@ impl Requests {
     }
 
     /// The request with this identifier, if it is open.
-    pub(crate) fn open(&self, id: RequestId) -> Option<&RequestLife> {
+    pub(crate) fn get_pending(&self, id: RequestId) -> Option<&RequestLife> {
         self.open.get(&id)
     }
 
-    pub(crate) fn open_mut(&mut self, id: RequestId) -> Option<&mut RequestLife> {
+    pub(crate) fn get_pending_mut(&mut self, id: RequestId) -> Option<&mut RequestLife> {
         self.open.get_mut(&id)
     }
 
@@ -296,7 +296,7 @@ impl Requests {
         self.open.values_mut().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
     }
 
-    pub(crate) fn open_at(&self, server: NodeId) -> impl Iterator<Item = (ClientId, RequestId)> {
+    pub(crate) fn pending_at(&self, server: NodeId) -> impl Iterator<Item = (ClientId, RequestId)> {
         self.open.values().filter(move |open| open.server == server).map(|it| (it.client, it.id))
     }
 

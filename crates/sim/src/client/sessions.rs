@@ -20,7 +20,7 @@ pub(crate) struct ClientSessions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ClientTimeout {
     /// The number of retries.
-    pub(crate) again: u32,
+    pub(crate) retries: u32,
 }
 
 /// One client.

@@ -21,8 +21,8 @@ impl Cluster {
         write: Write,
         consequences: &mut Consequences,
     ) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
             let violated = &mut consequences.violations;
             self.checks.on_write(before, &server.node, *previous, entries, violated);
@@ -33,8 +33,8 @@ impl Cluster {
     }
 
     fn begin_sync(&mut self, id: NodeId) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         if server.disk.begin_sync(self.now + self.settings.group_wait) {
             self.schedule_sync(id);
         }
@@ -52,8 +52,8 @@ impl Cluster {
 
     /// Changes the condition of a disk. A sync that was stalled starts again.
     pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         let was_stalled = server.disk.state() == DiskState::Stalled;
         server.disk.set_state(state);
         match (state, server.disk.is_syncing()) {
@@ -70,19 +70,19 @@ impl Cluster {
         id: NodeId,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let position = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
-        let server = self.servers.get_mut(position).ok_or(Refusal::NoSuchServer(id))?;
+        let slot = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
+        let server = self.servers.get_mut(slot).ok_or(Refusal::NoSuchServer(id))?;
         if !server.disk.is_syncing() {
             return Err(Refusal::NothingToSync(id));
         }
         let (writes, rewrites) = (server.disk.syncing(), server.disk.rewrites());
         self.queue.stop(id, Alarm::Sync);
         for _ in 0..writes {
-            let disk = self.servers.get_mut(position).map(|server| &mut server.disk);
+            let disk = self.servers.get_mut(slot).map(|server| &mut server.disk);
             let Some(write) = disk.and_then(Disk::complete_one) else { break };
             self.step_server(id, Input::Persisted(write), consequences);
         }
-        if let Some(server) = self.servers.get_mut(position) {
+        if let Some(server) = self.servers.get_mut(slot) {
             server.disk.end_sync();
         }
         // Only a write that replaces entries can remove a committed one from a majority.

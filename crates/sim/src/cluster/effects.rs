@@ -32,7 +32,7 @@ impl Cluster {
         self.step_server_with(id, input, &mut StepResults::default(), consequences);
     }
 
-    /// The same for a request that is sent within another step, whose `results` it continues.
+    /// Like [`Self::step_server`], but continues the `results` of an enclosing step.
     pub(crate) fn step_server_with(
         &mut self,
         id: NodeId,
@@ -40,8 +40,8 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
             // It reads the current settings when it resumes.
@@ -54,6 +54,7 @@ impl Cluster {
         let now = server.clock.shows(self.now);
         let mut output = core::mem::take(&mut self.output);
         self.settings.configure(&mut server.node);
+        // A server in `own` runs the user's program instead of `raft::Node::step`.
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {
                 let (note, memory) = (results.note.take(), &mut running.memory);
@@ -70,10 +71,10 @@ impl Cluster {
             self.collect_program_output(id, &mut output, consequences);
         }
         for effect in output.effects.drain(..) {
-            self.perform_effect(id, position, &before, effect, results, consequences);
+            self.perform_effect(id, slot, &before, effect, results, consequences);
         }
         self.output = output;
-        self.check_properties(position, &before, consequences);
+        self.check_properties(slot, &before, consequences);
         // Requests that waited for a session are sent in the same record. The digest depends on this order.
         for request in core::mem::take(&mut results.released) {
             self.deliver_request(request, results, consequences);
@@ -111,30 +112,25 @@ impl Cluster {
     }
 
     /// Checks the safety properties after a server's step.
-    fn check_properties(
-        &mut self,
-        position: usize,
-        before: &Summary,
-        consequences: &mut Consequences,
-    ) {
+    fn check_properties(&mut self, slot: usize, before: &Summary, consequences: &mut Consequences) {
         let committed = self.checks.committed_through();
-        let Some(server) = self.servers.get(position) else { return };
+        let Some(server) = self.servers.get(slot) else { return };
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
         if committed < self.checks.committed_through() {
             self.durability.on_commit(*server.node.configuration().0);
             self.check_durability(consequences);
         }
-        self.record_role_change(position, before, consequences);
+        self.record_role_change(slot, before, consequences);
     }
 
     /// Records a change of a server's role or term, for the role diagram and the liveness check.
     pub(crate) fn record_role_change(
         &mut self,
-        position: usize,
+        slot: usize,
         before: &Summary,
         consequences: &mut Consequences,
     ) {
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         let role = server.standing();
         let term = server.node.current_term();
         let is_new_election = before.standing == RoleKind::Candidate && before.term != term;
@@ -162,7 +158,7 @@ impl Cluster {
     pub(crate) fn perform_effect(
         &mut self,
         id: NodeId,
-        position: usize,
+        slot: usize,
         before: &Summary,
         effect: Effect,
         results: &mut StepResults,
@@ -176,24 +172,24 @@ impl Cluster {
             Effect::Reset(timer) => self.reset_timer(id, timer),
             Effect::Stop(timer) => self.stop_timer(id, timer),
             Effect::Apply { first, last } => {
-                results.responses = self.apply(position, first, last, consequences);
+                results.responses = self.apply(slot, first, last, consequences);
             }
             Effect::Reply(request, answer) => {
-                let log = self.servers.get(position).map(|server| server.node.log());
+                let log = self.servers.get(slot).map(|server| server.node.log());
                 if let (Answer::Applied { index }, Some(log)) = (&answer, log) {
                     self.durability
                         .on_acknowledged(*index, log.term_at(*index).unwrap_or_default());
                 }
-                self.reply(position, request, answer, results, consequences);
+                self.reply(slot, request, answer, results, consequences);
             }
             Effect::TakeSnapshot(index) => {
-                let Some(server) = self.servers.get(position) else { return };
+                let Some(server) = self.servers.get(slot) else { return };
                 let off = server.node.config().off;
                 let state = server.running().map(|it| (index, it.machine.encode(off)));
                 results.snapshots.extend(state);
             }
             Effect::Restore => {
-                let Some(server) = self.servers.get_mut(position) else { return };
+                let Some(server) = self.servers.get_mut(slot) else { return };
                 let Status::Up(running) = &mut server.status else { return };
                 let snapshot = server.node.snapshot();
                 let machine = snapshot.and_then(|snapshot| StateMachine::decode(&snapshot.state));
@@ -211,18 +207,18 @@ impl Cluster {
     /// Applies committed entries to a server's state machine, and returns its responses by index.
     fn apply(
         &mut self,
-        position: usize,
+        slot: usize,
         first: Index,
         last: Index,
         consequences: &mut Consequences,
     ) -> Vec<(Index, Response)> {
         let mut responses = Vec::new();
-        let Some(server) = self.servers.get_mut(position) else { return responses };
+        let Some(server) = self.servers.get_mut(slot) else { return responses };
         let Status::Up(running) = &mut server.status else { return responses };
         let Consequences { rules, violations, .. } = &mut *consequences;
         let (node, off) = (&server.node, server.node.config().off);
         let (is_watched, mut changes) = (self.requests.is_watched(node.id()), Vec::new());
-        // A restarted server would apply its whole log again; the state from before its crash saves that.
+        // An optimization: a restarted server reuses its state machine instead of applying the whole log again.
         let is_from_start = first == Index(1) && !is_watched && off.is_empty();
         let cached = server.cached_machine.as_ref().filter(|_| is_from_start);
         let cached = cached.and_then(|cached| cached.after(node.log(), last));
@@ -263,7 +259,7 @@ impl Cluster {
 
     fn reply(
         &mut self,
-        position: usize,
+        slot: usize,
         request: RequestId,
         answer: Answer,
         results: &mut StepResults,
@@ -272,12 +268,12 @@ impl Cluster {
         let outcome = match answer {
             Answer::Applied { index } => {
                 let found = results.responses.binary_search_by_key(&index, |(at, _)| *at);
-                let response = found.ok().and_then(|position| results.responses.get(position));
+                let response = found.ok().and_then(|slot| results.responses.get(slot));
                 let response = response.map_or(Response::Done, |(_, response)| response.clone());
                 Outcome::Acknowledged { index, response }
             }
             Answer::NotLeader { leader } => Outcome::Failed { leader },
-            Answer::Readable { index } => self.read(position, request, index, consequences),
+            Answer::Readable { index } => self.read(slot, request, index, consequences),
             Answer::Refused => Outcome::Refused,
             Answer::Unknown => Outcome::Unknown,
         };
@@ -289,17 +285,17 @@ impl Cluster {
     /// issued" (thesis §6.4).
     fn read(
         &mut self,
-        position: usize,
+        slot: usize,
         request: RequestId,
         index: Index,
         consequences: &mut Consequences,
     ) -> Outcome {
         let known = self.requests.last_acknowledged(request);
-        let outcome = self.look_up(position, request, index);
+        let outcome = self.look_up(slot, request, index);
         if let (Outcome::Read { is_stale: true, .. }, Some(server)) =
-            (&outcome, self.servers.get(position))
+            (&outcome, self.servers.get(slot))
         {
-            // A server that has applied the write since it chose the read index names itself as the other one.
+            // `other` is this server if it has applied the write by now, so that only its read index was stale.
             let has_write = known <= server.node.last_applied();
             let (server, term) = (server.node.id(), server.node.current_term());
             let (property, other) = (Property::ReadsAreCurrent, has_write.then_some(server));
@@ -308,10 +304,10 @@ impl Cluster {
         outcome
     }
 
-    /// The value in a server's state machine, as of this index.
-    pub(crate) fn look_up(&self, position: usize, request: RequestId, as_of: Index) -> Outcome {
+    /// The current value in a server's state machine, reported as of `as_of`.
+    pub(crate) fn look_up(&self, slot: usize, request: RequestId, as_of: Index) -> Outcome {
         let is_stale = as_of < self.requests.last_acknowledged(request);
-        let running = self.servers.get(position).and_then(Server::running);
+        let running = self.servers.get(slot).and_then(Server::running);
         let key = self.requests.key(request);
         let response = running.zip(key).map(|(running, key)| running.store().read(key));
         Outcome::Read { as_of, response: response.unwrap_or(Response::Value(None)), is_stale }

@@ -49,25 +49,24 @@ impl Cluster {
         client: ClientId,
         target: Target,
         server: NodeId,
-        wish: ClientOperation,
+        operation: ClientOperation,
         consequences: &mut Consequences,
     ) -> RequestId {
-        let (asked_at, known, life) =
-            (self.now, self.durability.acknowledged(), RequestStatus::Pending);
-        let (again, serial, entry, records) = (None, None, None, (self.record_number, 0));
+        let (now, record) = (self.now, self.record_number);
+        let last_acknowledged_write = self.durability.acknowledged();
         let id = self.requests.add(|id| RequestLife {
             id,
             client,
-            again,
-            serial,
-            entry,
-            asked_at,
-            records,
             target,
             server,
-            wish,
-            known,
-            life,
+            wish: operation,
+            life: RequestStatus::Pending,
+            asked_at: now,
+            records: (record, 0),
+            known: last_acknowledged_write,
+            again: None,
+            serial: None,
+            entry: None,
         });
         consequences.request.get_or_insert(id);
         id
@@ -90,18 +89,18 @@ impl Cluster {
     /// Sends a retry of a request, with the same serial number. `retries` counts the retries after a timeout.
     pub(crate) fn resubmit(
         &mut self,
-        first: RequestId,
+        previous: RequestId,
         target: Target,
         server: NodeId,
         retries: u32,
         consequences: &mut Consequences,
     ) {
-        let Some(known) = self.requests.find(first) else { return };
-        let (client, operation, serial) = (known.client, known.wish.clone(), known.serial);
-        let first = known.again.unwrap_or(first);
+        let Some(attempt) = self.requests.find(previous) else { return };
+        let (client, operation, serial) = (attempt.client, attempt.wish.clone(), attempt.serial);
+        let first = attempt.again.unwrap_or(previous);
         let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
         let id = self.record_request(client, target, server, operation, consequences);
-        if let Some(request) = self.requests.open_mut(id) {
+        if let Some(request) = self.requests.get_pending_mut(id) {
             (request.again, request.serial) = (Some(first), serial);
         }
         self.requests.record_retry(first, id);
@@ -109,10 +108,10 @@ impl Cluster {
         self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
-    fn start_client_timeout(&mut self, id: RequestId, again: u32) {
+    fn start_client_timeout(&mut self, id: RequestId, retries: u32) {
         let timeout = self.settings.clients.timeout;
         if Span::ZERO < timeout {
-            self.sessions.set_timeout(self.now + timeout, id, ClientTimeout { again });
+            self.sessions.set_timeout(self.now + timeout, id, ClientTimeout { retries });
             self.schedule_client_timeout();
         }
     }
@@ -128,7 +127,7 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let Some(request) = self.requests.open(id) else { return };
+        let Some(request) = self.requests.get_pending(id) else { return };
         let (client, server, target) = (request.client, request.server, request.target);
         let serial = request.serial;
         if let ClientOperation::Command(command) = &request.wish
@@ -165,7 +164,7 @@ impl Cluster {
                     serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
                 match step {
                     NextStep::Sends(serial) => {
-                        self.requests.open_mut(id).iter_mut().for_each(|request| {
+                        self.requests.get_pending_mut(id).iter_mut().for_each(|request| {
                             request.serial = Some(serial);
                         });
                         let asked = Asked::InSession(serial, command);
@@ -241,16 +240,16 @@ impl Cluster {
         let is_ours = |payload: &Payload| matches!(payload, Payload::Command(other) if Arc::ptr_eq(other, command));
         let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| is_ours(&entry.payload));
         let position = found.map(|(index, entry)| LogPosition { term: entry.term, index });
-        if let Some(request) = self.requests.open_mut(request) {
+        if let Some(request) = self.requests.get_pending_mut(request) {
             request.entry = position;
         }
     }
 
     /// Answers a read from the server's own state.
     fn read_locally(&mut self, id: NodeId, request: RequestId, consequences: &mut Consequences) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get(position) else { return };
-        let outcome = self.look_up(position, request, server.node.last_applied());
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get(slot) else { return };
+        let outcome = self.look_up(slot, request, server.node.last_applied());
         consequences.server = Some(id);
         self.complete_request(request, outcome, consequences);
     }
@@ -304,29 +303,29 @@ impl Cluster {
 
     /// Handles a client timeout: abandons the current attempt, and retries.
     pub(crate) fn on_client_timeout(&mut self, id: RequestId, consequences: &mut Consequences) {
-        let Some(ClientTimeout { again }) = self.sessions.take_timeout(id) else { return };
+        let Some(ClientTimeout { retries }) = self.sessions.take_timeout(id) else { return };
         self.schedule_client_timeout();
-        if let Some(request) = self.requests.open(id) {
+        if let Some(request) = self.requests.get_pending(id) {
             let session = self.sessions.waits_for(request.client, id);
             self.complete_request(session.unwrap_or(id), Outcome::Unknown, consequences);
         }
-        if self.settings.clients.retries <= again {
+        if self.settings.clients.retries <= retries {
             return;
         }
         match self.leader() {
-            Some(leader) => self.resubmit(id, Target::Leader, leader, again + 1, consequences),
+            Some(leader) => self.resubmit(id, Target::Leader, leader, retries + 1, consequences),
             // Without a leader the attempt fails, and the client retries after another timeout.
-            None => self.start_client_timeout(id, again + 1),
+            None => self.start_client_timeout(id, retries + 1),
         }
     }
 
     /// Ends the open requests of a server that stops.
     pub(crate) fn abort_requests_at(&mut self, server: NodeId, consequences: &mut Consequences) {
-        let open: Vec<(ClientId, RequestId)> = self.requests.open_at(server).collect();
+        let open: Vec<(ClientId, RequestId)> = self.requests.pending_at(server).collect();
         for (client, id) in open {
             // Requests that wait for a session were not sent yet.
             let is_unsent = self.sessions.waits_for(client, id).is_some();
-            let outcome = match self.requests.open(id).map(|open| &open.life) {
+            let outcome = match self.requests.get_pending(id).map(|open| &open.life) {
                 Some(RequestStatus::Watching(watched)) => Outcome::Closed(watched.clone()),
                 Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None
                     if is_unsent =>

@@ -11,8 +11,8 @@ use raft::{NodeId, Timer};
 
 impl Cluster {
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         let duration = match timer {
             Timer::Heartbeat => self.settings.heartbeat,
@@ -40,8 +40,8 @@ impl Cluster {
     }
 
     pub(crate) fn stop_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(position) = self.index_of(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let Some(slot) = self.index_of(id) else { return };
+        let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if running.timer(timer).take().is_some() {
             self.queue.stop(id, Alarm::Timer(timer));

@@ -11,7 +11,7 @@ use raft::{Index, NodeId, RequestId};
 impl Requests {
     /// A client watches from now on.
     pub(crate) fn watch(&mut self, id: RequestId, since: Index) {
-        if let Some(request) = self.open_mut(id) {
+        if let Some(request) = self.get_pending_mut(id) {
             let watched = Watched { since, changes: 0, last: None };
             request.life = RequestStatus::Watching(Box::new(watched));
             self.watching += 1;
@@ -41,7 +41,7 @@ impl Cluster {
     /// Ends a watch.
     pub(crate) fn end_watch(&mut self, id: RequestId, consequences: &mut Consequences) {
         if let Some(RequestStatus::Watching(watched)) =
-            self.requests.open(id).map(|open| &open.life)
+            self.requests.get_pending(id).map(|open| &open.life)
         {
             let outcome = Outcome::Closed(watched.clone());
             self.complete_request(id, outcome, consequences);

@@ -77,7 +77,7 @@ impl<R> Default for Sessions<R> {
 }
 
 impl<R: Clone> Sessions<R> {
-    /// The entry at this index opens a session. Of more than `most` the one used longest ago
+    /// The entry at this index opens a session. Of more than `max` the one used longest ago
     /// goes, and is named.
     pub(crate) fn open(&mut self, at: Index, max: u32) -> Vec<Index> {
         let sessions = Arc::make_mut(&mut self.0);

@@ -82,7 +82,7 @@ impl Timeline {
         }
     }
 
-    /// Brings the run beside this one to this moment, over at most `most` records. True if it
+    /// Brings the run beside this one to this moment, over at most `max` records. True if it
     /// arrived, or if there is none.
     pub fn follow(&mut self, max: usize) -> bool {
         if self.beside.is_none() {

@@ -131,7 +131,7 @@ impl DivergenceSearch {
         (!waiting.any(|record| record.time < found.at)).then_some(found)
     }
 
-    /// Searches what happens up to `until`, over at most `most` records. True if there is nothing more
+    /// Searches what happens up to `until`, over at most `max` records. True if there is nothing more
     /// to search. Acts that are added later, at the same microsecond, need a new search.
     pub fn go_on(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
         let all = timeline.branches();

@@ -78,7 +78,7 @@ impl Timeline {
         Some(timeline)
     }
 
-    /// Plays a branch to where it was, `most` records at most; says how many.
+    /// Plays a branch to where it was, `max` records at most; says how many.
     fn replay(&mut self, kept: &Kept, max: u64) -> u64 {
         let (end, last) = kept.end;
         let parent = kept.parent.filter(|(id, _)| *id < self.current);
@@ -130,7 +130,7 @@ impl Timeline {
         Some(record)
     }
 
-    /// Plays on to `time`, but does `most` things at most, and stops where a property breaks.
+    /// Plays on to `time`, but does `max` things at most, and stops where a property breaks.
     /// Returns how many were done.
     pub fn play_to(&mut self, time: Time, max: usize) -> usize {
         let mut done = 0;
@@ -153,7 +153,7 @@ impl Timeline {
         self.seek_within(time, u64::MAX, usize::MAX);
     }
 
-    /// Moves toward `time`, at most to the record with this number, and over at most `most` records.
+    /// Moves toward `time`, at most to the record with this number, and over at most `max` records.
     /// True if it arrived; otherwise another call continues.
     pub fn seek_within(&mut self, time: Time, record: u64, max: usize) -> bool {
         let is_early =
@@ -208,7 +208,7 @@ impl Timeline {
         copy_of(&keyframes[early.saturating_sub(1)].run)
     }
 
-    /// The records of the branch that is played, of times from `from` to `until`: `most` at most, and
+    /// The records of the branch that is played, of times from `from` to `until`: `max` at most, and
     /// none after the farthest moment that was reached.
     #[must_use]
     pub fn records(&self, from: Time, until: Time, max: usize) -> Vec<Record> {

@@ -1,6 +1,6 @@
 //! The whole cluster at one moment.
 //!
-//! Invariant: [`World::step`] is the only way to change it, and every step adds one record to the digest.
+//! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
 use crate::act::Act;
 use crate::act::action::Action;
@@ -57,7 +57,7 @@ impl World {
     }
 
     /// Performs `action` now, and returns its record. An impossible action changes nothing but the
-    /// record.
+    /// record. An action is an [`Act`] of the user or a script, or an [`Event`] that the simulation has scheduled.
     pub fn step(&mut self, action: impl Into<Action>) -> &Record {
         let action = match action.into() {
             Action::Act(act) => Action::Act(self.resolve(&act).unwrap_or(act)),
@@ -66,18 +66,26 @@ impl World {
         self.record.begin(self.cluster.now, action);
         let Record { number, action, refused, did, followed: consequences, .. } = &mut self.record;
         self.cluster.record_number = *number;
-        let done = match action {
+        let result = match action {
             Action::Event(event) => event.perform(&mut self.cluster, did, consequences),
             Action::Act(act) => {
-                let done = act.allows(&self.cluster);
-                let done = done.and_then(|()| act.perform(&mut self.cluster, consequences));
+                let result = act.allows(&self.cluster);
+                let result = result.and_then(|()| act.perform(&mut self.cluster, consequences));
                 self.cluster.leader_watch.restart(self.cluster.now);
                 self.cluster.check_durability(consequences);
-                done
+                result
             }
         };
-        *refused = done.err();
+        *refused = result.err();
         self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
+        self.count_rules();
+        self.digest.record(&self.record);
+        &self.record
+    }
+
+    /// Counts the rules of the current record. A disabled rule is reported either as [`Fired::Disregards`] or in
+    /// `passed_over`; both count as `missed`.
+    fn count_rules(&mut self) {
         let Record { number, time, followed: consequences, .. } = &self.record;
         let Consequences { server, rules, passed_over, .. } = consequences;
         let last = (*number, *time, *server);
@@ -95,8 +103,6 @@ impl World {
                 (firing.missed, firing.last) = (firing.missed + 1, last);
             }
         }
-        self.digest.record(&self.record);
-        &self.record
     }
 
     /// The act with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
@@ -120,6 +126,7 @@ impl World {
                 Fate::Arrives if self.server(flight.id.to).is_some_and(Server::is_frozen) => {
                     Event::Hold(flight.id)
                 }
+                // A message that waited for a paused server is queued again when that resumes.
                 Fate::Arrives | Fate::Waits => Event::Deliver(flight.id),
                 Fate::LostHalfway => Event::Lose(flight.id),
             },

@@ -25,7 +25,7 @@ pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
     words
 }
 
-/// Returns the start of a text: at most `most` bytes, without a cut word at the end.
+/// Returns the start of a text: at most `max` bytes, without a cut word at the end.
 pub(crate) fn start(text: &str, max: usize) -> &str {
     if text.len() <= max {
         return text;
