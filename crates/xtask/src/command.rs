@@ -227,9 +227,16 @@ mod tests {
     }
 
     #[test]
+    fn the_names_of_earlier_releases_are_accepted() {
+        assert_eq!(parse("test again words circles"), test(vec![Step::Cycles, Step::Reproducible]));
+        assert_eq!(parse("test words"), test(Vec::new()));
+        assert_eq!(parse("circles"), Ok(Command::Cycles));
+    }
+
+    #[test]
     fn an_unknown_word_is_refused_with_the_words_there_are() {
         let why = parse("test everything").unwrap_err();
-        assert!(why.starts_with("expected release, all or steps (setup, fmt, circles,"), "{why}");
+        assert!(why.starts_with("expected release, all or steps (setup, fmt, cycles,"), "{why}");
         assert!(why.ends_with("found \"everything\""), "{why}");
         assert!(parse("tset").unwrap_err().ends_with("found \"tset\""));
         assert!(parse("build fast").unwrap_err().ends_with("found \"fast\""));

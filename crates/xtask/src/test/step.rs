@@ -119,7 +119,7 @@ impl Step {
             Step::Released => "programs written against the last release compile",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
             Step::NoStd => "the engine builds where there is no std",
-            Step::Parity => "the same digests in release; the engine as wasm, debug and release",
+            Step::Parity => "the same digests in release; builds the engine as wasm",
             Step::Others => "the logs of real clusters, and another Raft's tables",
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
