@@ -5,6 +5,7 @@ use crate::input::Source;
 use crate::own::{self, Server};
 use ::own::internal::{Outcome as Judged, unsupported};
 use explore::internal::is_limit;
+use scenario::internal::Warning;
 use scenario::limits::MAX_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
 use sim::Property;
@@ -48,11 +49,16 @@ impl Failed {
     }
 }
 
-/// The acts that did nothing, a line each: they are no failure, but nobody writes them on purpose.
-fn idle(scenario: &Scenario, language: Language) -> Vec<String> {
-    let describe =
-        |it: scenario::Idle| format!("at {} {}: no effect, {}", it.moment, it.act, it.why);
-    scenario::idle(scenario, language).into_iter().map(describe).collect()
+/// The warnings about the actions, a line each. They are no failure.
+fn warnings(scenario: &Scenario, language: Language) -> Vec<String> {
+    let describe = |it: Warning| {
+        let (at, act) = (
+            scenario::Moment::new(scenario.script.acts[it.position].at),
+            scenario::written(&it.act),
+        );
+        format!("at {at} {act}: {}{}", if it.is_idle { "no effect, " } else { "" }, it.why)
+    };
+    scenario::internal::warnings(scenario, language).into_iter().map(describe).collect()
 }
 
 /// The result of one scenario.
@@ -123,7 +129,7 @@ pub(crate) fn examine(
     let played = own::play(server.as_ref(), cut.as_ref().unwrap_or(&scenario), scenario::play)?;
     let mut failures = verdict(&scenario, &played, language);
     let mut remarks = match cut {
-        None => own::play(server.as_ref(), &scenario, |it| idle(it, language))?,
+        None => own::play(server.as_ref(), &scenario, |it| warnings(it, language))?,
         Some(_) => Vec::new(),
     };
     if let Some((logs, flaw)) = sim::internal::table::impossible_start(&scenario.script.settings) {

@@ -39,9 +39,10 @@ pub use format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};
 pub use format::print::print;
 pub use format::tidy::tidy;
 pub use judge::check::{Failure, Played, Verdict, check, holds, play, verdicts};
-pub use judge::idle::{Idle, idle, stays_silent};
+pub use judge::idle::{Idle, idle};
 pub use judge::progress::{Progress, progress};
 pub use judge::trace::trace;
+pub use judge::warnings::stays_silent;
 pub use language::glossary::Word;
 pub use language::text::Text;
 pub use language::{Language, Line, fill, line};
@@ -71,7 +72,9 @@ pub use syntax::verb::{act, written};
 pub mod internal {
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::explain_named;
-    pub use crate::format::parse::requirements;
+    pub use crate::format::outline::Outline;
+    pub use crate::format::parse::{outline, requirements};
+    pub use crate::judge::warnings::{Warning, warnings};
     #[cfg(feature = "fetched-texts")]
     pub use crate::language::{install_language, is_installed};
     #[cfg(feature = "fetched-texts")]

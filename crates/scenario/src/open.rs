@@ -107,9 +107,25 @@ impl From<ParseError> for OpenError {
 /// What is wrong with it.
 pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
     let text = decode(bytes)?;
+    let as_scenario = || Ok(OpenedRun { run: scenario(&text)?, shown: Vec::new() });
     if is_scenario(&text) {
-        return Ok(OpenedRun { run: scenario(&text)?, shown: Vec::new() });
+        return as_scenario();
     }
+    // Words and lines that are no address get the errors of a scenario, not those of a link.
+    let has_words = text.lines().any(|line| 1 < line.split_whitespace().count());
+    let is_text = has_words && !text.contains("://");
+    address(&text).or_else(|error| match error {
+        OpenError::Link(_) if is_text => as_scenario(),
+        OpenError::Parameter(_) if is_text && text.trim().contains('\n') => as_scenario(),
+        OpenError::Link(_)
+        | OpenError::Parameter(_)
+        | OpenError::Scenario(_)
+        | OpenError::NoSuchLesson(_) => Err(error),
+    })
+}
+
+/// Opens a fragment, or an address with one.
+fn address(text: &str) -> Result<OpenedRun, OpenError> {
     let fragment = fragment(text.trim());
     // The browser's own part, which names a passage of a page.
     let fragment = plain(fragment.split(":~:").next().unwrap_or_default());
@@ -151,7 +167,9 @@ fn is_option(word: &str) -> bool {
 fn is_scenario(text: &str) -> bool {
     let lines = || text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty());
     let begins = |line: &str, word: &str| {
-        line.split_whitespace().next().is_some_and(|first| first.eq_ignore_ascii_case(word))
+        line.split_whitespace()
+            .next()
+            .is_some_and(|first| first.trim_end_matches(':').eq_ignore_ascii_case(word))
     };
     let is_line = |line: &str| line.contains(' ') && heads().any(|head| begins(line, head));
     let mut course = lines().filter(|line| !line.starts_with('#'));

@@ -3,6 +3,7 @@
 pub(crate) mod complete;
 mod initial;
 pub(crate) mod lesson_lines;
+pub(crate) mod outline;
 pub(crate) mod parameters;
 pub(crate) mod parse;
 pub(crate) mod print;

@@ -2,6 +2,7 @@
 
 use crate::format::initial::InitialReader;
 use crate::format::lesson_lines::{self, LessonLine, LessonReader};
+use crate::format::outline::Outline;
 use crate::format::reading::{add_text, language, one_more, twice};
 use crate::language::Language;
 use crate::language::phrase::phrase;
@@ -9,9 +10,11 @@ use crate::model::expect::{self, Expect, SourceLine};
 use crate::model::moment::Moment;
 use crate::model::require::{self, Requirement};
 use crate::model::scenario::Scenario;
+use crate::syntax::advice::advise;
 use crate::syntax::error::{Correction, ParseError};
 use crate::syntax::limits::{MAX_ACTS, MAX_BYTES, MAX_EXPECTS, MAX_LINES, MAX_NOTES};
 use crate::syntax::profile::Profile;
+use crate::syntax::rewrite::{Rewrite, rewrites};
 use crate::syntax::setting;
 use crate::syntax::value;
 use crate::syntax::verb;
@@ -75,6 +78,12 @@ pub fn requirements(text: &str) -> Vec<Requirement> {
     read(text).map(|reader| reader.requirements).unwrap_or_default()
 }
 
+/// The places of a text's lines in its run.
+#[must_use]
+pub fn outline(text: &str) -> Outline {
+    read(text).map(|reader| reader.outline).unwrap_or_default()
+}
+
 fn read(text: &str) -> Result<Reader, Mistakes> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if MAX_BYTES < text.len() {
@@ -126,7 +135,7 @@ fn apart(text: &str) -> (&str, &str) {
 
 fn first_line(mut words: Words<'_>) -> Result<(), ParseError> {
     const FIRST: &str = "raft-scenario";
-    let begins = words.take(FIRST);
+    let begins = words.take(FIRST) || words.take("raft-scenario:");
     if !begins {
         let error = words.error(words.peek(), phrase!("wants-first-line"));
         let with = format!("{FIRST} {TEXT_VERSION}\n");
@@ -193,20 +202,29 @@ struct Reader {
     lesson: LessonReader,
     initial: InitialReader,
     requirements: Vec<Requirement>,
-    /// The settings given so far.
-    given: Vec<&'static Setting>,
-    seed_given: bool,
-    profile_given: bool,
     /// The servers that acts have made join.
     joined: NodeSet,
-    /// The moment of the last line with one; none before the first.
-    moment: Option<Moment>,
     /// The mode that the last `set manual` chose.
     switched: Option<bool>,
     /// The time of the `end` line, and that line for an error.
     end: Option<(Time, ParseError)>,
     /// The mistakes so far.
     mistakes: Vec<ParseError>,
+    progress: Progress,
+    outline: Outline,
+    /// The number of rewritten lines that may still be tried, which bounds the time for a hostile text.
+    rewrites_left: usize,
+}
+
+/// The state that even a line with an error can change.
+#[derive(Clone, Default)]
+struct Progress {
+    /// The settings given so far.
+    given: Vec<&'static Setting>,
+    seed_given: bool,
+    profile_given: bool,
+    /// The moment of the last line with one; none before the first.
+    moment: Option<Moment>,
     /// True if the line that says how many servers there are has a mistake.
     servers_unknown: bool,
 }
@@ -221,15 +239,13 @@ impl Default for Reader {
             lesson: LessonReader::default(),
             initial: InitialReader::default(),
             requirements: Vec::new(),
-            given: Vec::new(),
-            seed_given: false,
-            profile_given: false,
             joined: NodeSet::EMPTY,
-            moment: None,
             switched: None,
             end: None,
             mistakes: Vec::new(),
-            servers_unknown: false,
+            progress: Progress::default(),
+            outline: Outline::default(),
+            rewrites_left: 5 * MAX_LINES as usize,
         }
     }
 }
@@ -237,11 +253,41 @@ impl Default for Reader {
 impl Reader {
     /// Reads a line, or notes its mistake.
     fn read(&mut self, words: Words<'_>) {
-        if self.mistakes.len() < Mistakes::MAX
-            && let Err(error) = self.line(words)
-        {
-            self.mistakes.push(error);
+        if Mistakes::MAX <= self.mistakes.len() {
+            return;
         }
+        let (before, acts) = (self.progress.clone(), self.scenario.script.acts.len());
+        if let Err(error) = self.line(words.clone()) {
+            let error = self.rewrite(&words, error, before);
+            self.mistakes.extend(error);
+        }
+        self.outline.add(&words, self.progress.moment, &self.scenario, acts);
+    }
+
+    /// Tries the everyday spellings of a line that has failed. Returns its error, unless one is certain.
+    fn rewrite(
+        &mut self,
+        words: &Words<'_>,
+        error: ParseError,
+        before: Progress,
+    ) -> Option<ParseError> {
+        let head = words.clone().choice(&self.heads, None).ok();
+        if matches!(
+            head,
+            Some(Head::Title | Head::Note | Head::Initial(_) | Head::Require | Head::Lesson(_))
+        ) {
+            return Some(error);
+        }
+        let after = self.progress.clone();
+        for Rewrite { line, is_certain } in rewrites(words.text()).take(self.rewrites_left) {
+            self.rewrites_left -= 1;
+            self.progress = before.clone();
+            if line.lines().try_for_each(|it| self.line(Words::new(words.line(), it))).is_ok() {
+                return (!is_certain).then(|| words.corrected_line(error, &line));
+            }
+        }
+        self.progress = after;
+        Some(advise(error, words.text()))
     }
 
     fn line(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
@@ -270,7 +316,7 @@ impl Reader {
 
     /// An error if the first line with a moment has passed.
     fn only_before(&self, words: &Words<'_>) -> Result<(), ParseError> {
-        if self.moment.is_none() {
+        if self.progress.moment.is_none() {
             return Ok(());
         }
         let error = words.error(words.beginning().peek(), phrase!("wants-course"));
@@ -280,14 +326,14 @@ impl Reader {
     /// Applies a profile to all settings that no line gives, before or after it.
     fn profile(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         self.only_before(&words)?;
-        if core::mem::replace(&mut self.profile_given, true) {
+        if core::mem::replace(&mut self.progress.profile_given, true) {
             return Err(twice(&words, "profile"));
         }
         let names: Vec<(&str, &Profile)> = Profile::ALL.iter().map(|it| (it.id, it)).collect();
         let profile = words.choice(&names, None)?;
         words.end()?;
         for (setting, amount) in profile.amounts() {
-            if !self.given.contains(&setting) {
+            if !self.progress.given.contains(&setting) {
                 setting.set(&mut self.scenario.script.settings, amount);
             }
         }
@@ -298,19 +344,19 @@ impl Reader {
         self.only_before(&words)?;
         let start = words.clone();
         let setting = setting::name(&mut words)?;
-        if self.given.contains(&setting) {
+        if self.progress.given.contains(&setting) {
             return Err(twice(&start, setting.name));
         }
-        self.given.push(setting);
+        self.progress.given.push(setting);
         let amount = setting::amount(&mut words, setting);
-        self.servers_unknown |= amount.is_err() && setting.name == "servers";
+        self.progress.servers_unknown |= amount.is_err() && setting.name == "servers";
         let amount = amount?;
         setting.set(&mut self.scenario.script.settings, amount);
         Ok(())
     }
 
     fn seed(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        if core::mem::replace(&mut self.seed_given, true) {
+        if core::mem::replace(&mut self.progress.seed_given, true) {
             return Err(twice(&words, "seed"));
         }
         self.only_before(&words)?;
@@ -331,7 +377,7 @@ impl Reader {
 
     /// The servers at the beginning, and those that have joined by acts.
     fn servers(&self) -> NodeSet {
-        if self.servers_unknown {
+        if self.progress.servers_unknown {
             return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all();
         }
         self.scenario.script.settings.all().or(self.joined)
@@ -339,7 +385,7 @@ impl Reader {
 
     fn at(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let start = words.clone();
-        let last = self.moment.unwrap_or_default();
+        let last = self.progress.moment.unwrap_or_default();
         let at = expect::time(&mut words).map_err(|error| in_order(error, last.at))?;
         let mut moment = Moment::new(at);
         if words.take("after") {
@@ -349,18 +395,18 @@ impl Reader {
             let error = start.error(start.peek(), phrase!("wants-later", last = last));
             return Err(error.with_hint(phrase!("hint-order")));
         }
-        self.moment = Some(moment);
+        self.progress.moment = Some(moment);
         if words.peek().is_none() { Ok(()) } else { self.act(words, moment) }
     }
 
     /// An act without a time, as the next step in manual mode.
     fn step(&mut self, words: Words<'_>) -> Result<(), ParseError> {
-        let moment = Moment::new(self.moment.unwrap_or_default().at + STEP);
+        let moment = Moment::new(self.progress.moment.unwrap_or_default().at + STEP);
         if !self.is_manual() {
             let error = words.error(words.beginning().peek(), phrase!("wants-manual"));
             return Err(error.with_hint(phrase!("hint-manual")));
         }
-        self.moment = Some(moment);
+        self.progress.moment = Some(moment);
         self.act(words, moment)
     }
 
@@ -396,7 +442,7 @@ impl Reader {
 
     /// Makes play stop at this moment: there is a note, though perhaps without a text.
     fn stop(&mut self, words: &Words<'_>) -> Result<Moment, ParseError> {
-        let moment = *self.moment.get_or_insert_default();
+        let moment = *self.progress.moment.get_or_insert_default();
         let known = self.scenario.notes.last().is_some_and(|note| note.moment == moment);
         if !known && self.scenario.notes.len() == MAX_NOTES {
             return Err(one_more(words, phrase!("wants-notes", most = MAX_NOTES)));
@@ -413,7 +459,7 @@ impl Reader {
         } else if kind.stops() {
             self.stop(&words)?
         } else {
-            self.moment.unwrap_or_default()
+            self.progress.moment.unwrap_or_default()
         };
         let servers = self.servers();
         self.lesson.read(kind, words, moment, servers)
@@ -421,7 +467,7 @@ impl Reader {
 
     fn expect(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let start = words.clone();
-        self.moment.get_or_insert_default();
+        self.progress.moment.get_or_insert_default();
         let claim = expect::parse(&mut words, self.servers())?;
         if self.scenario.expects.len() == MAX_EXPECTS {
             return Err(one_more(&start, phrase!("wants-expects", most = MAX_EXPECTS)));
@@ -434,10 +480,11 @@ impl Reader {
         if self.end.is_some() {
             return Err(twice(&words, "end"));
         }
-        self.moment.get_or_insert_default();
         let too_early = words.error(words.peek(), phrase!("wants-moment"));
-        self.end = Some((expect::time(&mut words)?, too_early));
-        words.end()
+        let end = expect::time(&mut words)?;
+        words.end()?;
+        self.end = Some((end, too_early));
+        Ok(())
     }
 
     fn finish(mut self) -> Result<Scenario, Mistakes> {
@@ -452,7 +499,7 @@ impl Reader {
             }
             Some((end, _)) => end,
         };
-        if !self.servers_unknown {
+        if !self.progress.servers_unknown {
             for error in self.initial.finish(self.scenario.script.settings.all()) {
                 self.mistakes
                     .insert(self.mistakes.partition_point(|other| other.line < error.line), error);

@@ -43,6 +43,10 @@ fn spelled(line: &str) -> String {
         return format!("{} {rest}", head.to_ascii_lowercase());
     }
     let start = comment(line).unwrap_or(line.len());
+    // `//` starts a comment unless it is a key or a value.
+    let is_comment = |at: &usize| canonical(head, &line[..*at]) == canonical(head, &line[..start]);
+    let start =
+        line[..start].match_indices(" //").map(|it| it.0 + 1).find(is_comment).unwrap_or(start);
     let (text, remark) = (line[..start].trim_end(), &line[start..]);
     let text = if text.is_empty() { String::new() } else { canonical(head, text) };
     match (text.is_empty(), remark.is_empty()) {

@@ -105,7 +105,7 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
             broke.extend(record.followed.violations.iter().map(|broken| (time, broken.property)));
         }
         if play.is_exhausted() {
-            verdict.found = Some(format!("no end after {max} records"));
+            verdict.found = Some(format!("the limit of {max} events at {}", play.world().now()));
             continue;
         }
         verdict.found = judge(claim, scenario, play.world(), &broke);

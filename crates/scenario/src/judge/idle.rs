@@ -1,16 +1,12 @@
 //! Acts of a scenario that did nothing, with the reason and what helps.
 
+use super::warnings::warnings;
 use crate::language::Language;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
-use crate::play::Play;
-use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::verb::written;
-use crate::{say, why_not};
 use alloc::string::String;
 use alloc::vec::Vec;
-use raft::Rule;
-use sim::{Act, Action, MemberAct, World};
 
 /// An act without effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,31 +22,10 @@ pub struct Idle {
 /// The acts of a scenario that did nothing, in their order.
 #[must_use]
 pub fn idle(scenario: &Scenario, language: Language) -> Vec<Idle> {
-    let mut play = Play::new(&scenario.script, MAX_RECORDS);
-    let mut idle = Vec::new();
-    while let Some(record) = play.step(scenario.end) {
-        let Action::Act(act) = &record.action else { continue };
-        let (moment, act) = (Moment::new(record.time), act.clone());
-        let why = match &record.refused {
-            Some(refusal) => Some(why_not(refusal, language)),
-            None => stays_silent(&act, play.world(), language),
-        };
-        idle.extend(why.map(|why| Idle { moment, act: written(&act), why }));
-    }
-    idle
-}
-
-/// The reason why an act will come to nothing, though it was done: a server with a new disk has lost its
-/// promises, and stays silent under its old name.
-#[must_use]
-pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
-    let (Act::Member(MemberAct::Add(id)) | Act::Member(MemberAct::AddLearner(id))) = act else {
-        return None;
-    };
-    let is_replaced = world.server(*id)?.disk().durable().replaced;
-    let is_silent = is_replaced && !world.settings().raft.off.contains(Rule::LostItsIdentity);
-    let next = world.next_server().filter(|_| is_silent)?;
-    Some(say!(language, "stays-silent", server = id, next = next))
+    let idle = warnings(scenario, language).into_iter().filter(|it| it.is_idle);
+    let moment = |position: usize| Moment::new(scenario.script.acts[position].at);
+    idle.map(|it| Idle { moment: moment(it.position), act: written(&it.act), why: it.why })
+        .collect()
 }
 
 #[cfg(test)]

@@ -4,3 +4,4 @@ pub(crate) mod check;
 pub(crate) mod idle;
 pub(crate) mod progress;
 pub(crate) mod trace;
+pub(crate) mod warnings;

@@ -90,6 +90,11 @@ impl ParseError {
         self
     }
 
+    pub(crate) fn without_correction(mut self) -> Self {
+        self.more.correction = None;
+        self
+    }
+
     pub(crate) fn into_mismatch(self) -> Mismatch {
         self.more.said
     }

@@ -1,9 +1,11 @@
 //! The words of a scenario's text: values, settings and verbs, with their errors and limits.
 
+pub(crate) mod advice;
 pub(crate) mod encoding;
 pub(crate) mod error;
 pub mod limits;
 pub(crate) mod profile;
+pub(crate) mod rewrite;
 pub(crate) mod setting;
 pub(crate) mod value;
 pub(crate) mod verb;

@@ -2,7 +2,7 @@
 
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
-use crate::syntax::value::{self, PPM_OF_PERCENT};
+use crate::syntax::value::{self, Percent};
 use crate::syntax::words::Words;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -159,7 +159,7 @@ impl fmt::Display for AmountText {
             Amount::Span(span) => span.fmt(f),
             Amount::Range(range) => range.fmt(f),
             Amount::Switch(on) => f.write_str(if on { "on" } else { "off" }),
-            Amount::Share(ppm) => share(ppm, f),
+            Amount::Share(ppm) => Percent(ppm).fmt(f),
             Amount::Rules(rules) if rules.is_empty() => f.write_str(NONE),
             Amount::Rules(rules) => {
                 let names: Vec<&str> = rules.iter().map(Rule::id).collect();
@@ -167,17 +167,4 @@ impl fmt::Display for AmountText {
             }
         }
     }
-}
-
-fn share(ppm: u32, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let (whole, part) = (ppm / PPM_OF_PERCENT, ppm % PPM_OF_PERCENT);
-    if part == 0 {
-        return write!(f, "{whole}%");
-    }
-    // Four digits, without the zeros at their end.
-    let (mut part, mut digits) = (part, 4);
-    while part.is_multiple_of(10) {
-        (part, digits) = (part / 10, digits - 1);
-    }
-    write!(f, "{whole}.{part:0digits$}%")
 }

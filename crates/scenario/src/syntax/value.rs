@@ -2,18 +2,17 @@
 
 use alloc::format;
 use alloc::string::{String, ToString};
+use core::fmt;
 use raft::NodeId;
 use sim::{ClientId, FOLLOWER, LEADER, LinkSelector, MessageId, Span, SpanRange};
 
 /// The units of time and how many microseconds each has, the longest first.
-const UNITS: [(&str, u64); 7] = [
-    ("h", 3_600_000_000),
-    ("min", 60_000_000),
-    ("s", 1_000_000),
-    ("ms", 1_000),
-    ("us", 1),
-    ("µs", 1),
-    ("μs", 1),
+const UNITS: [(&str, u64); 5] = [
+    ("h hour hours", 3_600_000_000),
+    ("min mins minute minutes", 60_000_000),
+    ("s sec secs second seconds", 1_000_000),
+    ("ms msec millisecond milliseconds", 1_000),
+    ("us µs μs", 1),
 ];
 
 /// `400ms`, `1.5s`, `250us`, also `1s500ms`, `.5s` and `2MIN`: nothing finer than a microsecond.
@@ -23,7 +22,9 @@ pub fn span(word: &str) -> Option<Span> {
     while !rest.is_empty() {
         let (number, after) = rest.split_at(rest.find(|sign| !is_of_number(sign))?);
         let (name, after) = after.split_at(after.find(is_of_number).unwrap_or(after.len()));
-        let (_, unit) = UNITS.iter().find(|(unit, _)| unit.eq_ignore_ascii_case(name))?;
+        let (_, unit) = UNITS
+            .iter()
+            .find(|(names, _)| names.split(' ').any(|it| it.eq_ignore_ascii_case(name)))?;
         if last <= *unit {
             return None;
         }
@@ -55,6 +56,24 @@ pub(crate) const PPM_OF_PERCENT: u32 = 10_000;
 pub(crate) fn share(word: &str) -> Option<u32> {
     let millionths = decimal(word.strip_suffix('%')?, u64::from(PPM_OF_PERCENT))?;
     u32::try_from(millionths).ok()
+}
+
+/// Parts per million as a percentage.
+pub(crate) struct Percent(pub(crate) u32);
+
+impl fmt::Display for Percent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (whole, part) = (self.0 / PPM_OF_PERCENT, self.0 % PPM_OF_PERCENT);
+        if part == 0 {
+            return write!(f, "{whole}%");
+        }
+        // Four digits, without the zeros at their end.
+        let (mut part, mut digits) = (part, 4);
+        while part.is_multiple_of(10) {
+            (part, digits) = (part / 10, digits - 1);
+        }
+        write!(f, "{whole}.{part:0digits$}%")
+    }
 }
 
 /// `5x`, `1.8x`, more than once as much, in tenths.

@@ -6,7 +6,6 @@ use crate::syntax::error::ParseError;
 use crate::syntax::setting::{self, AmountText};
 use crate::syntax::value;
 use crate::syntax::words::Words;
-use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
@@ -45,30 +44,11 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, Pars
     }
 }
 
-/// Other tools' names of acts, and ours.
-const ELSEWHERE: [(&str, &str); 12] = [
-    ("kill", "crash"),
-    ("stop", "crash"),
-    ("shutdown", "crash"),
-    ("start", "restart"),
-    ("reboot", "restart"),
-    ("recover", "restart"),
-    ("freeze", "pause"),
-    ("unfreeze", "resume"),
-    ("disconnect", "cut"),
-    ("reconnect", "mend"),
-    ("unpartition", "heal"),
-    ("write", "put"),
-];
-
 /// Reads an act.
 fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
     let verbs = Act::verbs().filter(|verb| verb.ending.is_none());
     let names: Vec<(&str, &Verb)> = verbs.map(|verb| (verb.name, verb)).collect();
-    let start = words.clone();
-    let verb = words
-        .choice(&names, Some(phrase!("wants-verb")))
-        .map_err(|error| called_elsewhere(start, error))?;
+    let verb = words.choice(&names, Some(phrase!("wants-verb")))?;
     let mut values = Vec::new();
     for kind in verb.takes {
         values.push(read(*kind, words, servers)?);
@@ -78,22 +58,6 @@ fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
     // The kinds of a verb's arguments make up its act.
     Act::of(ended.unwrap_or(verb), &values)
         .ok_or_else(|| words.error(None, phrase!("found-word", word = verb.name)))
-}
-
-/// The same error with the name that the act has here.
-fn called_elsewhere(mut words: Words<'_>, error: ParseError) -> ParseError {
-    let Some(word) = words.next() else { return error };
-    let typed = word.text.to_ascii_lowercase();
-    if let Some((_, name)) = ELSEWHERE.iter().find(|(other, _)| *other == typed) {
-        return words.corrected(error, word, (*name).to_string());
-    }
-    match words.next().filter(|_| typed == "isolate") {
-        Some(server) => {
-            let with = format!("cut {}<->all", server.text);
-            words.corrected_to(error, (word, server), with)
-        }
-        None => error,
-    }
 }
 
 /// A value of this kind.

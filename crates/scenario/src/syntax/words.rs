@@ -6,6 +6,7 @@
 
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::{Correction, ParseError};
+use crate::syntax::value;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -34,8 +35,11 @@ const MAX_LISTED: usize = 8;
 const FEW_LISTED: usize = 4;
 
 /// The start of a comment: a `#` at the start of a line or of a word, unless it is a message's
-/// number (`#12`).
+/// number (`#12`); or `//` at the start of a line.
 pub(crate) fn comment(text: &str) -> Option<usize> {
+    if text.trim_start().starts_with("//") {
+        return text.find("//");
+    }
     let begins = |at: usize| text[..at].chars().next_back().is_none_or(char::is_whitespace);
     let numbers = |at: usize| text[at + 1..].starts_with(|c: char| c.is_ascii_digit());
     let first = |at: usize| text[..at].trim().is_empty();
@@ -149,6 +153,18 @@ impl<'a> Words<'a> {
             }
         }
         let error = self.error(Some(word), expected.clone());
+        // 0.1 may be a fraction or a percentage.
+        if let Some(ppm) =
+            value::share(&format!("{}%", word.text)).filter(|ppm| (1..10_000).contains(ppm))
+            && read(&format!("{}%", word.text)).is_some()
+        {
+            let fraction = value::Percent(ppm * 100);
+            return Err(error.with_hint(phrase!(
+                "hint-either",
+                one = fraction,
+                other = format!("{}%", word.text)
+            )));
+        }
         Err(match respell(word.text, &|text| read(text).is_some()) {
             Some(with) if error.correction().is_none() => self.corrected(error, word, with),
             Some(_) | None => error,
@@ -173,8 +189,9 @@ impl<'a> Words<'a> {
             return Err(error);
         }
         let typed = word.text.to_lowercase();
-        let near = names().min_by_key(|name| distance(name, &typed));
-        Err(match near.filter(|near| 2 * distance(near, &typed) < near.len()) {
+        let near =
+            names().filter(|name| is_typo(name, &typed)).min_by_key(|name| distance(name, &typed));
+        Err(match near {
             Some(near) => self
                 .corrected(error, word, near.to_string())
                 .with_hint(phrase!("hint-similar", word = near)),
@@ -213,16 +230,41 @@ impl<'a> Words<'a> {
         error.with_correction(correction).with_hint(phrase!("hint-write", word = with))
     }
 
-    /// The same error with the advice to write `with` in the place of all from `first` to `last`.
-    pub(crate) fn corrected_to(
-        &self,
-        error: ParseError,
-        (first, last): (Word<'_>, Word<'_>),
-        with: String,
-    ) -> ParseError {
-        let end = last.start + last.text.len();
-        let whole = Word { text: &self.text[first.start..end], start: first.start };
-        self.corrected(error, whole, with)
+    /// The whole line.
+    pub(crate) const fn text(&self) -> &'a str {
+        self.text
+    }
+
+    /// The same error with the advice to change the words in which `line` differs.
+    pub(crate) fn corrected_line(&self, error: ParseError, line: &str) -> ParseError {
+        let mut all = self.beginning();
+        let old: Vec<Word<'_>> = core::iter::from_fn(|| all.next())
+            .take_while(|it| !it.text.starts_with("//"))
+            .collect();
+        let new: Vec<&str> = line.split(' ').collect();
+        let is_same = |(old, new): &(&Word<'_>, &&str)| old.text == **new;
+        // Each side keeps a word, so that the advice names something to write.
+        let room = old.len().min(new.len()).saturating_sub(1);
+        let head = old.iter().zip(&new).take(room).take_while(is_same).count();
+        let tail =
+            old.iter().rev().zip(new.iter().rev()).take(room - head).take_while(is_same).count();
+        let (Some(first), Some(last)) = (old.get(head), old.iter().rev().nth(tail)) else {
+            return error;
+        };
+        let changed = Word {
+            text: &self.text[first.start..last.start + last.text.len()],
+            start: first.start,
+        };
+        let (with, shown) = (new[head..new.len() - tail].join(" "), line.replace('\n', "; "));
+        let is_one_word =
+            head + tail + 1 == old.len() && new.len() == old.len() && !line.contains('\n');
+        let hint = if is_one_word { with.clone() } else { shown };
+        let hint = if line.contains('\n') {
+            phrase!("hint-lines", lines = hint)
+        } else {
+            phrase!("hint-write", word = hint)
+        };
+        self.corrected(error, changed, with).with_hint(hint)
     }
 
     fn column(&self, start: usize) -> u32 {
@@ -265,6 +307,23 @@ fn one_of(names: &[&str]) -> Phrase {
         _ if names.len() <= MAX_LISTED => phrase!("wants-one-of", names = names.join(", ")),
         _ => phrase!("wants-one-of", names = names[..FEW_LISTED].join(", ") + ", …"),
     }
+}
+
+/// True if `typed` is a slip of the fingers. A looser test takes other words for it: `revive` is not `remove`.
+fn is_typo(name: &str, typed: &str) -> bool {
+    let sorted = |word: &str| {
+        let mut letters: Vec<char> = word.chars().collect();
+        sim::ascend(&mut letters, |it| *it);
+        letters
+    };
+    let allowed = if name.len() == typed.len() && sorted(name) == sorted(typed) {
+        2
+    } else {
+        1.max(name.len() / 4)
+    };
+    2 < name.len()
+        && name.chars().next() == typed.chars().next()
+        && distance(name, typed) <= allowed
 }
 
 /// The Levenshtein distance of two words. Long words count as far from everything.

@@ -4,6 +4,7 @@ mod check;
 mod common;
 mod corpus;
 mod docs;
+mod everyday;
 mod flow;
 mod hostile;
 mod lenient;

@@ -63,8 +63,13 @@ pub fn is_get(text: &str) -> bool {
 /// # Errors
 /// Says what is wrong.
 pub fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, ConsoleError> {
-    let mut words = text.split_whitespace();
-    let act = read(&mut words, target)?;
+    let plain = |text: &str| read(&mut text.split_whitespace(), target);
+    // `x = 5` and `put x = 5` mean `put x 5`.
+    let act = plain(text).or_else(|error| {
+        let (key, value) = text.split_once('=').ok_or(error.clone())?;
+        let key = key.trim_start();
+        plain(&format!("put {} {value}", key.strip_prefix("put ").unwrap_or(key))).or(Err(error))
+    })?;
     let act = match (act, by) {
         (Act::Client(ClientAct::Get(key, target)), Some(by)) => {
             ClientAct::Read(key, by, target).into()

@@ -1,0 +1,82 @@
+//! Valid actions that probably mean something other than their author thinks.
+
+use crate::language::Language;
+use crate::model::scenario::Scenario;
+use crate::play::Play;
+use crate::syntax::limits::MAX_RECORDS;
+use crate::{say, why_not};
+use alloc::string::String;
+use alloc::vec::Vec;
+use raft::Rule;
+use sim::{Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, ServerAct, Value, World};
+
+/// A doubt about an action.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Warning {
+    /// The position of the action in its script.
+    pub position: usize,
+    /// The action, with the servers that its roles stood for.
+    pub act: Act,
+    /// True if the action did nothing.
+    pub is_idle: bool,
+    /// The reason, without a full stop.
+    pub why: String,
+}
+
+/// The warnings about a scenario's actions, in their order.
+#[must_use]
+pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
+    let (mut play, mut all) = (Play::new(&scenario.script, MAX_RECORDS), Vec::new());
+    let mut written = scenario.script.acts.iter().enumerate().peekable();
+    while written.peek().is_some()
+        && let Some(record) = play.step(scenario.end)
+    {
+        let Action::Act(act) = &record.action else { continue };
+        let (act, refusal) = (act.clone(), record.refused.as_ref().map(|it| why_not(it, language)));
+        let Some((position, timed)) = written.next() else { break };
+        let names_role = matches!(timed.act, Act::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(&id));
+        let idle = refusal
+            .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
+            .or_else(|| stays_silent(&act, play.world(), language));
+        let is_idle = idle.is_some();
+        let why = idle.or_else(|| doubt(&act, play.world(), language));
+        all.extend(why.map(|why| Warning { position, act, is_idle, why }));
+    }
+    all
+}
+
+/// The reason why an act will come to nothing, though it was done: a server with a new disk has lost its
+/// promises, and stays silent under its old name.
+#[must_use]
+pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
+    let (Act::Member(MemberAct::Add(id)) | Act::Member(MemberAct::AddLearner(id))) = act else {
+        return None;
+    };
+    let is_replaced = world.server(*id)?.disk().durable().replaced;
+    let is_silent = is_replaced && !world.settings().raft.off.contains(Rule::LostItsIdentity);
+    let next = world.next_server().filter(|_| is_silent)?;
+    Some(say!(language, "stays-silent", server = id, next = next))
+}
+
+/// The actual meaning of an action that is easy to misread.
+fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
+    let is_quoted = |text: &str| {
+        2 <= text.len() && ['"', '\''].iter().any(|it| text.starts_with(*it) && text.ends_with(*it))
+    };
+    if let Act::Link(LinkAct::Partition(groups)) = act
+        && let [group] = groups[..]
+        && let [one, other] = group.iter().collect::<Vec<_>>()[..]
+        && 2 < world.servers().len()
+    {
+        return Some(say!(language, "warn-pair", one = one, other = other));
+    }
+    act.apart().1.into_iter().find_map(|value| match (act, value) {
+        (Act::Clock(ClockAct::Rate(..)), Value::Share(ppm)) if ppm < 300_000 => {
+            Some(say!(language, "warn-clock", rate = ppm / 10_000, faster = 100 + ppm / 10_000))
+        }
+        (_, Value::Text(text)) if is_quoted(&text) => {
+            Some(say!(language, "warn-quotes", text = text))
+        }
+        _ => None,
+    })
+}

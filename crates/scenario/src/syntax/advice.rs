@@ -1,0 +1,136 @@
+//! The form that works, for a line that no rewrite repairs.
+
+use crate::language::phrase::{Phrase, phrase};
+use crate::syntax::error::ParseError;
+use crate::syntax::value;
+use crate::syntax::words::comment;
+use alloc::string::String;
+use alloc::vec::Vec;
+use sim::Act;
+
+/// Examples of `expect` lines, each after the words that ask for it. The first row that fits is used.
+const EXPECTATIONS: &[(&str, &[&str])] = &[
+    ("linearizable linearizability stale", &["expect always reads-are-current"]),
+    ("most safety brain", &["expect always election-safety", "expect always all"]),
+    ("term", &["expect finally leader is leader in term 2"]),
+    ("index", &["expect finally commit of leader is 4"]),
+    (
+        "get read reads returns request acknowledged",
+        &["expect finally request 2 acknowledged", "expect finally leader has x = 1"],
+    ),
+    ("never not", &["expect finally S1 has no x", "expect finally no leader"]),
+    (
+        "committed commit have has value",
+        &["expect finally leader has x = 1", "expect finally all logs equal"],
+    ),
+    (
+        "leader leaders elected",
+        &[
+            "expect at 2s leader is leader",
+            "expect finally S2 is leader",
+            "expect finally no leader",
+        ],
+    ),
+    ("", &["expect finally leader has x = 1", "expect at 2s S1 is follower", "expect always all"]),
+];
+
+/// The same for all other lines.
+const FORMS: &[(&str, &[&str])] = &[
+    ("random chaos nemesis", &["at 1s crash follower", "at 1s trouble 500ms crashes"]),
+    ("skew clock drift jump", &["at 1s jump S2 200ms", "at 1s clock S2 120%"]),
+    ("disk fsync stall", &["disk sync 20ms", "at 1s disk S2 stalled"]),
+    (
+        "loss drop lose lossy",
+        &["network loss 10%", "at 1s set network loss 10%", "at 1s cut S1->S2"],
+    ),
+    (
+        "latency delay jitter slow lag rtt",
+        &["network latency 10ms..20ms", "at 1s link S2<->all network latency 200ms"],
+    ),
+    ("duplicate duplicates", &["network twice 5%"]),
+    ("partition split isolate", &["at 1s partition S1 S2 | S3 S4 S5", "at 2s heal"]),
+    ("cut link mend disconnect reconnect", &["at 1s cut S1->S2", "at 2s mend S1->S2"]),
+    ("election timeout elect", &["election timeout 150ms..300ms", "at 1s timeout S2"]),
+    ("lease", &["raft lease-reads on", "at 1s read x lease"]),
+    ("read get", &["at 1s get x", "at 1s read x read-index to S2"]),
+    ("put write", &["at 1s put x 1", "at 1s put x 1 to S2"]),
+    ("add remove join leave member members", &["at 1s add S6", "at 2s remove S1"]),
+    ("snapshot snapshots compact", &["raft snapshot-every 10", "at 1s snapshot S1"]),
+    ("restart recover", &["at 2s restart S2"]),
+    ("crash kill stop", &["at 1s crash S2", "at 1s crash leader"]),
+    ("end run until", &["end 5s"]),
+    ("say print log comment caption", &["note A text about the previous at line."]),
+    ("", &["servers 3", "at 1s crash leader", "expect always all"]),
+];
+
+/// Adds advice to an error. A guess at a misspelling is replaced if the word has a meaning of its own.
+pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
+    let code = line[..comment(line).unwrap_or(line.len())].to_lowercase();
+    let words: Vec<&str> =
+        code.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let quoted = error.found.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    let found = quoted.unwrap_or_default().to_lowercase();
+    let is_expectation = words.first().is_some_and(|it| ["expect", "assert"].contains(it));
+    let table = if is_expectation { EXPECTATIONS } else { FORMS };
+    let row = |words: &[&str]| {
+        table.iter().find(|(names, _)| names.split_whitespace().any(|it| words.contains(&it)))
+    };
+    let limit = limit(&code, &found).filter(|_| !is_expectation);
+    let is_known = limit.is_some() || row(&[&found]).is_some();
+    // An error about a number, such as a limit or a server that does not exist, says enough by itself.
+    let is_about_number = found.parse::<u64>().is_ok()
+        || value::server(&found).is_some()
+        || value::span_range(&found).is_some();
+    if !is_known
+        && (error.hint.is_some() || is_about_number || quoted.is_none() && error.column == 1)
+    {
+        return error;
+    }
+    let examples = row(&words).or(table.last()).map(|(_, examples)| examples.join("; "));
+    error.without_correction().with_hint(
+        limit.unwrap_or_else(|| phrase!("hint-examples", examples = examples.unwrap_or_default())),
+    )
+}
+
+/// The explanation of something that the format cannot say in one line.
+fn limit(code: &str, found: &str) -> Option<Phrase> {
+    let words: Vec<&str> = code.split_whitespace().collect();
+    let (first, has) = (*words.first()?, |word| words.contains(&word));
+    let takes_one_server = ["crash", "restart", "pause", "resume", "kill", "start", "stop", "wipe"]
+        .into_iter()
+        .any(has);
+    let servers = code.split([' ', ',']).filter(|it| value::server(it).is_some()).count();
+    Some(match first {
+        "every" | "repeat" | "loop" => phrase!("hint-repeat"),
+        "sleep" | "wait" | "after" => phrase!("hint-absolute"),
+        _ if has("for") && first == "at" => phrase!("hint-duration"),
+        _ if has("every") => phrase!("hint-repeat"),
+        _ if takes_one_server && (has("all") || 1 < servers) => phrase!("hint-one-server"),
+        _ if found.contains(['"', '\'']) => phrase!("hint-quotes"),
+        _ if first == found && Act::verbs().any(|it| it.name == first) => {
+            phrase!(
+                "hint-timed",
+                line = ["at", "1s"]
+                    .iter()
+                    .chain(&words)
+                    .map(|it| String::from(*it))
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            )
+        }
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_example_is_a_valid_line() {
+        for example in EXPECTATIONS.iter().chain(FORMS).flat_map(|(_, examples)| *examples) {
+            let text = alloc::format!("raft-scenario 1\n{example}");
+            assert!(crate::parse(&text).is_ok(), "{example}");
+        }
+    }
+}

@@ -1,0 +1,232 @@
+//! Everyday spellings of a line that the grammar refuses.
+//!
+//! The parser tries these rewrites only after a line has failed, so a line that was ever valid keeps its meaning. It
+//! accepts a rewritten line that can mean only one thing, and suggests any other.
+
+use crate::syntax::value;
+use crate::syntax::words::comment;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use sim::{ClientAct, Setting};
+
+/// Another spelling of a line.
+#[derive(Clone, Debug)]
+pub(crate) struct Rewrite {
+    pub(crate) line: String,
+    /// True if the original can mean nothing else.
+    pub(crate) is_certain: bool,
+}
+
+/// The maximum number of spellings that are tried for one line.
+const MAX_REWRITES: usize = 48;
+
+/// Patterns and their replacements. `^` is the start of the line, `$` is any word, and `|` separates alternatives.
+const CERTAIN: &[(&str, &str)] = &[
+    ("^ nodes", "servers"),
+    ("^ duration", "end"),
+    ("^ run for", "end"),
+    ("^ assert", "expect"),
+    ("isolate $", "cut $<->all"),
+    ("the", ""),
+    ("true|yes|enabled", "on"),
+    ("false|no|disabled", "off"),
+];
+
+const GUESSES: &[(&str, &str)] = &[
+    ("kill|stop|shutdown", "crash"),
+    ("start|reboot|recover|revive", "restart"),
+    ("freeze|suspend", "pause"),
+    ("unfreeze|unpause", "resume"),
+    ("disconnect $", "cut $<->all"),
+    ("reconnect|rejoin $", "mend $<->all"),
+    ("disconnect", "cut"),
+    ("reconnect|restore", "mend"),
+    ("cut link", "cut"),
+    ("mend link", "mend"),
+    ("split", "partition"),
+    ("unpartition", "heal"),
+    ("heal all|network|partition|partitions", "heal"),
+    ("write", "put"),
+    ("read $ from", "get $ to"),
+    ("get $ from", "get $ to"),
+    ("join", "add"),
+    ("wipe disk", "wipe"),
+    ("stall disk $", "disk $ stalled"),
+    ("slow disk $", "disk $ slow"),
+    ("transfer leadership|to", "transfer"),
+    ("^ name", "title"),
+    ("^ description", "about"),
+    ("^ at $ end", "end $"),
+    ("^ at $ note", "at $\nnote"),
+    ("^ expect", "expect finally"),
+    ("eventually", "finally"),
+    ("leader is $", "$ is leader"),
+    ("leader exists", "leader is leader"),
+    ("logs match|equal|converge", "all logs equal"),
+    ("all all", "all"),
+];
+
+/// The spellings of a line, those with the fewest changes first.
+pub(crate) fn rewrites(line: &str) -> impl Iterator<Item = Rewrite> {
+    let code = line[..comment(line).unwrap_or(line.len())].trim();
+    let mut all = alloc::vec![Rewrite { line: code.into(), is_certain: true }];
+    let (mut expanded, mut returned) = (0, 0);
+    core::iter::from_fn(move || {
+        returned += 1;
+        while all.len() <= returned {
+            let from = all.get(expanded)?.clone();
+            expanded += 1;
+            for (line, is_certain) in changes(&from.line) {
+                if all.len() <= MAX_REWRITES && all.iter().all(|it| it.line != line) {
+                    all.push(Rewrite { line, is_certain: is_certain && from.is_certain });
+                }
+            }
+        }
+        all.get(returned).cloned()
+    })
+}
+
+/// Each line that differs in one place, and true if that change is certain.
+fn changes(line: &str) -> Vec<(String, bool)> {
+    /// Longer lines are prose or data.
+    const MAX_WORDS: usize = 40;
+    if let Some((code, _)) = line.split_once(" //") {
+        return alloc::vec![(code.trim_end().into(), true)];
+    }
+    let words: Vec<&str> = line.split_whitespace().take(MAX_WORDS + 1).collect();
+    let mut found = Vec::new();
+    for at in (0..words.len()).filter(|_| words.len() <= MAX_WORDS) {
+        let mut add = |change: Option<(usize, String)>, is_certain| {
+            let Some((count, with)) = change else { return };
+            let parts = words[..at]
+                .iter()
+                .copied()
+                .chain([&*with])
+                .chain(words[at + count..].iter().copied());
+            found.push((
+                parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" "),
+                is_certain,
+            ));
+        };
+        add(punctuation(&words, at), true);
+        if is_data(&words[..at]) {
+            continue;
+        }
+        add(server(&words[at..]), true);
+        add(setting(&words, at), true);
+        add(groups(&words[at..]), true);
+        CERTAIN.iter().for_each(|row| add(replaced(*row, &words, at), true));
+        GUESSES.iter().for_each(|row| add(replaced(*row, &words, at), false));
+        add(put(&words[at..]), false);
+        add((at == 2).then(|| numbered_servers(&words[at..])), false);
+    }
+    found.sort_by_key(|(_, is_certain)| !is_certain);
+    found
+}
+
+/// True if a key or a value follows these words. Those are never rewritten.
+fn is_data(before: &[&str]) -> bool {
+    let takes_data = |word: &&str| {
+        word.eq_ignore_ascii_case("has")
+            || ClientAct::VERBS.iter().any(|it| it.name.eq_ignore_ascii_case(word))
+    };
+    before.iter().any(takes_data) && before.last().is_some_and(|it| !it.eq_ignore_ascii_case("to"))
+}
+
+/// The number of words that a pattern matches at this position, and their replacement.
+fn replaced((pattern, with): (&str, &str), words: &[&str], at: usize) -> Option<(usize, String)> {
+    let pattern = if at == 0 { pattern.trim_start_matches("^ ") } else { pattern };
+    let (mut count, mut any) = (0, "");
+    for part in pattern.split(' ') {
+        let word = *words.get(at + count)?;
+        if part == "$" {
+            any = word;
+        } else if !part.split('|').any(|it| it.eq_ignore_ascii_case(word)) {
+            return None;
+        }
+        count += 1;
+    }
+    Some((count, with.replace('$', any)))
+}
+
+/// `servers: 3`, `servers=3`, `has x=1` and `has x == 1`.
+fn punctuation(words: &[&str], at: usize) -> Option<(usize, String)> {
+    let word = words[at];
+    if words[..at].iter().any(|it| it.eq_ignore_ascii_case("has")) {
+        let (key, value) = word.split_once("==").or_else(|| word.split_once('='))?;
+        return Some((1, format!("{key} = {value}").trim().into()));
+    }
+    let (name, value) = word.split_once([':', '=']).filter(|_| at < 2)?;
+    name.starts_with(char::is_alphabetic).then(|| (1, format!("{name} {value}").trim_end().into()))
+}
+
+/// `server 2`, `node S2`, `node2` and `n2`.
+fn server(words: &[&str]) -> Option<(usize, String)> {
+    let word = words.first()?.to_ascii_lowercase();
+    let rest = ["server", "node", "n"].iter().find_map(|it| word.strip_prefix(it))?;
+    let (count, name) = if rest.is_empty() {
+        (2, *words.get(1)?)
+    } else {
+        (1, rest.trim_start_matches(['-', '_']))
+    };
+    let id = value::server(name).or_else(|| value::server(&format!("S{name}")))?;
+    Some((count, value::with_roles(id.to_string())))
+}
+
+/// `latency`, `prevote` and `election_timeout`: a setting's name without its group, or with other separators.
+fn setting(words: &[&str], at: usize) -> Option<(usize, String)> {
+    let letters = |text: &str| text.replace(['-', '_', '.', ' '], "").to_ascii_lowercase();
+    let starts_name =
+        at == 0 || ["set", "compare"].iter().any(|it| it.eq_ignore_ascii_case(words[at - 1]));
+    (1..=2).rev().filter(|_| starts_name).find_map(|count| {
+        let typed = letters(&words.get(at..at + count)?.concat());
+        let is_named = |it: &&Setting| {
+            letters(it.name) == typed
+                || it.name.split_once(' ').is_some_and(|(_, short)| letters(short) == typed)
+        };
+        // `off` is the second word of `rules off`, and no name.
+        let mut named = Setting::ALL.iter().filter(is_named).filter(|_| typed != "off");
+        let (only, other) = (named.next()?, named.next());
+        other.is_none().then(|| (count, only.name.into()))
+    })
+}
+
+/// `partition {S1, S2} {S3}`, with any brackets.
+fn groups(words: &[&str]) -> Option<(usize, String)> {
+    let (verb, rest) = words.split_first().filter(|it| it.0.eq_ignore_ascii_case("partition"))?;
+    let text = rest.join(" ");
+    let groups = text.split(['{', '}', '[', ']', '(', ')', '|']).map(|it| it.replace(',', " "));
+    let groups: Vec<String> =
+        groups.map(|it| it.trim().into()).filter(|it: &String| !it.is_empty()).collect();
+    let name = |word: &str| server(&[word]).map_or(word.into(), |it| it.1);
+    let named =
+        groups.iter().map(|it| it.split_whitespace().map(name).collect::<Vec<_>>().join(" "));
+    Some((words.len(), format!("{verb} {}", named.collect::<Vec<_>>().join(" | "))))
+}
+
+/// `set x 1`, unless the value looks like that of a setting.
+fn put(words: &[&str]) -> Option<(usize, String)> {
+    let [verb, .., last] = words else { return None };
+    let is_amount = value::span_range(last).is_some()
+        || value::share(last).is_some()
+        || ["on", "off"].contains(last);
+    (verb.eq_ignore_ascii_case("set") && !is_amount).then(|| (1, "put".into()))
+}
+
+/// `crash 2` and `cut 1 -> 2`. This is a guess, because `crash 2` may also mean two servers.
+fn numbered_servers(words: &[&str]) -> (usize, String) {
+    let name = |(at, word): (usize, &&str)| {
+        let is_count =
+            is_data(&words[..at]) || 0 < at && ["term", "is", "request"].contains(&words[at - 1]);
+        let part = |it: &str| {
+            if !is_count && value::number::<u8>(it).is_some() {
+                format!("S{it}")
+            } else {
+                it.into()
+            }
+        };
+        word.split("->").map(part).collect::<Vec<_>>().join("->")
+    };
+    (words.len(), words.iter().enumerate().map(name).collect::<Vec<_>>().join(" "))
+}

@@ -1,0 +1,124 @@
+//! Lines as a newcomer writes them: accepted, corrected, or refused with the form that works.
+
+use scenario::internal::{outline, warnings};
+use scenario::{Language, OpenError, ParseError, open, parse, tidy};
+use sim::Time;
+
+fn text(lines: &str) -> String {
+    format!("raft-scenario 1\n{lines}\n")
+}
+
+fn error(lines: &str) -> ParseError {
+    parse(&text(lines)).expect_err(lines)
+}
+
+#[test]
+fn a_form_with_one_meaning_is_accepted() {
+    for (typed, meant) in [
+        ("// a comment\nservers: 3  // three", "servers 3"),
+        ("nodes=3\nduration: 5 seconds\nseed: 4", "servers 3\nseed 4\nend 5s"),
+        (
+            "latency 50ms\npre_vote = true\nElection-Timeout 1s..2s",
+            "network latency 50ms\nraft pre-vote on\nelection timeout 1s..2s",
+        ),
+        ("at 1s set loss 5%", "at 1s set network loss 5%"),
+        ("at 1 sec crash the leader", "at 1s crash leader"),
+        ("at 1s isolate server 2", "at 1s cut S2<->all"),
+        ("at 1s put x 1 to node 2", "at 1s put x 1 to S2"),
+        ("at 1s partition {n1, n2} {n3,n4,n5}", "at 1s partition S1 S2 | S3 S4 S5"),
+        ("assert finally leader has x=1", "expect finally leader has x = 1"),
+        ("expect finally node2 has x == true", "expect finally S2 has x = true"),
+    ] {
+        assert_eq!(parse(&text(typed)), parse(&text(meant)), "{typed}");
+        assert!(parse(&text(meant)).is_ok(), "{meant}");
+    }
+}
+
+#[test]
+fn keys_and_values_are_never_rewritten() {
+    for line in [
+        "at 1s put the x 1",
+        "at 1s put x node 2",
+        "expect finally S1 has the x = 1",
+        "timeout 1s",
+        "off keeps-vote",
+    ] {
+        assert!(parse(&text(line)).is_err(), "{line}");
+    }
+    let kept = text("at 1s put // 1\nat 1s put x //y");
+    assert_eq!(tidy(&kept).as_ref(), Ok(&kept));
+    assert_eq!(tidy(&text("at 1s CRASH S1 // why")), Ok(text("at 1s crash S1  // why")));
+}
+
+#[test]
+fn a_correction_gives_the_line_that_was_meant() {
+    for (typed, meant) in [
+        ("at 1s revive S1  # back", "at 1s restart S1  # back"),
+        ("at 1s set x 1", "at 1s put x 1"),
+        ("at 1s disconnect 2", "at 1s cut S2<->all"),
+        ("at 1s restore link 1->2", "at 1s mend S1->S2"),
+        ("at 1s transfer leadership to S2", "at 1s transfer S2"),
+        ("at 4s end", "end 4s"),
+        ("at 1s note Look", "at 1s\nnote Look"),
+        ("expect leader is S1", "expect finally S1 is leader"),
+        ("at 1s carsh S1", "at 1s crash S1"),
+    ] {
+        assert_eq!(error(typed).correct(&text(typed)), Some(text(meant)), "{typed}");
+    }
+}
+
+#[test]
+fn any_other_line_gets_the_form_that_works_and_no_guess() {
+    for (typed, advice) in [
+        ("every 100ms put x 1", "one “at” line for each time"),
+        ("network loss 0.1", "10% or 0.1%"),
+        ("at 1s crash S1 S2", "one line for each server"),
+        ("at 1s put m \"a b\"", "one word"),
+        ("at 1s pause S1 for 2s", "no duration"),
+        ("crash leader", "at 1s crash leader"),
+        ("stop leader", "at 1s crash"),
+        ("at 1s skew S2 by 5ms", "jump S2 200ms"),
+        ("at 1s set timeout 500ms", "election timeout 150ms..300ms"),
+        ("expect finally term >= 2", "in term 2"),
+    ] {
+        let error = error(typed);
+        assert!(error.hint.as_ref().is_some_and(|it| it.contains(advice)), "{error}");
+        assert_eq!(error.correction(), None, "{typed}");
+    }
+}
+
+#[test]
+fn a_text_is_never_called_a_damaged_link() {
+    assert!(open(b"raft-scenario: 1\nservers: 3\n").is_ok());
+    for text in ["cluster of three\nkill one", "# Notes\nabout nothing", "nodes = 3\nkill = 1\n"] {
+        assert!(matches!(open(text.as_bytes()), Err(OpenError::Scenario(_))), "{text}");
+    }
+    assert!(matches!(open(b"BAAAAAAA\nAAAA"), Err(OpenError::Link(_))));
+}
+
+#[test]
+fn a_valid_line_that_is_easy_to_misread_gets_a_warning() {
+    let of = |lines| warnings(&parse(&text(lines)).expect(lines), Language::ENGLISH);
+    for (lines, why) in [
+        ("at 1s partition S1 S2", "cut S1<->S2"),
+        ("at 1s crash leader\nat 2s restart leader", "the server that has it now"),
+        ("at 1s clock S1 10%", "110%"),
+        ("at 1s put x \"a\"", "quotation marks"),
+    ] {
+        assert!(matches!(&of(lines)[..], [it] if it.why.contains(why)), "{lines}");
+    }
+    assert_eq!(of("at 1s partition S1 S2 | S3 S4 S5\nat 1s clock S1 90%\nat 2s partition S1"), []);
+}
+
+#[test]
+fn each_line_about_a_moment_has_its_time() {
+    let outline = outline(&text(
+        "servers 3\nat 1s crash S1\nnote Down\n\nexpect at 1.5s S1 is down\nexpect always all",
+    ));
+    let times: Vec<_> =
+        (2..=7).map(|line| outline.time_of(line, Time::ms(9)).map(|it| it.0 / 1_000)).collect();
+    assert_eq!(
+        (times, outline.acts),
+        (vec![None, Some(1_000), Some(1_000), None, Some(1_500), Some(9)], vec![3])
+    );
+}
