@@ -292,7 +292,7 @@ mod tests {
         let text = "raft-scenario 1\nservers 25\nheartbeat 100us\nexpect at 24s S1 is down";
         let scenario = crate::parse(text).expect("a scenario");
         let (actual, _) = verdicts_within(&scenario, 500);
-        assert_eq!(actual[0].found.as_deref(), Some("no end after 500 records"));
+        assert_eq!(actual[0].found.as_deref(), Some("the limit of 500 events at 208.392ms"));
         assert_eq!((actual[0].line, &*actual[0].expected), (4, "at 24s S1 is down"));
     }
 }

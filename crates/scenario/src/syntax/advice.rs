@@ -4,7 +4,7 @@ use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::words::comment;
-use alloc::string::String;
+use alloc::format;
 use alloc::vec::Vec;
 use sim::Act;
 
@@ -14,8 +14,9 @@ const EXPECTATIONS: &[(&str, &[&str])] = &[
     ("most safety brain", &["expect always election-safety", "expect always all"]),
     ("term", &["expect finally leader is leader in term 2"]),
     ("index", &["expect finally commit of leader is 4"]),
+    ("returns returned", &["expect always reads-are-current", "expect finally leader has x = 1"]),
     (
-        "get read reads returns request acknowledged",
+        "get read reads request acknowledged",
         &["expect finally request 2 acknowledged", "expect finally leader has x = 1"],
     ),
     ("never not", &["expect finally S1 has no x", "expect finally no leader"]),
@@ -36,9 +37,12 @@ const EXPECTATIONS: &[(&str, &[&str])] = &[
 
 /// The same for all other lines.
 const FORMS: &[(&str, &[&str])] = &[
+    ("expect assert", &["expect at 1s leader has x = 1"]),
+    ("reconnect rejoin", &["at 2s heal", "at 2s mend S1<->all"]),
+    ("resume pause freeze", &["at 1s pause S2", "at 2s resume S2"]),
     ("random chaos nemesis", &["at 1s crash follower", "at 1s trouble 500ms crashes"]),
     ("skew clock drift jump", &["at 1s jump S2 200ms", "at 1s clock S2 120%"]),
-    ("disk fsync stall", &["disk sync 20ms", "at 1s disk S2 stalled"]),
+    ("disk fsync stall", &["disk sync 20ms", "at 1s disk S2 slow", "at 1s disk S2 stalled"]),
     (
         "loss drop lose lossy",
         &["network loss 10%", "at 1s set network loss 10%", "at 1s cut S1->S2"],
@@ -49,7 +53,7 @@ const FORMS: &[(&str, &[&str])] = &[
     ),
     ("duplicate duplicates", &["network twice 5%"]),
     ("partition split isolate", &["at 1s partition S1 S2 | S3 S4 S5", "at 2s heal"]),
-    ("cut link mend disconnect reconnect", &["at 1s cut S1->S2", "at 2s mend S1->S2"]),
+    ("cut link mend disconnect", &["at 1s cut S1->S2", "at 2s mend S1->S2"]),
     ("election timeout elect", &["election timeout 150ms..300ms", "at 1s timeout S2"]),
     ("lease", &["raft lease-reads on", "at 1s read x lease"]),
     ("read get", &["at 1s get x", "at 1s read x read-index to S2"]),
@@ -65,17 +69,18 @@ const FORMS: &[(&str, &[&str])] = &[
 
 /// Adds advice to an error. A guess at a misspelling is replaced if the word has a meaning of its own.
 pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
-    let code = line[..comment(line).unwrap_or(line.len())].to_lowercase();
+    let line = line[..comment(line).unwrap_or(line.len())].trim();
+    let code = line.to_ascii_lowercase();
     let words: Vec<&str> =
-        code.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+        code.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
     let quoted = error.found.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
-    let found = quoted.unwrap_or_default().to_lowercase();
+    let found = quoted.unwrap_or_default().to_ascii_lowercase();
     let is_expectation = words.first().is_some_and(|it| ["expect", "assert"].contains(it));
     let table = if is_expectation { EXPECTATIONS } else { FORMS };
     let row = |words: &[&str]| {
         table.iter().find(|(names, _)| names.split_whitespace().any(|it| words.contains(&it)))
     };
-    let limit = limit(&code, &found).filter(|_| !is_expectation);
+    let limit = limit(line, &found).filter(|_| !is_expectation);
     let is_known = limit.is_some() || row(&[&found]).is_some();
     // An error about a number, such as a limit or a server that does not exist, says enough by itself.
     let is_about_number = found.parse::<u64>().is_ok()
@@ -86,14 +91,19 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
     {
         return error;
     }
-    let examples = row(&words).or(table.last()).map(|(_, examples)| examples.join("; "));
-    error.without_correction().with_hint(
-        limit.unwrap_or_else(|| phrase!("hint-examples", examples = examples.unwrap_or_default())),
-    )
+    // General examples help only with a line whose kind is unknown.
+    let general = table.last().filter(|_| is_expectation || error.column == 1);
+    let examples =
+        row(&words).or(general).map(|it| phrase!("hint-examples", examples = it.1.join("; ")));
+    match limit.or(examples) {
+        Some(hint) => error.without_correction().with_hint(hint),
+        None => error,
+    }
 }
 
 /// The explanation of something that the format cannot say in one line.
-fn limit(code: &str, found: &str) -> Option<Phrase> {
+fn limit(line: &str, found: &str) -> Option<Phrase> {
+    let code = line.to_ascii_lowercase();
     let words: Vec<&str> = code.split_whitespace().collect();
     let (first, has) = (*words.first()?, |word| words.contains(&word));
     let takes_one_server = ["crash", "restart", "pause", "resume", "kill", "start", "stop", "wipe"]
@@ -108,15 +118,7 @@ fn limit(code: &str, found: &str) -> Option<Phrase> {
         _ if takes_one_server && (has("all") || 1 < servers) => phrase!("hint-one-server"),
         _ if found.contains(['"', '\'']) => phrase!("hint-quotes"),
         _ if first == found && Act::verbs().any(|it| it.name == first) => {
-            phrase!(
-                "hint-timed",
-                line = ["at", "1s"]
-                    .iter()
-                    .chain(&words)
-                    .map(|it| String::from(*it))
-                    .collect::<Vec<_>>()
-                    .join(" ")
-            )
+            phrase!("hint-timed", line = format!("at 1s {line}"))
         }
         _ => return None,
     })
@@ -129,7 +131,7 @@ mod tests {
     #[test]
     fn every_example_is_a_valid_line() {
         for example in EXPECTATIONS.iter().chain(FORMS).flat_map(|(_, examples)| *examples) {
-            let text = alloc::format!("raft-scenario 1\n{example}");
+            let text = format!("raft-scenario 1\n{example}");
             assert!(crate::parse(&text).is_ok(), "{example}");
         }
     }

@@ -205,13 +205,14 @@ fn groups(words: &[&str]) -> Option<(usize, String)> {
     Some((words.len(), format!("{verb} {}", named.collect::<Vec<_>>().join(" | "))))
 }
 
-/// `set x 1`, unless the value looks like that of a setting.
+/// `set x 1`, unless the key or the value looks like that of a setting.
 fn put(words: &[&str]) -> Option<(usize, String)> {
-    let [verb, .., last] = words else { return None };
+    let [verb, key, .., last] = words else { return None };
     let is_amount = value::span_range(last).is_some()
         || value::share(last).is_some()
         || ["on", "off"].contains(last);
-    (verb.eq_ignore_ascii_case("set") && !is_amount).then(|| (1, "put".into()))
+    let is_setting = Setting::ALL.iter().any(|it| it.name.split(' ').any(|word| word == *key));
+    (verb.eq_ignore_ascii_case("set") && !is_amount && !is_setting).then(|| (1, "put".into()))
 }
 
 /// `crash 2` and `cut 1 -> 2`. This is a guess, because `crash 2` may also mean two servers.

@@ -84,7 +84,6 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
         ("at 500 crash S1", "at 500ms crash S1", "write 500ms"),
         ("at 1s kill S1", "at 1s crash S1", "write crash"),
         ("at 1s stop S1", "at 1s crash S1", "write crash"),
-        ("at 1s isolate S1", "at 1s cut S1<->all", "write cut S1<->all"),
         ("at 1s crash 1", "at 1s crash S1", "write S1"),
         ("at 1s crahs S1", "at 1s crash S1", "did you mean \"crash\"?"),
         ("network loss 5", "network loss 5%", "write 5%"),

@@ -272,7 +272,7 @@ const WRONG: &[(&str, &str)] = &[
         "line 2, column 14: expected a percentage from 0% to 100%, found \"101%\"",
     ),
     ("heartbeat 0us", "line 2, column 11: expected a time from 100us to 3600s, found \"0us\""),
-    ("raft eager-commit yes", "line 2, column 19: expected on or off, found \"yes\""),
+    ("raft eager-commit maybe", "line 2, column 19: expected on or off, found \"maybe\""),
     (
         "rules off commitz",
         "line 2, column 11: expected a rule that can be disabled, such as keeps-vote, found \"commitz\" (did you mean \"commits\"?)",
@@ -325,8 +325,8 @@ const WRONG: &[(&str, &str)] = &[
         "line 2, column 23: expected a server that is not in a group yet, found \"S1\"",
     ),
     (
-        "at 1ms partition S1 | | S2",
-        "line 2, column 23: expected a server from S1 to S5, found \"|\"",
+        "at 1ms partition S1 | x | S2",
+        "line 2, column 23: expected a server from S1 to S5, found \"x\"",
     ),
     (
         "at 1ms partition S1 S2 S3 S4 S5",
@@ -386,10 +386,14 @@ const WRONG: &[(&str, &str)] = &[
 
 #[test]
 fn what_is_wrong_is_said_with_its_place() {
-    for (body, told) in WRONG {
-        let error = parse(&format!("raft-scenario 1\n{body}\n")).expect_err(body);
-        assert_eq!(error.to_string(), *told, "{body}");
-    }
+    let differs = |(body, told): &(&str, &str)| {
+        let said = parse(&format!("raft-scenario 1\n{body}\n")).err().map(|it| it.to_string());
+        // `everyday.rs` tests the advice that may follow in parentheses.
+        let is_right =
+            said.as_ref().is_some_and(|it| it == told || it.starts_with(&format!("{told} (")));
+        (!is_right).then(|| format!("{body}: {said:?}"))
+    };
+    assert_eq!(WRONG.iter().filter_map(differs).collect::<Vec<_>>(), [""; 0]);
     let first = |text: &str| parse(text).unwrap_err().to_string();
     assert_eq!(
         first(""),
@@ -402,7 +406,7 @@ fn what_is_wrong_is_said_with_its_place() {
     let columns = first("raft-scenario 1\nat 1ms put 키 값 가");
     assert_eq!(
         columns,
-        "line 2, column 16: expected \"to\" and a server, or nothing more, found \"가\""
+        "line 2, column 16: expected \"to\" and a server, or nothing more, found \"가\" (for example: at 1s put x 1; at 1s put x 1 to S2)"
     );
 }
 
