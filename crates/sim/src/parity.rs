@@ -222,9 +222,7 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
                 // Later rows must not change the older runs.
-                let later =
-                    ["raft paxos", "raft repair-losses", "revision", "manual", "raft leader-noop"];
-                let rows = Setting::ALL.iter().filter(|row| !later.contains(&row.name));
+                let rows = Setting::ALL.iter().filter(|row| row.number <= 35);
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))
             }

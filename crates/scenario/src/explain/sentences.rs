@@ -41,11 +41,12 @@ pub fn headline(record: &Record, language: Language) -> String {
         Action::Act(act) if act.asks().is_some() => act.asks().and_then(|(_, asks)| {
             let command = asks.command();
             let waits = record.followed.session.is_some() && record.followed.settled.is_empty();
-            server.and_then(|server| match asks.wish() {
+            let (server, of_server) =
+                server.map(|it| (it, Values::default().with("server", it)))?;
+            match asks.wish() {
                 ClientOperation::Command(_) if waits => {
                     let line = language.part("event", "registers", 0);
-                    let values = Values::default().with("server", server);
-                    Some(values.with("command", &command).fill(line))
+                    Some(of_server.with("command", &command).fill(line))
                 }
                 ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
                     if !record.followed.settled.is_empty() =>
@@ -54,11 +55,10 @@ pub fn headline(record: &Record, language: Language) -> String {
                 }
                 ClientOperation::Read(_, ReadBy::Local) => {
                     let line = language.part("event", "read-locally", 0);
-                    Some(Values::default().with("server", server).fill(line))
+                    Some(of_server.fill(line))
                 }
                 ClientOperation::Watch(key) => {
-                    let line = language.part("event", "watches", 0);
-                    Some(Values::default().with("server", server).with("key", key).fill(line))
+                    Some(of_server.with("key", key).fill(language.part("event", "watches", 0)))
                 }
                 ClientOperation::Command(_)
                 | ClientOperation::Read(..)
@@ -66,7 +66,7 @@ pub fn headline(record: &Record, language: Language) -> String {
                 | ClientOperation::Change(_) => {
                     served(server, &command.to_string(), rules, language)
                 }
-            })
+            }
         }),
         Action::Event(Event::Patience(request)) => {
             let line = language.find("event", "patience", one(record.followed.request.is_none()));

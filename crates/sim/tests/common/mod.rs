@@ -163,9 +163,7 @@ fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> Act {
 /// One that changes how servers decide and not how fast, so that what a storm promises stays true.
 fn some_setting(settings: &Settings, dice: &mut Dice) -> (&'static Setting, Amount) {
     // Tests name storms by their seeds, so a later row must not shift the draw.
-    let rows = Setting::ALL.iter().filter(|row| {
-        !["raft repair-losses", "revision", "manual", "raft leader-noop"].contains(&row.name)
-    });
+    let rows = Setting::ALL.iter().filter(|row| row.number <= 36);
     let setting = dice.one_of(&rows.collect::<Vec<_>>());
     match setting.get(settings) {
         Amount::Switch(on) if setting.name != "raft fast-backtracking" => {
