@@ -13,7 +13,7 @@ pub(crate) fn write() -> Outcome {
         let scenarios = if code == "en" {
             String::new()
         } else {
-            compact(&languages::read(&code, "scenarios.txt")?, &code)
+            compact(&languages::read(&code, "scenarios.txt")?)
         };
         let own = serde_json::from_str(&languages::read(&code, "loader.json")?);
         let mut own: Value = own.map_err(|why| format!("{code}/loader.json: {why}"))?;
@@ -60,12 +60,10 @@ fn lessons() -> Outcome<Vec<(String, String)>> {
     Ok(lessons)
 }
 
-/// A `scenarios.txt` with only the translations, and the one English line before each.
-fn compact(scenarios: &str, code: &str) -> String {
-    let is_translated = |line: &str| line.split(' ').nth(1) == Some(code);
-    let pairs = scenarios.lines().zip(scenarios.lines().skip(1).chain([""]));
-    let kept = pairs.filter(|(line, next)| is_translated(line) || is_translated(next));
-    kept.flat_map(|(line, _)| [line, "\n"]).collect()
+/// A `scenarios.txt` without comments. The English texts stay whole, because the page finds translations by them.
+fn compact(scenarios: &str) -> String {
+    let kept = scenarios.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    kept.flat_map(|line| [line, "\n"]).collect()
 }
 
 /// The title of a lesson in these translations, or else the English one.
@@ -81,10 +79,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_compact_form_keeps_each_translation_and_its_place() {
+    fn the_compact_form_keeps_each_translation_and_its_whole_english_text() {
         let full = "# a\ntitle Who?\ntitle ko 누가?\n\nnote One\nnote two\nnote ko 하나\n";
-        let scenarios = compact(full, "ko");
-        assert_eq!(scenarios, "title Who?\ntitle ko 누가?\nnote two\nnote ko 하나\n");
+        let scenarios = compact(full);
+        assert_eq!(scenarios, "title Who?\ntitle ko 누가?\nnote One\nnote two\nnote ko 하나\n");
         assert_eq!(
             ["title Who?", "title Why?"].map(|it| title(it, &scenarios, "ko")),
             ["누가?", "Why?"]
