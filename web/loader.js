@@ -72,6 +72,13 @@ async function loadOwn() {
   return (await import(url('own.js'))).start();
 }
 
+/** Loads the scenario editor, and returns a function that creates one. */
+async function loadEditor() {
+  if (js.startsWith('data:')) throw new Error('one file');
+  const { ScenarioEditor } = await import(url('own-editor.js'));
+  return (/** @type {unknown[]} */ ...parts) => new ScenarioEditor(...parts);
+}
+
 /** The languages; the build writes them here, with the texts of English. @type {Record<string, Texts | null>} */
 const LANGUAGES = {};
 
@@ -131,7 +138,7 @@ function firstDownload() {
 
 const { js = '', wasm = '' } = find('script[data-wasm]').dataset;
 const language = chooseLanguage();
-Object.assign(globalThis, { pageAsBuilt, loadOwn, download, downloaded: (/** @type {string} */ name) => complete.get(name) });
+Object.assign(globalThis, { pageAsBuilt, loadOwn, loadEditor, download, downloaded: (/** @type {string} */ name) => complete.get(name) });
 // Without its texts, the page is in English.
 const texts = download(`${language}-loader`)
   .then(([json]) => /** @type {Texts} */ (LANGUAGES[language] ?? JSON.parse(String(json))))

@@ -1,4 +1,4 @@
-// `node bundle.mjs FOLDER` writes the editor as one file, and the licences of the packages in it.
+// `node bundle.mjs FOLDER` writes the editors as one file, and the licences of the packages in it.
 
 import { build } from 'esbuild';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 const [here, folder] = [import.meta.dirname, resolve(process.argv[2])];
 const { metafile } = await build({
   absWorkingDir: here,
-  entryPoints: ['editor.js'],
+  entryPoints: ['index.js'],
   outfile: join(folder, 'own-editor.js'),
   bundle: true,
   minify: true,

@@ -86,7 +86,8 @@ impl Component for Front {
             }
             FrontMsg::Address => self.start.open_address(&ports::address().1),
             FrontMsg::Lab => {
-                let visit = self.start.visit();
+                let mut visit = self.start.visit();
+                visit.is_playing = self.start.is_moving();
                 if ports::push_visit(&visit) {
                     ctx.props().leave.emit(());
                 } else {

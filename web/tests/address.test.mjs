@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 
@@ -82,7 +83,7 @@ test('a reload shows the same moment and every branch', async (t) => {
   await led(page);
   await crash(page, 'S5');
   await leaps(page, 'To the beginning');
-  await leaps(page, 'Next election');
+  await page.locator('.marker.is-election').first().press('Enter');
   await crash(page, 'S4');
   await page.keyboard.press('ArrowRight');
   await settles(page);
@@ -147,7 +148,7 @@ test('a new cluster and a lesson can be undone', async (t) => {
   await led(page);
   await crash(page, 'S5');
   const before = await seen(page);
-  await leaps(page, 'New cluster');
+  await choose(page, 'New cluster');
   await page.waitForFunction((d) => document.querySelector('.bar .badge').dataset.engine !== d, before.digest);
   await leaps(page, 'Undo');
   assert.deepEqual((await seen(page)).digest, before.digest);

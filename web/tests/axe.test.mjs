@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import axe from 'axe-core';
 import { becomes, drawn, inFlight, openPage, stands, together, openTool } from './support/browser.mjs';
 import { breaks } from './support/broken.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 
@@ -13,6 +14,7 @@ const press = (...keys) => async (page) => {
   for (const key of keys) await page.keyboard.press(key);
 };
 const tool = (name) => (page) => page.locator(`[data-name=tool-${name}]`).click();
+const openImport = (page) => choose(page, /Import logs|로그 열기/);
 
 const STATES = {
   'at rest': press(),
@@ -24,9 +26,14 @@ const STATES = {
   'with a branch': press('Home', '2', 'c'),
   'with the lessons': press('l'),
   'with the link': press('s'),
+  'with the menu': (page) => page.locator('.bar .more').click(),
+  'with the cluster menu': (page) => page.locator('[data-name=cluster-menu]').click(),
   'with the keys': press('?'),
   'with the settings': press('o'),
-  'with the scenario': tool('text'),
+  'with the scenario': async (page) => {
+    await tool('text')(page);
+    await page.locator('.cm-content[aria-label]').waitFor();
+  },
   'with the status': async (page) => {
     await tool('analyze')(page);
     await page.locator('.drawer [role=tab]').last().click();
@@ -36,9 +43,9 @@ const STATES = {
   'with a server frozen': press('2', 'z'),
   'with a broken property': breaks,
   'with the branches': press('b'),
-  'with the log tool': tool('log'),
+  'with the log tool': openImport,
   'with a log': async (page) => {
-    await tool('log')(page);
+    await openImport(page);
     await page.locator('.trace form textarea').fill('{"t":1,"node":1,"role":"leader","term":2}\n?\n{"t":9,"node":3,"role":"leader","term":2}');
     await page.locator('.trace form button').click();
     await page.locator('.trace .counts').waitFor();
@@ -95,7 +102,7 @@ async function faults(page, rules) {
 
 /** Colours are the same in every language, and all but them in both themes: nothing is looked at twice. */
 const ROUNDS = [
-  ['en-US', [['light', {}], ['dark', { runOnly: ['color-contrast'] }]]],
+  ['en-US', [['light', { rules: { 'target-size': { enabled: true } } }], ['dark', { runOnly: ['color-contrast'] }]]],
   ['ko-KR', [['light', { rules: { 'color-contrast': { enabled: false } } }]]],
 ];
 

@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, servePages, together } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
@@ -80,7 +82,7 @@ test('a link plays without the tools, and a click on one is handled when it arri
   await page.keyboard.press(' ');
   await becomes(() => page.locator('.clock').textContent(), (it) => it !== before);
   answer();
-  await page.locator('.drawer textarea').waitFor();
+  await page.locator('.drawer .cm-content').waitFor();
 });
 
 test('a link that names a tool opens it when it arrives', async (t) => {
@@ -112,16 +114,20 @@ test('a replaced build offers Reload, which keeps the run and a draft', async (t
   await page.locator('[data-name=server-S2]').click({ force: true });
   await page.keyboard.press('c');
   await button(page, 'Scenario').click();
-  await page.locator('.drawer textarea').fill('my draft');
-  await page.locator('[data-name=tool-log]').click();
+  await editorOf(page).fill('my draft');
+  await choose(page, /Import logs|로그 열기/);
   await page.getByRole('alert').getByText('has been updated').waitFor();
   // The draft also survives a reload at which its editor cannot be downloaded.
   await page.route(TOOLS, (route) => route.abort());
+  answer((route) => route.abort());
   await button(page, 'Reload').click();
   await button(page, 'Retry').waitFor();
   await page.unroute(TOOLS);
+  answer();
   await page.reload();
-  assert.equal(await page.locator('.drawer textarea').inputValue(), 'my draft');
+  await page.locator('.drawer .trace').waitFor();
+  await button(page, 'Scenario').click();
+  assert.equal(await editorOf(page).text(), 'my draft');
   await page.locator('[data-name=server-S2].is-down').waitFor();
 });
 

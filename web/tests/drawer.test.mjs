@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, settles, together, openTool } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
 
 const here = together();
 
@@ -285,8 +286,8 @@ test('a scenario is written, run, judged, and comes back with its link', async (
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Scenario').click();
-  assert.match(await editor(page).inputValue(), /^raft-scenario 1\nservers 5\nseed 7\n/);
-  await editor(page).fill(SCENARIO);
+  assert.match(await editorOf(page).text(), /^raft-scenario 1\nservers 5\nseed 7\n/);
+  await editorOf(page).fill(SCENARIO);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   assert.equal(await servers(page), 3);
   assert.match(await page.locator('.bar .title').textContent(), /A run of my own/);
@@ -313,9 +314,9 @@ test('a scenario is written, run, judged, and comes back with its link', async (
   await tool(other.page, 'Scenario').click();
   assert.equal(await other.page.locator('.verdicts li').nth(0).textContent(), await verdicts.nth(0).textContent());
   // Here it stands as it was written; there a link made it, which has no empty lines of its own.
-  assert.equal(await editor(page).inputValue(), SCENARIO);
+  assert.equal(await editorOf(page).text(), SCENARIO);
   const lines = (text) => text.split('\n').filter(Boolean);
-  assert.deepEqual(lines(await editor(other.page).inputValue()), lines(SCENARIO));
+  assert.deepEqual(lines(await editorOf(other.page).text()), lines(SCENARIO));
   await other.page.reload();
   await other.page.locator('.stage .server').first().waitFor();
   assert.match(await other.page.locator('.bar .title').textContent(), /A run of my own/);
@@ -325,14 +326,15 @@ test('a mistake is said at its place, and Run goes there', async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Scenario').click();
-  await editor(page).fill('raft-scenario 1\nservers 3\nat 1s crash S9\n');
+  await editorOf(page).fill('raft-scenario 1\nservers 3\nat 1s crash S9\n');
   assert.match(await page.locator('.mistake').textContent(), /line 3, column 13.*Expected a server from S1 to S3, found "S9"\./);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   assert.equal(await servers(page), 5, 'nothing was run');
-  const caret = () => editor(page).evaluate((area) => [document.activeElement === area, area.selectionStart]);
-  assert.deepEqual(await caret(), [true, 'raft-scenario 1\nservers 3\nat 1s crash '.length]);
+  assert.equal(await page.locator('.cm-lintRange-error').textContent(), 'S9');
+  await page.keyboard.type('#');
+  assert.match(await editorOf(page).text(), /crash #S9/);
   await page.getByRole('button', { name: 'Revert to the run' }).click();
-  assert.match(await editor(page).inputValue(), /servers 5/);
+  assert.match(await editorOf(page).text(), /servers 5/);
   await watched.assertClean();
 });
 
@@ -343,14 +345,14 @@ test('what could come next is offered, from the rows', async (t) => {
   await editor(page).focus();
   await page.keyboard.press(process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End');
   await page.keyboard.type('at 1s pa');
-  const offered = page.locator('.completions code');
-  await page.waitForFunction(() => document.querySelectorAll('.completions code').length === 2);
+  const offered = page.locator('.cm-completionLabel');
+  await becomes(() => offered.count(), (count) => count === 2);
   assert.deepEqual(await offered.allTextContents(), ['pause', 'partition']);
-  await page.keyboard.press('Tab');
-  await page.keyboard.type('S2\nnetwork ');
-  assert.match(await editor(page).inputValue(), /at 1s pause S2\nnetwork $/);
-  await page.getByRole('button', { name: /^loss/ }).click();
-  assert.match(await editor(page).inputValue(), /network loss $/);
+  await offered.first().click();
+  await page.keyboard.type(' S2\nnetwork ');
+  assert.match(await editorOf(page).text(), /at 1s pause S2\nnetwork $/);
+  await page.getByRole('option', { name: /^loss/ }).click();
+  assert.match(await editorOf(page).text(), /network loss$/);
   await watched.assertClean();
 });
 
@@ -360,7 +362,7 @@ test('a file is opened, and text, link and trace are copied', async (t) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await tool(page, 'Scenario').click();
   await page.locator('input[type=file]').setInputFiles({ name: 'a.raft', mimeType: 'text/plain', buffer: Buffer.from(SCENARIO) });
-  await page.waitForFunction(() => document.querySelector('.drawer textarea').value.includes('A run of my own'));
+  await editor(page).getByText('A run of my own').waitFor();
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const copied = async (name) => {
     await page.getByRole('button', { name }).click();

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { becomes, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 
@@ -102,7 +103,7 @@ test('the laboratory goes on with the same run, and Back finds the screen as it 
   assert.equal(await says(), said);
   await page.goForward();
   await page.locator('.panel.cluster .server.is-leader').waitFor();
-  await page.getByRole('link', { name: 'New here?' }).click();
+  await choose(page, 'New here?');
   await page.locator('.front').waitFor();
 });
 

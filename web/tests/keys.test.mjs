@@ -205,7 +205,7 @@ test('the order of Tab is the order of what is seen', async (t) => {
   const panels = [];
   for (let step = 0; step < 70; step += 1) {
     await page.keyboard.press('Tab');
-    const panel = await page.evaluate(() => document.activeElement?.closest('header.bar, .panel')?.className.replace('panel ', ''));
+    const panel = await page.evaluate(() => document.activeElement?.closest('header.bar, .panel')?.className.replace('panel ', '').split(' ')[0]);
     if (panel && panels.at(-1) !== panel) panels.push(panel);
     if (panel === 'timeline') break;
   }

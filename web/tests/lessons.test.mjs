@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
 import { marked } from './support/marked.mjs';
+import { editorOf } from './support/editor.mjs';
 
 const here = together();
 
@@ -83,9 +84,9 @@ test('a lesson that was written here stays in the list and can be saved', async 
   const { page, button, noErrors } = await open(t);
   await button('Lessons').click();
   await button('New lesson').click();
-  await page.locator('.drawer textarea').waitFor();
-  const text = await page.locator('.drawer textarea').inputValue();
-  await page.locator('.drawer textarea').fill(text.replace(/^title .*$/m, 'title My own'));
+  await page.locator('.drawer .cm-content').waitFor();
+  const text = await editorOf(page).text();
+  await editorOf(page).fill(text.replace(/^title .*$/m, 'title My own'));
   const download = page.waitForEvent('download');
   await button('Save as a file').click();
   assert.equal((await download).suggestedFilename(), 'my-own.raft');
@@ -115,9 +116,8 @@ for (const [width, height] of [[1280, 585], [1366, 650]]) {
       assert.ok(await answer.evaluate(isInSight), await answer.textContent());
     }
     await button('Scenario').click();
-    const editor = page.locator('.drawer textarea');
-    await editor.fill(`${await editor.inputValue()}\nat noon crash S1`);
-    await editor.press(process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End');
+    await editorOf(page).field.press('ControlOrMeta+End');
+    await page.keyboard.type('\nat noon crash S1');
     await becomes(() => page.locator('.mistake .link').first().evaluate(isInSight), Boolean);
     await noErrors();
   });

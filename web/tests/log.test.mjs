@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { becomes, openPage, together } from './support/browser.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 
@@ -34,7 +35,7 @@ const FILE = { name: 'lab3b.log', mimeType: 'text/plain', buffer: Buffer.from(LO
 test('a log file opens at the first broken property, with the lines that show it', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.getByRole('button', { name: 'Import logs' }).click();
+  await choose(page, 'Import logs');
   await page.locator('.trace input[type=file]').setInputFiles(FILE);
   await page.locator('.trace .counts').waitFor();
   assert.equal(await page.locator('.bar .title').textContent(), 'lab3b.log');
@@ -57,7 +58,7 @@ test('a log file opens at the first broken property, with the lines that show it
 test('what needs an engine cannot be pressed, and a new cluster leads back', async (t) => {
   const watched = await open(t, { width: 1440, height: 900 });
   const { page } = watched;
-  await page.getByRole('button', { name: 'Import logs' }).click();
+  await choose(page, 'Import logs');
   await page.locator('.trace textarea').fill(LOG);
   await page.locator('.trace form button').click();
   await page.locator('.trace .counts').waitFor();
@@ -65,7 +66,7 @@ test('what needs an engine cannot be pressed, and a new cluster leads back', asy
   assert.ok(await page.getByRole('button', { name: 'Share', exact: true }).isDisabled());
   assert.equal(await page.locator('.composer, .client').count(), 0);
   await page.keyboard.press('c');
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await choose(page, 'New cluster');
   await page.locator('.client').waitFor();
   assert.equal(await page.locator('.stage .server').count(), 5);
   await watched.assertClean();
@@ -123,7 +124,7 @@ test('a log is followed while it grows, unless one looks back', async (t) => {
     window.showOpenFilePicker = async () => [handle];
     await window.more([{ t: 100, node: 1, role: 'leader', term: 1 }, { t: 110, node: 2, role: 'follower', term: 1 }]);
   });
-  await page.getByRole('button', { name: 'Import logs' }).click();
+  await choose(page, 'Import logs');
   await page.getByRole('button', { name: 'Choose and follow…' }).click();
   const leads = (server) => page.locator(`[data-name=server-${server}].is-leader`).waitFor();
   await leads('S1');

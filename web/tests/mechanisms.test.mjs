@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
 
 const here = together();
 
@@ -31,7 +32,7 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
   const watched = await open(t);
   const { page } = watched;
   await page.locator('[data-name=tool-text]').click();
-  await page.locator('.drawer textarea').fill(BEHIND);
+  await editorOf(page).fill(BEHIND);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
   await page.locator('.shapes', { hasText: 'snapshot' }).waitFor();
@@ -102,7 +103,7 @@ test('a server that is cut off gives out stale reads only when asked for what it
   const watched = await open(t);
   const { page } = watched;
   await page.locator('[data-name=tool-text]').click();
-  await page.locator('.drawer textarea').fill(`raft-scenario 1
+  await editorOf(page).fill(`raft-scenario 1
 servers 5
 seed 7
 at 600ms put x 1
@@ -161,7 +162,8 @@ test('a server joins by a button, listens while it catches up, and then votes', 
   const watched = await open(t);
   const { page } = watched;
   await settled(page);
-  await page.locator('.composer button', { hasText: '+ S6' }).click();
+  await page.locator('[data-name=cluster-menu]').click();
+  await page.locator('.menu button', { hasText: 'S6' }).first().click();
   await page.locator('[data-name=server-S6]').waitFor();
   await page.locator('.speed input').fill('30');
   // With no rounds of catching up it votes as soon as it hears of itself.
@@ -169,7 +171,7 @@ test('a server joins by a button, listens while it catches up, and then votes', 
   await page.locator('.requests', { hasText: '+S6' }).filter({ hasText: 'acknowledged' }).waitFor();
   assert.equal(await page.locator('.logs tbody tr').count(), 6);
   await page.locator('.logs tbody td', { hasText: '+S6' }).first().waitFor();
-  await page.locator('.composer button', { hasText: '+ S7' }).waitFor();
+  await page.locator('.menu button', { hasText: 'S7' }).first().waitFor();
   await watched.assertClean();
 });
 
@@ -225,7 +227,7 @@ test('with pre-vote the diagram has a place for who asks first', async (t) => {
   const { page } = watched;
   assert.equal(await page.locator('.roles .stand', { hasText: 'Pre-candidate' }).count(), 0);
   await page.locator('[data-name=tool-text]').click();
-  await page.locator('.drawer textarea').fill('raft-scenario 1\nservers 3\nseed 7\nraft pre-vote on\n');
+  await editorOf(page).fill('raft-scenario 1\nservers 3\nseed 7\nraft pre-vote on\n');
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
   await page.locator('.roles .stand', { hasText: 'Pre-candidate' }).waitFor();
@@ -248,7 +250,7 @@ test('what is asked again after a lost answer is done twice without sessions, an
   const { page } = watched;
   const run = async (text) => {
     await page.locator('[data-name=tool-text]').click();
-    await page.locator('.drawer textarea').fill(text);
+    await editorOf(page).fill(text);
     await page.locator('.drawer .primary').click();
     await page.keyboard.press('Escape');
     await page.locator('.speed input').fill('30');

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { DIST, becomes, serveDist, together } from './support/browser.mjs';
+import { choose } from './support/lab.mjs';
 
 const here = together();
 
@@ -65,7 +66,7 @@ test('what was loaded once opens without a network, at any link, and asks nobody
   await later.goto(`${dist.url}?utm_source=x#lesson/cut-off-leader;lab`);
   await there(later);
   assert.equal(await later.locator('.lesson .name').textContent(), 'A cut-off leader cannot commit');
-  await later.locator('[data-name=tool-log]').click();
+  await choose(later, /Import logs|로그 열기/);
   await later.locator('.drawer').waitFor();
   await later.goto(`${dist.url}gallery.html`);
   await later.locator('raft-playground').first().waitFor();

@@ -231,7 +231,7 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   await button('To the beginning').click();
   assert.equal(await clock(), 0);
   assert.equal(await page.locator(LEADER).count(), 0);
-  await button('Next election').click();
+  await page.locator('.marker.is-election').first().press('Enter');
   assert.equal(await leader(), first);
   await server(first).click();
   await button('Crash').click();
@@ -366,6 +366,7 @@ test('the language and the colours change, and are kept for the next visit', asy
   assert.equal(await page.locator('html').getAttribute('lang'), 'ko');
   const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const light = await paper();
+  await page.locator('.bar .more').click();
   await page.getByRole('button', { name: /Light or dark|테마/ }).click();
   await page.waitForFunction((light) => getComputedStyle(document.body).backgroundColor !== light, light);
   await clean();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, together } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
 
 const here = together();
 
@@ -32,7 +33,7 @@ function author(page) {
       await click(page.locator(`[data-name=server-${name}]`));
       const isInMenu = action !== 'Crash' && action !== 'Restart';
       if (isInMenu) await button('More…');
-      await click(page.getByRole('button', { name: action }).first());
+      await click(page.locator(isInMenu ? '.menu' : '.dock').getByRole('button', { name: action }).first());
       if (isInMenu) await button('Close', page.locator('.menu'));
     },
     async pin(...names) {
@@ -183,14 +184,14 @@ test('a question of the first screen has an address, and Back leaves it', async 
 });
 
 test('a scenario text that was not run and an unsaved note survive a reload', async (t) => {
-  const watched = await openPage(here.browser, `${here.dist.url}#servers=3;text`, { ready: '.drawer textarea' });
+  const watched = await openPage(here.browser, `${here.dist.url}#servers=3;text`, { ready: '.drawer .cm-content' });
   t.after(() => watched.close());
   const { page } = watched;
   await page.getByRole('button', { name: 'Add note' }).click();
   await page.locator('.note-form textarea').fill('Half a');
-  await page.locator('.drawer textarea').fill('raft-scenario 1\nat 1s cra');
+  await editorOf(page).fill('raft-scenario 1\nat 1s cra');
   await page.waitForFunction(() => JSON.stringify(globalThis.history.state).includes('1s cra'));
   await page.reload();
-  assert.equal(await page.locator('.drawer textarea').inputValue(), 'raft-scenario 1\nat 1s cra');
+  assert.equal(await editorOf(page).text(), 'raft-scenario 1\nat 1s cra');
   assert.equal(await page.locator('.note-form textarea').inputValue(), 'Half a');
 });

@@ -2,25 +2,84 @@
 
 import { fileURLToPath } from 'node:url';
 import { launch, openPage, serveDist, stands } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
+import { click } from './support/lab.mjs';
 
-/** @type {{ file: string, address: string, ready: string, steps: number }[]} */
+/** @typedef {import('playwright-core').Page} Page */
+
+const RUN = '#servers=5&seed=7&at=1s';
+
+/** Steps through the notes of a lesson. @param {number} steps */
+const notes = (steps) => async (/** @type {Page} */ page) => {
+  for (let step = 1; step <= steps; step += 1) {
+    await page.keyboard.press('n');
+    await page.waitForFunction((/** @type {number} */ done) =>
+      document.querySelectorAll('.steps .is-done').length === done && !document.querySelector('.is-passing'), step);
+  }
+};
+
+/** Crashes the leader, and steps on until there is another. @param {Page} page */
+async function replaceLeader(page) {
+  await click(page, 'Crash the leader');
+  while (!await page.locator('.stage .is-leader').count()) await click(page, 'One step forward');
+}
+
+/** `part` is the selector of the element to capture. @type {{ file: string, address: string, ready?: string, part?: string, act: (page: Page) => Promise<void> }[]} */
 const SHOTS = [
-  { file: 'playground.png', address: '#lesson/cut-off-leader;lab', ready: '.stage .server', steps: 4 },
-  { file: 'lesson.png', address: '#lesson/old-entry', ready: '.telling', steps: 2 },
+  { file: 'playground.png', address: '#lesson/cut-off-leader;lab', act: notes(4) },
+  { file: 'lesson.png', address: '#lesson/old-entry', ready: '.telling', act: notes(2) },
+  {
+    file: 'guide/faults.png', address: RUN, part: '.panels',
+    async act(page) {
+      await replaceLeader(page);
+      await page.locator('[data-name=cluster-menu]').click();
+    },
+  },
+  {
+    file: 'guide/branches.png', address: RUN, part: '.timeline',
+    async act(page) {
+      await replaceLeader(page);
+      await page.locator('.marker.is-election').first().press('Enter');
+      await replaceLeader(page);
+    },
+  },
+  {
+    file: 'guide/manual.png', address: '#servers=3&seed=7&manual=on', part: '.panels',
+    async act(page) {
+      for (const name of ['S1 election', 'S2 election']) await click(page, name);
+      await page.locator('.pending .which').last().click();
+    },
+  },
+  {
+    file: 'guide/logs.png', address: `${RUN};edit`, ready: '.log-editor', part: '.log-editor',
+    act: (page) => click(page, 'Figure 7'),
+  },
+  {
+    file: 'guide/scenario.png', address: `${RUN};text`, part: '.panels',
+    async act(page) {
+      await editorOf(page).fill('raft-scenario 1\nservers 5\nseed 7\n\nat 500ms put x 1\n');
+      await page.keyboard.press('ControlOrMeta+End');
+      await page.keyboard.type('at 2s crash leader');
+      await page.locator('.stage .is-down').waitFor();
+      await page.keyboard.insertText('\nat 3s revive S1');
+      await page.locator('.mistake').waitFor();
+    },
+  },
+  {
+    file: 'guide/compare.png', address: '#lesson/raft-and-paxos;lab', part: '.timeline',
+    act: (page) => page.keyboard.press('d'),
+  },
 ];
 
 const [browser, dist] = await Promise.all([launch(), serveDist()]);
 try {
-  for (const { file, address, ready, steps } of SHOTS) {
-    const watched = await openPage(browser, dist.url + address, { width: 1440, height: 800, ready });
+  for (const { file, address, ready = '.stage .server', part, act } of SHOTS) {
+    const watched = await openPage(browser, dist.url + address, { width: part ? 1280 : 1440, height: 800, ready });
     const { page } = watched;
-    for (let step = 1; step <= steps; step += 1) {
-      await page.keyboard.press('n');
-      await page.waitForFunction((/** @type {number} */ done) =>
-        document.querySelectorAll('.steps .is-done').length === done && !document.querySelector('.is-passing'), step);
-    }
+    await act(page);
     await stands(page);
-    await page.screenshot({ path: fileURLToPath(new URL(`../../docs/${file}`, import.meta.url)) });
+    const path = fileURLToPath(new URL(`../../docs/${file}`, import.meta.url));
+    await (part ? page.locator(part).screenshot({ path }) : page.screenshot({ path }));
     await watched.close();
     console.log(`docs/${file}`);
   }

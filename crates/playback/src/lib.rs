@@ -41,6 +41,7 @@ pub mod internal {
     pub use crate::messages::quote::{Quoted, named, noun, place, when};
     pub use crate::state::log::Position;
     pub use crate::state::reading::{Chunk, Reading, is_tar};
+    pub use crate::update::visit::SavedView;
     /// The answers of an exhaustive search.
     pub mod search {
         pub use crate::messages::search::{

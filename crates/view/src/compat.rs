@@ -5,6 +5,7 @@ use crate::stage::drawing::wins;
 use crate::start::View;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
+use crate::state::past::HistoryStep;
 use crate::state::store::{Effect, Request, Store};
 use crate::text::words::parts;
 use core::fmt::Display;
@@ -22,7 +23,11 @@ impl Store {
     pub fn intend(&mut self, intent: Intent) -> Vec<Request> {
         let request = |effect| match effect {
             Effect::Request(request) => Some(request),
-            Effect::FollowLog(_) | Effect::Screen(_) | Effect::Exhaustive(_) => None,
+            Effect::History(HistoryStep::Replace(true)) => Some(Request::Step),
+            Effect::History(_)
+            | Effect::FollowLog(_)
+            | Effect::Screen(_)
+            | Effect::Exhaustive(_) => None,
         };
         self.dispatch(intent).into_iter().filter_map(request).collect()
     }

@@ -63,6 +63,7 @@ pub mod internal {
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::narration::captioned;
     pub use crate::state::embed::autoplays;
+    pub use crate::state::past::HistoryStep;
     pub use crate::state::store::Effect;
     pub use crate::text::file_name;
     pub use crate::tools::exhaustive::state::SearchMsg;
@@ -71,6 +72,7 @@ pub mod internal {
     pub use crate::tools::handler::{ToolGroup, Toolbox};
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::LogReport;
+    pub use crate::tools::scenario::view::DraftView;
     pub use crate::tools::share::view::Sharing;
     pub use crate::tools::table::state::{Claim, Edit, PRESETS};
     pub use crate::tools::table::view::{Answers, EditorRow, EditorView};

@@ -10,11 +10,12 @@ use crate::state::store::Store;
 use crate::tools::exhaustive::state::FIGURE_8;
 use crate::tools::handler::Views;
 use crate::tools::import::view::LogReport;
+use crate::tools::scenario::view::DraftView;
 use crate::tools::share::view::Sharing;
 use crate::tools::table::view::{Answers, EditorView};
 use raft::NodeId;
-use sim::Note;
 use sim::internal::{self, Stamped};
+use sim::{Note, Time};
 use std::rc::Rc;
 
 /// The view model of the lab. New values go here, because the released types inside it cannot grow.
@@ -56,8 +57,10 @@ pub struct Page {
     pub has_initial_logs: bool,
     /// The text of the note that is being written, and the moment that it will be attached to.
     pub note: Option<(String, String)>,
-    /// True if the scenario editor can restore an earlier draft.
-    pub has_old_draft: bool,
+    /// The state of the scenario editor, while it is open.
+    pub draft: Option<Rc<DraftView>>,
+    /// True if the timeline has its overview, its jumps and its zoom buttons.
+    pub has_overview: bool,
     /// True if an embed could not open its run, and shows only the notice.
     pub has_no_run: bool,
     /// The choices in the Share dialog.
@@ -96,7 +99,8 @@ impl Page {
                 && store.play.lesson().is_some_and(|it| it.name == Some(FIGURE_8)),
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
-            has_old_draft: !store.past.drafts.is_empty(),
+            draft: tools.draft,
+            has_overview: has_overview(store),
             has_no_run: store.embed_error().is_some(),
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
             log: tools.log,
@@ -122,4 +126,11 @@ fn console(store: &Store) -> Vec<Stamped<Note>> {
     let before = |time| lines.partition_point(|it| it.time < time);
     let end = before(store.window.to());
     lines[before(store.window.from).max(end.saturating_sub(MAX_LINES))..end].to_vec()
+}
+
+/// True if the tracks do not show all of the run: it has branches or notes, or reaches beyond their window.
+fn has_overview(store: &Store) -> bool {
+    let is_outside = Time::ZERO < store.window.from || store.window.to() < store.play.known_end();
+    let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+    is_outside || has_notes || 1 < store.timeline().branches().len() || store.play.log().is_some()
 }

@@ -7,6 +7,7 @@ use super::opening;
 use super::panes::{Pane, Sizes, Watch};
 use super::waiting::{Downloads, Waiting};
 use crate::dispatch::Dispatch;
+use crate::panel::logs::EDIT_LOGS;
 use crate::panel::{LOG_GRID, cluster, note, scrubber};
 use crate::ports::{self, Listener};
 use crate::shell::Shell;
@@ -169,10 +170,7 @@ impl Component for App {
             }
             AppMsg::BackToCode => self.open_exercise(),
             AppMsg::Follow => {
-                self.follow = None;
-                if !self.is_embedded && !ports::replace_visit(&self.store.visit()) {
-                    self.follow_in(ctx, AGAIN_MS);
-                }
+                self.follow_now(ctx);
                 false
             }
         }
@@ -188,6 +186,7 @@ impl Component for App {
         self.find_other(&ctx.props().playground);
         self.move_things();
         if !self.store.is_moving() {
+            ports::reveal_selected_message(&ctx.props().playground);
             ports::skip_what_is_out_of_sight(&ctx.props().playground);
         }
     }
@@ -218,7 +217,7 @@ impl App {
         let leaves = (closes && ports::focus_is_within(".dock, .menu"))
             .then(|| self.page.frame.inspector.as_ref()?.server)
             .flatten();
-        let before = (!self.is_embedded && intent.changes_run()).then(|| self.store.visit());
+        let before = (!self.is_embedded && intent.may_add_step()).then(|| self.store.visit());
         let opens = |it: &Edit| matches!(it, Edit::Type(Some(text)) if text.is_empty());
         if matches!(&intent, Intent::Edit(it) if opens(it)) {
             // The field replaces the table, so it can have the focus only once it is drawn.
@@ -236,7 +235,22 @@ impl App {
             self.focus(ctx, cluster::name_of(id), FOCUS_TRIES);
         }
         effects.into_iter().for_each(|effect| self.perform(ctx, effect, before.as_ref()));
-        self.refresh(ctx)
+        let forms = |it: &Page| {
+            let has_cluster_menu = it.frame.menu.is_some() && it.frame.inspector.is_none();
+            [
+                (note::BUTTON, it.note.is_some()),
+                (EDIT_LOGS, it.editor.is_some()),
+                (cluster::MENU_BUTTON, has_cluster_menu),
+            ]
+        };
+        let (old, redraws) = (forms(&self.page), self.refresh(ctx));
+        // The keyboard's focus returns to the button that opened a form.
+        let closed = old.into_iter().zip(forms(&self.page)).find(|(old, new)| old.1 && !new.1);
+        if let Some(((button, _), _)) = closed.filter(|_| ports::focus_is_within(":focus-visible"))
+        {
+            self.focus(ctx, button.to_owned(), FOCUS_TRIES);
+        }
+        redraws
     }
 
     /// Computes what there is to show. True if the page must be redrawn.

@@ -8,10 +8,11 @@ use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use sim::internal::set_manual;
 use std::rc::Rc;
-use view::choice::{Opening, Theme, Tool};
+use view::choice::{Opening, Tab, Theme, Tool};
 use view::frame::{Annex, BranchView, Dialog};
 use view::intent::Intent;
 use view::internal::Sharing;
+use view::keys::ZOOM;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
@@ -108,7 +109,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
     }
 }
 
-/// The bar's other buttons, for a phone. Each closes the menu, or opens another dialog in its place.
+/// The less frequent commands, and on a phone all that the bar has no room for. Each closes the menu, or opens another dialog in its place.
 fn menu(props: &Props) -> Html {
     let Props { language, theme, dispatch, .. } = props;
     let theme = *theme;
@@ -117,6 +118,10 @@ fn menu(props: &Props) -> Html {
         let onclick = move |_: MouseEvent| {
             dispatch.emit(Msg::Close);
             dispatch.emit(msg.clone());
+            // Manual mode needs its list of pending messages.
+            if matches!(msg, Intent::Msg(Msg::Act(_))) {
+                dispatch.emit(Msg::Show(Tab::Why));
+            }
         };
         html! { <li><button class="choice" {lang} {onclick}>{ label }</button></li> }
     };
@@ -137,18 +142,23 @@ fn menu(props: &Props) -> Html {
     html! {
         <>
             <p class="hint">{ ports::VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>
-            <ul class="choices">
+            <ul class="choices for-phones">
+                if !props.annex.is_foreign { { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) } }
                 if !is_log {
                     { for set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into())) }
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }
                 }
+                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())) }
+                { for others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into())) }
+            </ul>
+            <ul class="choices">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
                 { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
-                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())) }
                 if !is_log { { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) } }
-                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
+                { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
                 { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
-                { for others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into())) }
+                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
+                <li><a class="choice" href="#start">{ say!(language, "new-here") }</a></li>
             </ul>
         </>
     }

@@ -6,7 +6,7 @@ use crate::panel::{client, drawer, lesson, menu};
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::choice::Place;
-use view::internal::Effect;
+use view::internal::{Effect, HistoryStep};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Request;
@@ -24,6 +24,10 @@ impl App {
         self.tools.0.iter().for_each(|tool| tool.perform(&effect, &self.store, &self.dispatch));
         match effect {
             Effect::Request(request) => self.fulfil(ctx, request, before),
+            Effect::History(_) if self.is_embedded => {}
+            Effect::History(HistoryStep::Push) => self.fulfil(ctx, Request::Step, before),
+            Effect::History(HistoryStep::Replace(_)) => self.follow_now(ctx),
+            Effect::History(HistoryStep::Back) => ports::go_back(),
             Effect::FollowLog(_) | Effect::Exhaustive(_) => {}
             Effect::Screen(screen) => {
                 self.watch = None;
@@ -64,6 +68,14 @@ impl App {
                 ports::copy(&text, || {}, refused);
             }
             Request::Focus(place) => self.focus(ctx, name_of(place).to_owned(), FOCUS_TRIES),
+        }
+    }
+
+    /// Updates the address, and tries again later if the browser refuses.
+    pub(super) fn follow_now(&mut self, ctx: &Context<Self>) {
+        self.follow = None;
+        if !self.is_embedded && !ports::replace_visit(&self.store.visit()) {
+            self.follow_in(ctx, AGAIN_MS);
         }
     }
 

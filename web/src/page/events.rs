@@ -57,6 +57,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
         if let Some(word) = word::pressed(&event) {
             words.emit(AppMsg::Intent(Intent::Explain(word)));
         }
+        ports::close_dropdown(event.target().and_then(|it| it.dyn_into().ok()).as_ref());
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
         pressed.set(is_pointers);
         if is_pointers {
@@ -72,6 +73,9 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
     let keys = sender.clone();
     let on_key = move |event: KeyboardEvent| {
         typed.set(false);
+        if event.key() == "Escape" && ports::close_dropdown(None) {
+            return;
+        }
         if is_ours(&event) {
             keys.emit(AppMsg::Key(event));
         } else if (event.ctrl_key() || event.meta_key()) && is_for_editor() {
@@ -142,7 +146,7 @@ fn is_ours(event: &KeyboardEvent) -> bool {
     if event.default_prevented() {
         return false;
     }
-    if within("input:not([type=range]), textarea, select") {
+    if within("input:not([type=range]), textarea, select, .scenario-field") {
         return key == "Escape";
     }
     let presses = key == " " || key == "Enter";

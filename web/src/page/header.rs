@@ -5,7 +5,6 @@ use crate::panel::button::{button, on_click};
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::part::Part;
-use crate::ports;
 use crate::preferences::{colours, languages};
 use scenario::say;
 use view::choice::{Opening, Theme, Tool};
@@ -14,12 +13,11 @@ use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
-/// Name, lessons, cluster, title; language, colours, share.
+/// The name, the lessons and the title; then the tools, the language, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
     pub(crate) header: Part<frame::Header>,
     pub(crate) language: Language,
-    pub(crate) theme: Theme,
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.
     pub(crate) is_log: bool,
@@ -38,7 +36,6 @@ impl Drawing for Header {
         let Self {
             header,
             language,
-            theme,
             tool,
             is_log,
             is_editing,
@@ -51,24 +48,19 @@ impl Drawing for Header {
         let send = |msg: Msg| on_click(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
-        let restart = dispatch.reform(|_: MouseEvent| Msg::Restart(ports::short_seed()));
         html! {
             <header class="bar">
                 <h1 class="brand" title={say!(language, "tagline")}><a href="#start">{ "Raft Playground" }</a></h1>
                 if *is_foreign {
-                    <button class="plain lessons" onclick={back_to_code.clone()}>{ say!(language, "own-back") }</button>
+                    <button class="plain" onclick={back_to_code.clone()}>{ say!(language, "own-back") }</button>
                 } else {
-                    <a class="plain new-here" href="#start">{ say!(language, "new-here") }</a>
                     { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
                 }
-                <button class="plain fresh" onclick={restart}>{ say!(language, "fresh") }</button>
-                <button data-name={button_of(Tool::Log)} aria-pressed={opens_log.to_string()}
-                    class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
-                    title={say!(language, "log-open")} onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}>
-                    <svg viewBox="0 0 14 16" aria-hidden="true"><path class="open" d="M8.5 1H1v14h12V5.5ZM8.5 1v4.5H13M4 9h6M4 12h6" /></svg>
-                    <span>{ say!(language, "log-open") }</span>
-                </button>
-                if let Some(undo) = &header.undo {
+                if *is_log {
+                    <button aria-pressed={opens_log.to_string()} class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
+                        onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}>{ say!(language, "log-open") }</button>
+                }
+                if let Some(undo) = header.undo.as_ref().filter(|_| !is_editing) {
                     <button class="plain undo" title={undo.clone()} onclick={send(Msg::Undo)}>
                         { say!(language, "undo") }
                     </button>
@@ -80,14 +72,14 @@ impl Drawing for Header {
                 }
                 <span key={header.raft.clone()} class={classes!("badge", (!header.is_standard).then_some(if *is_violated { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
                     title={format!("{}. {}", header.raft, header.engine)} data-engine={header.engine.clone()}>
-                    { &header.raft }
+                    { for items(&header.raft) }
                 </span>
                 <span class="spring" />
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
-                { preferences(*language, *theme, dispatch) }
+                { languages(*language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
                 <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={send(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>
-                <button class="plain icon more" aria-label={say!(language, "menu")} title={say!(language, "menu")}
+                <button data-name={button_of(Tool::Log)} class="plain icon more" aria-label={say!(language, "menu")} title={say!(language, "menu")}
                     onclick={send(Msg::Open(Opening::Menu))}>
                     <svg viewBox="0 0 16 14" aria-hidden="true">
                         <path class="open" d="M0 1.5h16M0 7h16M0 12.5h16" />
@@ -96,6 +88,14 @@ impl Drawing for Header {
             </header>
         }
     }
+}
+
+/// The items of the badge. Each is shown whole or not at all, because `leader-noop` without `off` says the opposite.
+fn items(badge: &str) -> impl Iterator<Item = Html> {
+    badge.split_inclusive([':', ',', '·']).map(|item| {
+        let words = item.trim_start();
+        html! { <>{ &item[..item.len() - words.len()] }<span>{ words }</span></> }
+    })
 }
 
 /// The choice of language and colours.

@@ -28,10 +28,11 @@ impl App {
             .other
             .as_ref()
             .map(|_| if is_turned { "has-both is-turned" } else { "has-both" });
+        // The scenario editor has its column to itself, so the lesson takes the place of the roles.
+        let is_writing = self.page.draft.is_some();
         let header = Header {
             header: Part::of(frame, |frame| &frame.header),
             language,
-            theme: frame.theme,
             tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: frame.is_log,
             is_editing: self.page.editor.is_some(),
@@ -47,18 +48,19 @@ impl App {
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, self.page.pending.as_ref().map(|_| "is-manual"), self.page.asked.as_ref().map(|_| "is-asked"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}>
+                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide || is_writing { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, is_writing.then_some("is-writing"), self.page.pending.as_ref().map(|_| "is-manual"), self.page.asked.as_ref().map(|_| "is-asked"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}>
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
                     { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
                     <div class="column story">
+                        if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         { self.panel(Panel::Tab(Tab::Roles)) }
                         { self.panel(Panel::Tab(Tab::Logs)) }
                         if has_pair { { self.panel(Panel::Tab(Tab::Why)) } } else { { why_line(frame, language) } }
                     </div>
                     { self.other_panels() }
                     <div class="column talk">
-                        { self.panel(Panel::Tab(Tab::Lesson)) }
+                        if !is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         if let Some(answers) = &self.page.asked { { self.tools.view(Slot::Answers(answers), language, &self.dispatch) } }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }

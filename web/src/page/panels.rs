@@ -65,7 +65,10 @@ impl App {
             Panel::Tab(Tab::Why) => {
                 let whys = Part::of(frame, |frame| &frame.why);
                 let pair = Part::of(frame, |frame| &frame.pair);
-                drawn("whys", Whys { whys, pair, language, dispatch })
+                drawn(
+                    "whys",
+                    Whys { whys, pair, is_manual: self.page.pending.is_some(), language, dispatch },
+                )
             }
             Panel::Tab(Tab::Client) => {
                 let (client, servers) =
@@ -123,7 +126,6 @@ impl App {
                 ring,
                 size,
                 is_log: frame.is_log,
-                is_foreign: self.page.annex.is_foreign,
                 has_both: self.page.other.is_some(),
                 language,
                 dispatch,
@@ -147,14 +149,14 @@ impl App {
         let (annex, report) = (Rc::clone(&self.page.annex), self.page.log.clone());
         let offered = if annex.is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let offered = if frame.embed.is_some() { &[] } else { offered };
-        let has_old_draft = self.page.has_old_draft;
+        let draft = self.page.draft.clone();
         drawn(
             "drawer",
             Drawer {
                 drawer,
                 tools: self.tools.clone(),
                 is_readonly,
-                has_old_draft,
+                draft,
                 offered,
                 language,
                 dispatch,
@@ -194,7 +196,7 @@ impl App {
                 beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
                 console={self.page.console.clone()} size={self.sizes.tracks} strip={self.sizes.overview}
-                is_embedded={frame.embed.is_some()} is_log={frame.is_log} pending={self.page.pending.clone()} {language} {dispatch} />
+                has_overview={self.page.has_overview} is_embedded={frame.embed.is_some()} is_log={frame.is_log} pending={self.page.pending.clone()} {language} {dispatch} />
         }
     }
 }

@@ -19,11 +19,12 @@ use message::message_of;
 use raft::NodeId;
 use scenario::say;
 use server::Server;
-use sim::{LinkAct, MemberAct};
+use sim::{LinkAct, RoleKind, ServerAct};
 use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
 use view::frame;
 use view::geometry::{Border, Point, Ring, Round, Size, path};
+use view::intent::Intent;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -31,6 +32,8 @@ use yew::prelude::*;
 
 /// The area of the ring.
 pub(crate) const STAGE: &str = "stage";
+/// The button of the cluster's menu.
+pub(crate) const MENU_BUTTON: &str = "cluster-menu";
 /// The layer that messages are drawn into.
 pub(crate) const MESSAGES: &str = "messages";
 /// The connected links.
@@ -48,8 +51,6 @@ pub(crate) struct Cluster {
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
-    /// True if the servers run somebody's own code, which has no changes of members.
-    pub(crate) is_foreign: bool,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) language: Language,
@@ -97,7 +98,7 @@ impl Drawing for Cluster {
                 <div class={classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"))}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
                     if *has_both { { whose(pair.as_ref()) } } else if let Some(names) = &**pair { { switch(names, dispatch) } }
-                    if *is_log { <p key="log" class="hint">{ say!(language, "log-readonly") }</p> } else { { head(!self.is_foreign, cluster, *language, dispatch) } }
+                    if *is_log { <p key="log" class="hint">{ say!(language, "log-readonly") }</p> } else { { head(cluster, *language, dispatch) } }
                 </div>
                 <div data-name={STAGE} translate="no" class={classes!("stage", composing.map(|_| "is-composing"),
                     (!ring.has_labels()).then_some("is-crowded"))}>
@@ -120,14 +121,8 @@ impl Drawing for Cluster {
     }
 }
 
-/// The head of the panel: the buttons for composing a partition, or the groups and the button that
-/// heals them. No control covers a server.
-fn head(
-    has_members: bool,
-    cluster: &frame::Cluster,
-    language: Language,
-    dispatch: &Dispatch,
-) -> Html {
+/// The head of the panel: the two most common faults, and the menu with all others.
+fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Html {
     let send = |msg: Msg| on_click(dispatch, msg);
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
@@ -137,23 +132,21 @@ fn head(
     }
     let groups: Vec<String> = cluster.groups.iter().map(ToString::to_string).collect();
     let groups = groups.join(" | ");
+    let leaders = cluster.servers.iter().filter(|it| it.standing == RoleKind::Leader);
+    let crash =
+        leaders.max_by_key(|it| it.term).map(|it| send(Msg::Act(ServerAct::Crash(it.id).into())));
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
-            if groups.is_empty() && has_members {
-                { for cluster.next.map(|id| add(id, language, dispatch)) }
-                if 1 < cluster.servers.len() {
-                    { button("small is-extra", say!(language, "members"), Msg::Compose(Composed::Members), dispatch) }
-                }
-            } else if !groups.is_empty() {
-                <span key={groups.clone()} class="groups" title={groups.clone()} translate="no">{ &groups }</span>
-            }
-            if 1 < cluster.servers.len() {
-                { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
-            }
+            if !groups.is_empty() { <span key={groups.clone()} class="groups unseen" translate="no">{ &groups }</span> }
+            <button class="small danger is-extra" disabled={crash.is_none()} onclick={crash}>{ say!(language, "scene.do-crash") }</button>
             if cluster.can_heal {
                 <button class="small danger heal" aria-label={say!(language, "heal")}
                     onclick={send(Msg::Act(LinkAct::Heal().into()))}>{ language.part("act", "heal", 0) }</button>
+            } else if 1 < cluster.servers.len() {
+                { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
+            <button data-name={MENU_BUTTON} class="small icon cluster-menu" aria-haspopup="dialog" aria-label={say!(language, "cluster-menu")}
+                title={say!(language, "cluster-menu")} onclick={on_click(dispatch, Intent::ClusterMenu)}>{ "⋯" }</button>
         </div>
     }
 }
@@ -178,17 +171,6 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
             { for composer.makes.iter().map(make) }
             { button("small", say!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
         </div>
-    }
-}
-
-/// The button with which one more server joins.
-fn add(id: NodeId, language: Language, dispatch: &Dispatch) -> Html {
-    let says = say!(language, "add-server", server = id);
-    let onclick = on_click(dispatch, Msg::Act(MemberAct::Add(id).into()));
-    html! {
-        <button class="small is-extra" translate="no" aria-label={says.clone()} title={says.clone()} {onclick}>
-            { format!("+ {id}") }
-        </button>
     }
 }
 

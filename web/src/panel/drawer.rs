@@ -9,7 +9,7 @@ use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
 use view::frame::{Annex, DrawerView};
-use view::internal::LogReport;
+use view::internal::{DraftView, LogReport};
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub(crate) const fn button_of(tool: Tool) -> &'static str {
         Tool::Settings | Tool::Network | Tool::Rules => "tool-settings",
         Tool::Text => "tool-text",
         Tool::Find | Tool::Compare | Tool::Status => "tool-analyze",
-        Tool::Log => "tool-log",
+        Tool::Log => "main-menu",
     }
 }
 
@@ -89,8 +89,7 @@ pub(crate) struct Drawer {
     /// True if the contents can only be read.
     pub(crate) is_readonly: bool,
     pub(crate) tools: Tools,
-    /// True if the scenario editor can restore an earlier draft.
-    pub(crate) has_old_draft: bool,
+    pub(crate) draft: Option<Rc<DraftView>>,
     /// The tools that can be opened.
     pub(crate) offered: &'static [Tool],
     pub(crate) language: Language,
@@ -111,9 +110,8 @@ impl Drawer {
         let Self { is_readonly, language, dispatch, .. } = self;
         let (tool, is_wide) = (view.tool, view.is_wide);
         let send = |msg: Msg| on_click(dispatch, msg);
-        let (annex, report, has_old_draft) =
-            (&*self.annex, self.report.as_deref(), self.has_old_draft);
-        let slot = Slot::Drawer { content: &view.content, annex, report, has_old_draft };
+        let (annex, report, draft) = (&*self.annex, self.report.as_deref(), self.draft.as_deref());
+        let slot = Slot::Drawer { content: &view.content, annex, report, draft };
         html! {
             <section class="panel drawer" aria-label={language.part("panel", tool.id(), 0)} key={button_of(tool)}>
                 <header>

@@ -24,6 +24,8 @@ use yew::prelude::*;
 
 /// The area of the table.
 pub(crate) const TABLE: &str = "logs";
+/// The name of the button that opens the log editor.
+pub(crate) const EDIT_LOGS: &str = "edit-logs";
 
 /// The panel with the table.
 #[derive(PartialEq)]
@@ -88,7 +90,7 @@ impl Drawing for Logs {
                     }
                     if *can_ask {
                         { button("small edit", say!(language, "table-what-if"), Intent::Exhaustive(SearchMsg::Open), dispatch) }
-                        { button("small edit", say!(language, "table-edit"), Intent::Edit(Edit::Open), dispatch) }
+                        <button data-name={EDIT_LOGS} class="small edit" onclick={on_click(dispatch, Intent::Edit(Edit::Open))}>{ say!(language, "table-edit") }</button>
                     }
                     if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }
                 </div>

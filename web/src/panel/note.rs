@@ -10,6 +10,8 @@ use yew::prelude::*;
 
 /// The name of the field.
 pub(crate) const FIELD: &str = "note-field";
+/// The name of the button that opens it.
+pub(crate) const BUTTON: &str = "add-note";
 
 /// The form. Enter saves, because a note is one paragraph.
 pub(crate) fn note_form(

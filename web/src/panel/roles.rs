@@ -82,7 +82,9 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
     let says = |part| language.part("edge", edge.id(), part).replace(BREAK, "\n");
     let is_short = line.is_short && !says(1).is_empty();
     let between = if is_short && line.may_break { '\n' } else { ' ' };
-    let label = format!("{}{between}×{}", says(usize::from(is_short)), taken.count);
+    let count =
+        if taken.count == 0 { String::new() } else { format!("{between}×{}", taken.count) };
+    let label = says(usize::from(is_short)) + &count;
     let label = if line.may_break { label } else { label.replace('\n', " ") };
     let lines: Vec<&str> = label.lines().collect();
     // Bold while it is lit.

@@ -5,7 +5,7 @@ mod tracks;
 mod transport;
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, on_click, sign_button};
+use crate::panel::button::{on_click, sign_button};
 use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
@@ -15,6 +15,7 @@ use view::intent::Intent;
 use view::internal::Pending;
 
 use super::drawing::drawn;
+use super::note;
 use super::part::Part;
 use crate::ports::Listener;
 use overview::Overview;
@@ -54,6 +55,8 @@ pub(crate) struct Props {
     pub(crate) size: Size,
     /// The size of the overview.
     pub(crate) strip: Size,
+    /// True if the tracks do not show all of the run, so that the overview, the jumps and the zoom buttons have a use.
+    pub(crate) has_overview: bool,
     /// True if the page is embedded in another, which then keeps the wheel.
     pub(crate) is_embedded: bool,
     pub(crate) is_log: bool,
@@ -77,6 +80,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         overview,
         size,
         strip,
+        has_overview,
         is_embedded,
         is_log,
         pending,
@@ -97,7 +101,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
     let send = |msg: Msg| on_click(dispatch, msg);
     html! {
-        <section class={classes!("panel", "timeline", timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
+        <section class={classes!("panel", "timeline", (!has_overview && !timeline.is_stretched).then_some("is-short"), timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
             aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
@@ -105,7 +109,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             <div class="reach">
                 if !*is_embedded && !*is_log {
                     { mode(pending.is_some(), *language, dispatch) }
-                    { button("small add-note", say!(language, "note-add"), Intent::BeginNote, dispatch) }
+                    <button data-name={note::BUTTON} class="small add-note" onclick={on_click(dispatch, Intent::BeginNote)}>{ say!(language, "note-add") }</button>
                 }
                 <Overview overview={overview.clone()} size={*strip} language={*language} dispatch={dispatch.clone()} />
                 if !timeline.branches.is_empty() {

@@ -17,13 +17,14 @@ use yew::prelude::*;
 pub(crate) struct Whys {
     pub(crate) whys: Part<Vec<Why>>,
     pub(crate) pair: Part<Option<Names>>,
+    pub(crate) is_manual: bool,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
 
 impl Drawing for Whys {
     fn draw(&self) -> Html {
-        let Self { whys, pair, language, dispatch } = self;
+        let Self { whys, pair, is_manual, language, dispatch } = self;
         let earlier = |why: &Why| {
             let record = why.record;
             html! {
@@ -42,7 +43,7 @@ impl Drawing for Whys {
                     { in_full(newest, *language, dispatch) }
                     <ol>{ for others.iter().map(earlier) }</ol>
                 } else {
-                    <p class="hint">{ say!(language, "why-empty") }</p>
+                    <p class="hint">{ if *is_manual { say!(language, "why-empty-manual") } else { say!(language, "why-empty") } }</p>
                 }
             </section>
         }

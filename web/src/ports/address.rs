@@ -55,6 +55,11 @@ pub(crate) fn push_visit(visit: &Visit) -> bool {
     pushed.is_ok() && is_kept(visit)
 }
 
+/// Goes to the previous entry of the browser's history.
+pub(crate) fn go_back() {
+    drop(window().history().and_then(|history| history.back()));
+}
+
 /// Puts a fragment into the address, without a step in the history.
 pub(crate) fn replace_fragment(fragment: &str) {
     if let (Ok(history), true) = (window().history(), address().1 != fragment) {

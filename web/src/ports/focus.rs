@@ -47,11 +47,29 @@ pub(crate) fn skip_what_is_out_of_sight(playground: &Element) {
     }
 }
 
+/// Scrolls the list of pending messages, but not the page, so that the selected one is whole.
+pub(crate) fn reveal_selected_message(playground: &Element) {
+    let Ok(Some(row)) = playground.query_selector(".pending-messages .is-selected") else { return };
+    let Ok(Some(list)) = row.closest(".pending-messages") else { return };
+    let (row, area) = (row.get_bounding_client_rect(), list.get_bounding_client_rect());
+    let distance = (row.bottom() - area.bottom()).max(0.0).min(row.top() - area.top());
+    list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
+}
+
+/// Closes the open dropdown, unless it contains `target`. True if it did.
+pub(crate) fn close_dropdown(target: Option<&Element>) -> bool {
+    let open = document().query_selector(".pin-menu[open]").ok().flatten();
+    let outside = open.filter(|it| {
+        !target.is_some_and(|target| it.contains(Some(target)) || !target.is_connected())
+    });
+    outside.is_some_and(|it| it.remove_attribute("open").is_ok())
+}
+
 /// Removes the focus from a pressed control, unless text is typed there or a dialog holds it.
 pub(crate) fn release_focus(choosing: Choosing) {
     let keeps = match choosing {
-        Choosing::Goes => "input:not([type=range]), textarea, dialog, select",
-        Choosing::Ended => "input:not([type=range]), textarea, dialog",
+        Choosing::Goes => "input:not([type=range]), textarea, .scenario-field, dialog, select",
+        Choosing::Ended => "input:not([type=range]), textarea, .scenario-field, dialog",
         Choosing::Left => "dialog",
     };
     let Some(element) = document().active_element().filter(|_| !focus_is_within(keeps)) else {

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
 use view::frame::{Annex, Content, Dialog};
-use view::internal::{Answers, EditorView, Effect, LogReport, Page, Sharing};
+use view::internal::{Answers, DraftView, EditorView, Effect, LogReport, Page, Sharing};
 use view::store::Store;
 use view::words::Language;
 use yew::Html;
@@ -16,7 +16,7 @@ pub(crate) enum Slot<'a> {
         content: &'a Content,
         annex: &'a Annex,
         report: Option<&'a LogReport>,
-        has_old_draft: bool,
+        draft: Option<&'a DraftView>,
     },
     Dialog {
         dialog: &'a Dialog,

@@ -1,5 +1,7 @@
 // A run in which a property breaks: followers say that they have what their slow disks do not have yet.
 
+import { editorOf } from './editor.mjs';
+
 const LOST = `raft-scenario 1
 title Lost
 servers 3
@@ -17,7 +19,7 @@ at 1600ms restart S2
 export async function breaks(page) {
   const tool = page.locator('[data-name=tool-text]');
   if (await tool.isVisible()) await tool.click();
-  await page.locator('.drawer textarea').fill(LOST);
+  await editorOf(page).fill(LOST);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
   await page.locator('.speed input').fill('40');

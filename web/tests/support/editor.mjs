@@ -1,4 +1,4 @@
-// The code editor of the exercises, as a user works with it.
+// The editors of exercises and scenarios, as a user works with them.
 
 import { readFileSync } from 'node:fs';
 import { drawn } from './browser.mjs';
@@ -8,6 +8,12 @@ export function editorOf(page) {
   const field = page.locator('.cm-content');
   return {
     field,
+    /** The lines that are drawn, which are all lines of a short scenario. */
+    async text() {
+      await page.locator('.cm-content[aria-label]').waitFor();
+      await drawn(page);
+      return (await page.locator('.cm-line').allTextContents()).join('\n');
+    },
     /** The whole file, with its closed sections. */
     async code() {
       // The button saves the code as it was last drawn.
@@ -18,7 +24,7 @@ export function editorOf(page) {
     },
     /** Pastes a file over the code. @param {string} code */
     async fill(code) {
-      await field.press('ControlOrMeta+a');
+      await page.locator('.cm-content[aria-label]').press('ControlOrMeta+a');
       await field.evaluate((it, text) => {
         const clipboardData = new DataTransfer();
         clipboardData.setData('text/plain', text);

@@ -24,3 +24,14 @@ export async function click(page, name) {
   await page.getByRole('button', { name, exact: true }).filter({ visible: true }).first().click();
   await drawn(page);
 }
+
+/**
+ * Chooses a command in the header's menu.
+ * @param {import('playwright-core').Page} page
+ * @param {string | RegExp} name
+ */
+export async function choose(page, name) {
+  await page.locator('[data-name=main-menu]').click();
+  await page.locator('dialog .choice').filter({ hasText: name }).click();
+  await drawn(page);
+}

@@ -1,7 +1,8 @@
 //! An open lesson.
 
 use scenario::link::{Reached, Reading};
-use scenario::{Choice, Goal, Question, Scenario};
+use scenario::{Answer, Choice, Goal, Question, Scenario};
+use serde::{Deserialize, Serialize};
 use sim::internal::switches_manual;
 use sim::{BranchId, Kept, Script, Settings, Sorted, Span, Time, Timeline};
 use std::borrow::Cow;
@@ -35,7 +36,46 @@ pub struct Answered {
     pub choices: Vec<Choice>,
 }
 
+/// A reader's progress in a lesson, as a visit keeps it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SavedProgress {
+    pub(crate) is_closed: bool,
+    reached: Option<usize>,
+    /// For each answered question: its note, the chosen answer, and the servers that its roles stood for.
+    answers: Vec<(usize, usize, Vec<u8>)>,
+}
+
 impl Lesson {
+    pub(crate) fn progress(&self) -> SavedProgress {
+        let server = |it: &Choice| if let Choice::Server(id) = it { id.number() } else { 0 };
+        let answer = |(note, it): (&usize, &Answered)| {
+            (*note, it.chosen, it.choices.iter().map(server).collect())
+        };
+        SavedProgress {
+            is_closed: self.is_closed,
+            reached: self.reached,
+            answers: self.answers.iter().map(answer).collect(),
+        }
+    }
+
+    pub(crate) fn with_progress(mut self, progress: &SavedProgress) -> Self {
+        (self.is_closed, self.reached) = (progress.is_closed, progress.reached);
+        for (note, chosen, servers) in &progress.answers {
+            let Some(question) = self
+                .question_at(*note)
+                .filter(|it| *chosen < it.answers.len() && servers.len() == it.answers.len())
+            else {
+                continue;
+            };
+            let choice = |(answer, server): (&Answer, &u8)| {
+                raft::NodeId::new(*server).map_or_else(|| answer.choice.clone(), Choice::Server)
+            };
+            let choices = question.answers.iter().zip(servers).map(choice).collect();
+            self.answers.insert(*note, Answered { chosen: *chosen, choices });
+        }
+        self
+    }
+
     /// A lesson at its note `place`, or at its last.
     fn at(name: Option<&'static str>, scenario: Scenario, place: usize) -> Self {
         let place = place.min(scenario.notes.len().saturating_sub(1));

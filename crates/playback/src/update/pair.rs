@@ -120,6 +120,16 @@ impl Playback {
         pair.lags = !(is_there && pair.parting.go_on(&self.timeline, until, Self::MAX_BESIDE));
     }
 
+    /// The time of the first difference between the compared runs, which may lie up to ten seconds ahead.
+    #[doc(hidden)]
+    pub fn find_difference(&mut self) -> Option<Time> {
+        const MAX_RECORDS: usize = 200_000;
+        self.keep_pair();
+        let mut search = self.pair.as_ref()?.parting.clone();
+        search.go_on(&self.timeline, self.timeline.now() + sim::Span::ms(10_000), MAX_RECORDS);
+        search.found().map(|it| it.at)
+    }
+
     /// After an act: does it in the other run too. Before the moment from which both differ, they
     /// differ from now on.
     pub(crate) fn act_in_both(&mut self) -> Result<(), NotActed> {

@@ -2,7 +2,7 @@
 //! Forward restore every branch and not only the one in the link.
 
 use crate::playback::Playback;
-use crate::state::lesson::Lesson;
+use crate::state::lesson::{Lesson, SavedProgress};
 use crate::state::pair::SavedPair;
 use crate::state::undo::{Deeds, SavedActions};
 use scenario::Pin;
@@ -68,6 +68,100 @@ pub struct Visit {
     #[doc(hidden)]
     #[serde(default)]
     pub search: Option<String>,
+    /// The reader's progress in the lesson.
+    #[serde(default)]
+    pub(crate) progress: SavedProgress,
+    /// True if the run continues at once, because the first screen was playing it.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub is_playing: bool,
+    /// The open panels and their state. Older visits have none.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub view: Option<SavedView>,
+    /// The changes that can be undone, oldest first: the actions of each as text, and the state before it.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub undo: Vec<(Vec<String>, Visit)>,
+}
+
+/// The open panels of the page and their state, by the names that addresses use.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SavedView {
+    /// The tool in the drawer.
+    pub tool: Option<String>,
+    /// True if the drawer is wide.
+    pub is_wide: bool,
+    /// The dialog.
+    pub dialog: Option<String>,
+    /// The shown tab.
+    pub tab: String,
+    /// True if the What if panel is open.
+    pub asks_what_if: bool,
+    /// The selected link or message.
+    pub selection: Option<String>,
+    /// The position of the speed slider.
+    pub speed: u8,
+    /// The start and the length of the timeline's window, in microseconds.
+    pub window: (u64, u64),
+    /// The text in the client's input.
+    pub input: String,
+}
+
+impl Visit {
+    /// True if both have the same branches, notes and comparison, whatever moment and panels they show.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_same_run(&self, other: &Self) -> bool {
+        let script = |it: &SavedBranch| it.kept().map(|it| it.script);
+        let is_same = |(one, other): (&SavedBranch, &SavedBranch)| {
+            (one.parent, &one.name, &one.notes) == (other.parent, &other.name, &other.notes)
+                && (one.link == other.link || script(one) == script(other))
+        };
+        self.identity() == other.identity()
+            && self.branches.len() == other.branches.len()
+            && self.branches.iter().zip(&other.branches).all(is_same)
+    }
+
+    fn identity(&self) -> impl PartialEq {
+        // It makes no difference which run of a comparison is shown.
+        let base =
+            self.pair.as_ref().filter(|it| it.is_changed).map_or(self.current, |it| it.beside);
+        let texts = [&self.lesson, &self.written].map(|it| it.as_ref().map(|it| &it.0));
+        (
+            base,
+            texts,
+            self.pair.as_ref().map(|it| &it.comparison),
+            self.is_foreign,
+            self.progress.is_closed,
+        )
+    }
+
+    /// True if both show the same moment with other pins.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_other_pins(&self, other: &Self) -> bool {
+        (self.time, self.record) == (other.time, other.record) && self.pins != other.pins
+    }
+
+    /// True if [`Playback::reloaded`] gives its run back, up to its moment.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        !self.branches.is_empty() && !self.is_foreign && self.record < Timeline::MAX_RESTORED
+    }
+
+    /// The approximate number of bytes in the browser's history.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        let branches =
+            self.branches.iter().map(|it| it.link.len() + it.notes.as_ref().map_or(0, String::len));
+        500 + self.fragment.len()
+            + self.written.as_ref().map_or(0, |it| it.0.len())
+            + branches.sum::<usize>()
+    }
 }
 
 /// A branch, as a link to its end.
@@ -122,6 +216,10 @@ impl Playback {
             entry: None,
             search: None,
             old_drafts: Vec::new(),
+            progress: lesson.map(Lesson::progress).unwrap_or_default(),
+            is_playing: false,
+            view: None,
+            undo: Vec::new(),
         }
     }
 
@@ -160,7 +258,7 @@ impl Playback {
         let written = visit.written.as_ref().zip(first);
         let written =
             || written.and_then(|((words, place), it)| Lesson::written(words, &it, *place));
-        playback.lesson = named.or_else(written);
+        playback.lesson = named.or_else(written).map(|it| it.with_progress(&visit.progress));
         for (place, (kept, branch)) in
             visit.branches.iter().zip(playback.timeline.branches()).enumerate()
         {

@@ -1,5 +1,6 @@
 //! The bar on top.
 
+use crate::state::past::Label;
 use crate::state::store::Store;
 use playback::OpenLog;
 use playback::internal::summary;
@@ -83,14 +84,16 @@ impl Header {
 
 fn undo(store: &Store) -> Option<String> {
     let language = store.language;
-    if let Some(acts) = store.play.last_acts() {
-        let acts: Vec<_> = acts.iter().map(|act| scenario::mark(act, language)).collect();
-        return Some(say!(language, "undo-act", act = acts.join(", ")));
-    }
-    if store.play.returns_to_question() {
-        return Some(say!(language, "undo-answer").to_owned());
-    }
-    (!store.past.replaced.is_empty()).then(|| say!(language, "undo-hint").to_owned())
+    let kept = || store.play.last_acts().map(Label::Acts);
+    Some(match store.past.changes.last().map(|it| it.label.clone()).or_else(kept)? {
+        Label::Acts(acts) => {
+            let acts: Vec<_> = acts.iter().map(|act| scenario::mark(act, language)).collect();
+            say!(language, "undo-act", act = acts.join(", "))
+        }
+        Label::Answer => say!(language, "undo-answer").to_owned(),
+        Label::Run => say!(language, "undo-hint").to_owned(),
+        Label::Other => say!(language, "undo-change").to_owned(),
+    })
 }
 
 fn of_log(log: &OpenLog, language: Language) -> Header {

@@ -2,7 +2,7 @@
 //! possible.
 
 use super::clock::clock;
-use crate::state::choice::Composed;
+use crate::state::choice::{Composed, MenuOf};
 use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
@@ -75,7 +75,8 @@ impl MenuView {
         }
         let world = store.timeline().world();
         let offer = Offer { store };
-        Some(match store.selected.what? {
+        let Some(selection) = store.selected.what else { return Some(offer.cluster()) };
+        Some(match selection {
             Selection::Server(id) => offer.server(world.server(id)?),
             Selection::Message(id) => offer.message(world.messages().find(|one| one.id == id)?),
             Selection::Link(one, other) => offer.link(one, other),
@@ -152,6 +153,71 @@ impl Offer<'_> {
 
     fn choice(&self, id: &str, hint: String, items: Vec<Item>) -> Row {
         Row { name: self.part("menu", id, 0), hint, items }
+    }
+
+    /// The actions that need no selection, and the way to each server's menu.
+    fn cluster(&self) -> MenuView {
+        let (world, language) = (self.store.timeline().world(), self.store.language);
+        let plain = |label: String, message| Item {
+            label,
+            key: "",
+            message,
+            refusal: None,
+            is_harm: false,
+            is_on: false,
+        };
+        let menus =
+            world.all().iter().map(|id| plain(id.to_string(), Msg::Menu(MenuOf::Server(id))));
+        let mut servers = vec![self.choice("one-server", String::new(), menus.collect())];
+        let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
+        let restarts: Vec<Act> = down.map(|it| ServerAct::Restart(it.node().id()).into()).collect();
+        if !restarts.is_empty() {
+            let items = vec![plain(self.part("menu", "restart-all", 0), Msg::ActAll(restarts))];
+            servers.push(Row { name: String::new(), hint: String::new(), items });
+        }
+        servers.push(compose(
+            "g",
+            say!(language, "several"),
+            say!(language, "several-means").into(),
+            Composed::Several,
+        ));
+        servers.push(self.row("", ClockAct::Align()));
+        let partition =
+            compose("", language.part("act", "partition", 0), String::new(), Composed::Partition);
+        let network = world.leader().map(|id| {
+            let mut row = self.isolate(id);
+            row.items.iter_mut().for_each(|it| it.label = format!("{} {id}", it.label));
+            row
+        });
+        let network =
+            [partition, self.row("", LinkAct::Heal())].into_iter().chain(network).collect();
+        let mut sections = vec![self.section("server", servers), self.section("network", network)];
+        if self.store.code().is_none() {
+            let joins = world.next_server().into_iter().flat_map(|id| {
+                [
+                    (say!(language, "votes"), MemberAct::Add(id)),
+                    (say!(language, "listens"), MemberAct::AddLearner(id)),
+                ]
+                .map(|(role, act)| self.item(format!("{id}: {role}"), "", act))
+            });
+            let change = compose(
+                "",
+                say!(language, "members"),
+                self.part("act", "members", 3),
+                Composed::Members,
+            );
+            sections.push(self.section(
+                "members",
+                vec![self.choice("new-server", String::new(), joins.collect()), change],
+            ));
+        }
+        MenuView {
+            title: say!(language, "panel.cluster").into(),
+            state: String::new(),
+            term: None,
+            fields: Vec::new(),
+            sections,
+        }
     }
 
     fn server(&self, server: &sim::Server) -> MenuView {

@@ -158,7 +158,7 @@ impl Frame {
             pair: store.play.pair().and_then(|_| Names::of(store)),
             is_looking: store.selected.is_looking && inspector.is_some(),
             inspector,
-            menu: store.selected.what.and_then(|_| MenuView::of(store)),
+            menu: MenuView::of(store),
             lesson: store.play.lesson().and_then(|_| LessonView::of(store)),
             tab: match store.layout.tab {
                 Tab::Client | Tab::Lesson if is_log => Tab::Why,

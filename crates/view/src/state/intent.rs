@@ -62,6 +62,15 @@ pub enum Intent {
     /// Show the scenario text that was replaced last.
     #[doc(hidden)]
     RestoreDraft,
+    /// Runs the scenario editor's text if it is valid, and goes to the moment of this line.
+    #[doc(hidden)]
+    FollowLine(u32),
+    /// Presents the scenario editor's text as a lesson.
+    #[doc(hidden)]
+    PresentDraft,
+    /// Opens or closes the menu of the whole cluster.
+    #[doc(hidden)]
+    ClusterMenu,
     /// Share a link that opens in the lab, or on the stage.
     #[doc(hidden)]
     ShareInLab(bool),

@@ -77,11 +77,13 @@ impl Class {
 }
 
 impl Intent {
-    /// True if the intent can change the run itself, not only the view of it.
+    /// True if the intent can change the run, or open or close a view.
     #[doc(hidden)]
     #[must_use]
-    pub const fn changes_run(&self) -> bool {
-        self.class().changes_run()
+    pub const fn may_add_step(&self) -> bool {
+        let class = self.class();
+        let closes = matches!(self, Self::Msg(Msg::Close));
+        !class.is_background && (class.is_lab_only || closes || !matches!(class.kind, Kind::View))
     }
 
     pub(crate) const fn class(&self) -> Class {
@@ -102,6 +104,8 @@ impl Intent {
             Self::Pin(_) | Self::PinSelected | Self::TypeNote(_) | Self::RestoreDraft => {
                 RUN.draft()
             }
+            Self::ClusterMenu => VIEW.prepares(),
+            Self::FollowLine(_) | Self::PresentDraft => OPENS,
             Self::BeginNote => RUN.lab_only(),
             Self::Press(_) | Self::SaveNote => CHANGES,
             Self::Edit(edit) => edit.class().draft().lab_only(),

@@ -1,68 +1,64 @@
-//! The past of the page: the runs that others took the place of.
+//! The state behind Undo and the browser's Back.
 
-use crate::state::window::Window;
-use crate::tools::table::state::Editor;
-use playback::Playback;
-use raft::NodeId;
-use sim::{Branch, Timeline};
+use playback::{Playback, Visit};
+use sim::Act;
 
-/// The runs that others took the place of.
+/// The state behind Undo and the browser's Back.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Past {
-    /// The runs that can be restored, the last one last.
-    pub(crate) replaced: Vec<Replaced>,
-    /// The run that the browser's Back left first. Once something else is done, Forward no longer
-    /// leads there, and undo can restore it.
-    pub(crate) left: Option<Replaced>,
-    /// Grows with everything that a person does to the run.
-    pub(crate) deeds: u64,
-    /// The question whose answer was opened last.
-    pub(crate) question: Question,
+    /// The changes that can be undone, oldest first.
+    pub(crate) changes: Vec<Change>,
+    /// The description of the change that the current message makes.
+    pub(crate) label: Label,
+    /// Grows whenever the run is changed or replaced.
+    pub(crate) revision: u64,
+    /// The view whose opening added the current entry to the browser's history, if that is all that the entry adds.
+    pub(crate) entry_view: Option<View>,
+    /// The views that are open in the entry before that one.
+    pub(crate) earlier_views: Vec<View>,
+    /// True if the last change came from typing in the scenario editor. Further typing extends that change.
+    pub(crate) is_typing: bool,
     /// The texts that were replaced in the scenario editor before they were run, the latest last.
     pub(crate) drafts: Vec<String>,
 }
 
-/// The contents of the What if panel.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Question {
-    /// The selected entry.
-    pub(crate) entry: Option<(NodeId, usize)>,
-    /// The word that starts its search.
-    pub(crate) search: Option<String>,
-}
-
-/// A run that another took the place of.
+/// A change, as the state before it.
 #[derive(Clone, Debug)]
-pub(crate) struct Replaced {
-    pub(crate) play: Playback,
-    pub(crate) window: Window,
-    /// The log editor, if it was open.
-    pub(crate) editor: Option<Box<Editor>>,
+pub(crate) struct Change {
+    pub(crate) label: Label,
+    pub(crate) visit: Visit,
+    /// The run itself, if a visit cannot restore it: it has user code, or is too long.
+    pub(crate) run: Option<Box<Playback>>,
 }
 
-impl Past {
-    /// The most runs that can be restored.
-    const MAX_REPLACED: usize = 8;
+/// The description of a change, for the Undo button.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum Label {
+    Acts(Vec<Act>),
+    /// The run of an answer was opened.
+    Answer,
+    /// Another run was opened.
+    Run,
+    #[default]
+    Other,
+}
 
-    /// Keeps a replaced run, so that it can be restored.
-    pub(crate) fn set_aside(&mut self, run: Replaced) {
-        if self.replaced.len() == Self::MAX_REPLACED {
-            self.replaced.remove(0);
-        }
-        self.replaced.push(run);
-    }
+/// A view that Back closes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum View {
+    Dialog,
+    Drawer,
+    LogEditor,
+    WhatIf,
+}
 
-    /// Keeps the run that Back left, because a new act ends the browser's way forward. Only if it
-    /// has more than the current one.
-    pub(crate) fn keep_what_back_left(&mut self, timeline: &Timeline) {
-        let Some(left) = self.left.take() else { return };
-        let here = timeline.branches();
-        let is_here = |(place, branch): (usize, &Branch)| {
-            let acts = here.get(place).map(|branch| &branch.script().acts);
-            acts.is_some_and(|acts| acts.starts_with(&branch.script().acts))
-        };
-        if !left.play.timeline().branches().iter().enumerate().all(is_here) {
-            self.set_aside(left);
-        }
-    }
+/// A step in the browser's history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HistoryStep {
+    /// Adds an entry, because a view was opened.
+    Push,
+    /// Overwrites the current entry, because a view was closed, or because it adds nothing to the one before. True if the run has changed.
+    Replace(bool),
+    /// Goes back once more, because the last step back changed nothing.
+    Back,
 }

@@ -16,7 +16,7 @@ pub(crate) enum Selection {
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Selected {
     pub(crate) what: Option<Selection>,
-    /// True if the menu of the selection is open.
+    /// True if the menu of the selection is open; without a selection, that of the cluster.
     pub(crate) is_menu_open: bool,
     /// True if the selection is shown in place of a panel, where there is room for one.
     pub(crate) is_looking: bool,

@@ -11,7 +11,7 @@ use crate::state::groups::Composing;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
 use crate::state::notice::{Notice, Notices};
-use crate::state::past::Past;
+use crate::state::past::{HistoryStep, Label, Past};
 use crate::state::player::Player;
 use crate::state::request::Opened;
 use crate::state::selection::Selected;
@@ -123,6 +123,8 @@ pub enum Effect {
     Request(Request),
     /// Start or stop reading the log's files as they grow.
     FollowLog(bool),
+    /// Take a step in the browser's history, other than [`Request::Step`].
+    History(HistoryStep),
     /// The lesson has moved to this screen.
     Screen(Screen),
     /// Run this exhaustive search in the place of an earlier one, or none.
@@ -369,7 +371,10 @@ impl Store {
         }
         let Done { count, refused } = self.play.act(acts);
         self.name_pair();
-        self.past.deeds += u64::from(0 < count);
+        if 0 < count {
+            self.past.revision += 1;
+            self.past.label = self.play.last_acts().map_or(Label::Other, Label::Acts);
+        }
         // The last refusal is out of date.
         self.notices.dismiss();
         if let Some(why) = refused {

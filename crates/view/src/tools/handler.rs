@@ -1,6 +1,7 @@
 //! The interface between the player and a tool.
 
 use super::import::view::LogReport;
+use super::scenario::view::DraftView;
 use super::share::view::Sharing;
 use super::table::view::{Answers, EditorView};
 use crate::frame::{Content, Dialog};
@@ -64,6 +65,7 @@ pub(crate) trait Handler: Debug {
 #[derive(Default)]
 pub(crate) struct Views {
     pub(crate) drawer: Option<Content>,
+    pub(crate) draft: Option<Rc<DraftView>>,
     pub(crate) dialog: Option<Dialog>,
     pub(crate) editor: Option<Rc<EditorView>>,
     pub(crate) answers: Option<Rc<Answers>>,

@@ -56,8 +56,10 @@ impl Store {
 
     /// True if a shared link opens in the lab.
     pub(crate) fn shares_lab(&self) -> bool {
+        // An author shares the lesson, not the editor.
+        let is_author = self.drawer.tool == Some(Tool::Text);
         let chosen = self.share.in_lab.filter(|_| self.dialogs.open.is_some());
-        !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab)
+        !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab && !is_author)
     }
 
     fn pin_words(&self) -> Vec<String> {
@@ -171,7 +173,7 @@ impl Store {
     }
 
     /// The server `S2`, or the links between `S1-S2`, if the servers exist.
-    fn named(&self, word: &str) -> Option<Selection> {
+    pub(super) fn named(&self, word: &str) -> Option<Selection> {
         let server = |name: &str| {
             let id = NodeId::new(name.strip_prefix('S')?.parse().ok()?)?;
             self.timeline().world().server(id).map(|_| id)

@@ -1,5 +1,6 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
+use crate::state::choice::Place;
 use crate::state::choice::{Opening, Tab};
 use crate::state::intent::Intent;
 use crate::state::kind::{Class, Kind};
@@ -22,8 +23,7 @@ impl Store {
 
     fn handle(&mut self, intent: Intent) -> Vec<Effect> {
         let (screen, follows) = (self.screen(), self.follows_log());
-        let requests = self.admit(intent).map_or(Vec::new(), |intent| self.apply(intent));
-        let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
+        let mut effects = self.admit(intent).map_or(Vec::new(), |intent| self.apply(intent));
         effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
         effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
         effects.extend(self.notify_tools());
@@ -58,14 +58,19 @@ impl Store {
     }
 
     /// Runs the handler, and updates everything that depends on its result.
-    fn apply(&mut self, intent: Intent) -> Vec<Request> {
+    fn apply(&mut self, intent: Intent) -> Vec<Effect> {
+        let before = self.before(&intent);
         let Class { kind, edits_draft, is_background, .. } = intent.class();
         let mut requests = Vec::new();
-        let (actions, previous) = (self.past.deeds, self.standing_place());
+        let (actions, previous) = (self.past.revision, self.standing_place());
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
         let asked = self.entry;
         let preferences = (self.language, self.theme);
-        let focus = if let Intent::Msg(msg) = &intent { msg.focus() } else { None };
+        let focus = if let Intent::Msg(msg) = &intent {
+            msg.focus()
+        } else {
+            (intent == Intent::ClusterMenu).then_some(Place::Menu)
+        };
         let draft = self.draft_at_risk(&intent);
         let is_stopped = !is_background && self.play.stop();
         // Play/Pause during a long seek cancels the seek.
@@ -75,10 +80,8 @@ impl Store {
             self.handle_intent(intent, &mut requests);
         }
         draft.into_iter().for_each(|it| self.keep_draft(it));
-        // The browser has taken its step in the history already.
-        let is_done = self.past.deeds != actions && kind != Kind::Address;
         if self.play.log().is_none() {
-            self.follow_run(self.past.deeds == actions && kind != Kind::Address);
+            self.follow_run(self.past.revision == actions && kind != Kind::Address);
         }
         self.follow_stage();
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
@@ -94,15 +97,13 @@ impl Store {
             self.entry = None;
         }
         let is_elsewhere = current.is_some() && current != previous;
-        if self.past.deeds != actions || is_elsewhere {
+        if self.past.revision != actions || is_elsewhere {
             self.note_link();
         }
-        if is_done {
-            self.past.keep_what_back_left(self.play.timeline());
-            requests.push(Request::Step);
-        } else if is_elsewhere || edits_draft {
-            requests.push(Request::Follow);
-        }
+        let follow = (is_elsewhere || edits_draft).then_some(Effect::Request(Request::Follow));
+        let step = before.and_then(|it| self.record(it)).or(follow);
+        let mut effects: Vec<Effect> =
+            requests.drain(..).map(Effect::Request).chain(step).collect();
         if (self.language, self.theme) != preferences {
             requests.push(Request::Remember(self.language, self.theme));
         }
@@ -112,8 +113,8 @@ impl Store {
         if core::mem::take(&mut self.learned.is_new) {
             requests.push(Request::Keep(self.learned.clone()));
         }
-        requests.extend(focus.map(Request::Focus));
-        requests
+        effects.extend(requests.into_iter().chain(focus.map(Request::Focus)).map(Effect::Request));
+        effects
     }
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
@@ -160,7 +161,10 @@ impl Store {
             | Intent::CanFollow(_)
             | Intent::Follow(_)
             | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
-            Intent::RestoreDraft => requests.extend(self.delegate(ToolId::Scenario, intent)),
+            Intent::ClusterMenu => self.open_cluster_menu(),
+            Intent::RestoreDraft | Intent::FollowLine(_) | Intent::PresentDraft => {
+                requests.extend(self.delegate(ToolId::Scenario, intent))
+            }
             Intent::Edit(_) => requests.extend(self.delegate(ToolId::Table, intent)),
             Intent::Exhaustive(_) => requests.extend(self.delegate(ToolId::Exhaustive, intent)),
             // `admit` has replaced these.
@@ -229,8 +233,8 @@ impl Store {
             Msg::Paint(theme) => self.theme = theme,
             Msg::Fragment(fragment) => self.open_here(&fragment),
             Msg::Option(name, value) => self.set_option(&name, &value),
-            Msg::Return(visit) => self.open_visit(&visit, false),
-            Msg::Reload(visit) => self.open_visit(&visit, true),
+            Msg::Return(visit) => self.navigate(&visit),
+            Msg::Reload(visit) => self.reload(&visit),
             Msg::Undo => self.undo(),
             Msg::CloseAccount => self.play.close_explanation(),
             Msg::PlayAgain => self.play_again(),
@@ -260,7 +264,7 @@ impl Store {
     }
 
     fn switch_branch(&mut self, id: BranchId) {
-        self.past.deeds += u64::from(id != self.timeline().current());
+        self.past.revision += u64::from(id != self.timeline().current());
         self.dialogs.open = None;
         self.player.pause();
         if self.timeline().beside().is_some_and(|(beside, _)| beside == id) {

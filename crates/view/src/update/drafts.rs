@@ -16,6 +16,8 @@ impl Store {
         let continues = matches!(
             intent,
             Intent::RestoreDraft
+                | Intent::FollowLine(_)
+                | Intent::PresentDraft
                 | Intent::Msg(Msg::Drawer(
                     DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run
                 ))

@@ -5,6 +5,13 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 
 impl Store {
+    /// Opens the menu without a selection, or closes it.
+    pub(crate) fn open_cluster_menu(&mut self) {
+        let was_open = self.selected.is_menu_open && self.selected.what.is_none();
+        self.selected.clear();
+        self.selected.is_menu_open = !was_open && self.play.log().is_none();
+    }
+
     pub(crate) fn open_menu(&mut self, of: MenuOf) {
         match of {
             MenuOf::Nothing | MenuOf::Shown => {}

@@ -39,7 +39,7 @@ impl Store {
             return self.notices.show(Notice::NoteTooLong);
         }
         self.note = None;
-        self.past.deeds += 1;
+        self.past.revision += 1;
         // The scenario's text has changed, although its acts have not.
         self.scenario.judged = None;
         self.plan_stage();

@@ -44,8 +44,7 @@ impl Store {
 
     /// Goes to the first difference, which the drawer explains.
     pub(crate) fn seek_difference(&mut self) {
-        let found = self.play.pair().and_then(|pair| pair.parting.found());
-        if let Some(at) = found.map(|found| found.at) {
+        if let Some(at) = self.play.find_difference() {
             self.seek(at);
             self.drawer.tool = Some(Tool::Compare);
         }

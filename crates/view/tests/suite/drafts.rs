@@ -1,6 +1,7 @@
 //! A scenario text that was not run is never lost.
 
 use crate::manual::open;
+use view::choice::Tool;
 use view::intent::Intent;
 use view::internal::Page;
 use view::msg::{DrawerMsg, Msg};
@@ -10,8 +11,15 @@ fn write(store: &mut Store, text: &str) {
     store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
 }
 
+fn has_old_draft(store: &mut Store) -> bool {
+    if Page::of(store, false).draft.is_none() {
+        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+    }
+    Page::of(store, false).draft.is_some_and(|it| it.has_old_draft)
+}
+
 fn restore(store: &mut Store) -> Option<String> {
-    assert!(Page::of(store, false).has_old_draft);
+    assert!(has_old_draft(store));
     store.dispatch(Intent::RestoreDraft);
     store.visit().draft
 }
@@ -59,5 +67,5 @@ fn typing_running_and_an_untouched_template_leave_nothing_to_restore() {
     write(&mut store, "raft-scenario");
     write(&mut store, "raft-scenario 1\n");
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
-    assert!(!Page::of(&mut store, false).has_old_draft);
+    assert!(!has_old_draft(&mut store));
 }

@@ -285,17 +285,14 @@ fn undo_returns_from_a_counterexample_to_its_question() {
     store.dispatch(crash(3));
     let mut reloaded = open("raft-scenario 1\n");
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
-    for (mut store, searches_again) in [(store, true), (reloaded, false)] {
+    for mut store in [store, reloaded] {
         store.dispatch(Msg::Undo);
         assert_ne!(store.timeline().current(), BranchId(0));
         let effects = store.dispatch(Msg::Undo);
         assert_eq!(store.timeline().current(), BranchId(0));
         assert_eq!(moment(&store), before);
         assert_eq!(safety(&mut store).goal, ANY);
-        assert_eq!(
-            effects.iter().any(|it| matches!(it, Effect::Exhaustive(Some(_)))),
-            searches_again
-        );
+        assert!(effects.iter().any(|it| matches!(it, Effect::Exhaustive(Some(_)))));
         store.dispatch(Msg::Undo);
         assert!(store.timeline().branch().script().acts.is_empty());
         let branches = view::frame::Frame::of(&store).timeline.branches;

@@ -3,6 +3,7 @@
 mod drafts;
 mod exhaustive;
 mod find;
+mod history;
 mod lessons;
 mod log;
 mod manual;

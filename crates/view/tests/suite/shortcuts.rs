@@ -48,3 +48,20 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
         assert!(same.iter().any(|it| it.0 == *key && label.starts_with(it.1)), "{key}: {label}");
     }
 }
+
+#[test]
+fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
+    use view::frame::Frame;
+    let mut store = crate::manual::open("servers=3&seed=7&at=1s");
+    store.dispatch(view::intent::Intent::ClusterMenu);
+    let menu = Frame::of(&store).menu.expect("the menu");
+    let mut items = menu.sections.iter().flat_map(|it| &it.rows).flat_map(|it| &it.items);
+    store.dispatch(
+        items.find(|it| it.label.starts_with("S4")).expect("a new server").message.clone(),
+    );
+    assert_eq!(Frame::of(&store).header.servers, 4);
+    store.dispatch(
+        view::keys::message("Escape", &view::keys::Situation::of(&store)).expect("a key"),
+    );
+    assert_eq!(Frame::of(&store).menu, None);
+}

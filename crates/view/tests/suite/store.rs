@@ -135,7 +135,7 @@ fn a_link_opens_at_the_same_moment_of_the_same_run() {
 /// A visit as the browser keeps it, in another page of the same build.
 fn visited_again(store: &Store) -> Store {
     let mut again = open(&store.visit().fragment);
-    again.update(Msg::Return(Box::new(store.visit())));
+    again.update(Msg::Reload(Box::new(store.visit())));
     again
 }
 
@@ -158,7 +158,7 @@ fn a_reload_finds_every_branch_with_its_name_and_the_moment() {
     assert!(theirs.timeline.branches[0].label.contains("what if S5 stays up"));
     assert_eq!(theirs.timeline.markers, ours.timeline.markers);
     assert_eq!(theirs.inspector, ours.inspector);
-    assert!(theirs.header.undo.is_none(), "a reload takes no run's place");
+    assert_eq!(theirs.header.undo, ours.header.undo);
     assert_eq!(Motion::of(&again), Motion::of(&store));
     assert!(!again.is_moving());
 }
@@ -205,6 +205,7 @@ fn what_another_run_took_the_place_of_can_be_had_back() {
     store.update(Msg::OpenLesson("clean-election"));
     assert!(Frame::of(&store).header.undo.is_some());
     store.update(Msg::Undo);
+    store.update(Msg::Undo);
     let back = Frame::of(&store);
     assert_eq!(back.header.engine, before.header.engine);
     assert_eq!(back.timeline.markers, before.timeline.markers);
@@ -228,7 +229,7 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     visits.push(store.visit());
     for visit in visits.iter().rev().chain(&visits) {
         store.update(Msg::Return(Box::new(visit.clone())));
-        assert!(Frame::of(&store).header.undo.is_none(), "Back and Forward undo each other");
+        assert!(store.visit().has_same_run(visit));
     }
     store.update(Msg::Act(ServerAct::Crash(server(2)).into()));
     let undo = Frame::of(&store).header.undo;
@@ -236,9 +237,8 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     store.update(Msg::Return(Box::new(visits[1].clone())));
     store.update(Msg::Return(Box::new(visits[0].clone())));
     store.update(Msg::Act(ServerAct::Crash(server(1)).into()));
-    store.update(Msg::Undo);
-    assert!(Frame::of(&store).header.undo.is_some());
-    store.update(Msg::Undo);
+    // The crash, and both steps back.
+    (0..3).for_each(|_| _ = store.update(Msg::Undo));
     let back = Frame::of(&store);
     assert_eq!(back.timeline.branches.len(), 2);
 }
@@ -261,7 +261,8 @@ fn the_address_follows_what_is_done_and_where_the_run_stands() {
     assert_eq!(store.update(Msg::Restart(3)), [Request::Step]);
     let asked = store.update(Msg::Return(Box::new(visit.clone())));
     assert!(!asked.contains(&Request::Step), "the browser has taken this step itself");
-    assert_eq!(store.visit(), visit);
+    assert!(store.visit().has_same_run(&visit));
+    assert_eq!(store.visit().fragment, visit.fragment);
 }
 
 #[test]
@@ -410,7 +411,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
 
 /// Undo takes back the last act before the moment shown, and the acts done together with it.
 #[test]
-fn undo_takes_back_what_was_done_before_the_moment_that_is_shown() {
+fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     let downs = |store: &Store| {
         let servers = Frame::of(store).cluster.servers;
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
@@ -422,7 +423,6 @@ fn undo_takes_back_what_was_done_before_the_moment_that_is_shown() {
             store.update(Msg::StepBack);
         }
     };
-    // Several at once, then another: back between them, all of the several.
     let mut store = led();
     store.update(Msg::ActAll(vec![crash(2), crash(4)]));
     assert!(Frame::of(&store).header.undo.is_some_and(|it| it.contains("S2") && it.contains("S4")));
@@ -430,8 +430,9 @@ fn undo_takes_back_what_was_done_before_the_moment_that_is_shown() {
     store.update(Msg::Act(crash(5)));
     back_to(&mut store, &[2, 4]);
     store.update(Msg::Undo);
+    assert_eq!(downs(&store), [2, 4]);
+    store.update(Msg::Undo);
     assert_eq!(downs(&store), []);
-    // One, another, then several: back before these, the other alone.
     let mut store = led();
     store.update(Msg::Act(crash(5)));
     store.update(Msg::StepForward);
@@ -439,6 +440,8 @@ fn undo_takes_back_what_was_done_before_the_moment_that_is_shown() {
     store.update(Msg::StepForward);
     store.update(Msg::ActAll(vec![crash(2), crash(4)]));
     back_to(&mut store, &[3, 5]);
+    store.update(Msg::Undo);
+    assert_eq!(downs(&store), [3, 5]);
     store.update(Msg::Undo);
     assert_eq!(downs(&store), [5]);
 }
@@ -805,7 +808,7 @@ fn sim_link(scenario: &scenario::Scenario) -> String {
 }
 
 #[test]
-fn what_was_done_last_is_undone_by_a_branch_back() {
+fn undo_leaves_no_branch() {
     let mut store = led();
     let before = Frame::of(&store);
     assert_eq!(before.header.undo, None);
@@ -816,7 +819,7 @@ fn what_was_done_last_is_undone_by_a_branch_back() {
     store.update(undo.clone());
     let after = Frame::of(&store);
     assert_eq!(after.header.undo.as_deref(), Some("Undo: S2 freezes"));
-    assert_eq!(after.timeline.branches.len(), 2, "the branch with the crash stays");
+    assert_eq!(after.timeline.branches.len(), 1);
     store.update(undo);
     let back = Frame::of(&store);
     assert_eq!((back.header.undo, back.header.engine), (None, before.header.engine));

@@ -1,4 +1,4 @@
-//! The code editor of the exercises: CodeMirror from npm, bundled by esbuild.
+//! The editors of exercises and scenarios: CodeMirror from npm, bundled by esbuild.
 
 use super::node;
 use crate::{Outcome, project, run};

@@ -1,9 +1,9 @@
 //! The deck: play, step, clock, speed and jumps.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::{on_click, sign_button};
+use crate::panel::button::on_click;
 use scenario::say;
-use view::choice::{Jump, Opening};
+use view::choice::Jump;
 use view::frame::TimelineView;
 use view::internal::Pending;
 use view::keys::FASTEST;
@@ -63,7 +63,6 @@ pub(crate) fn transport(
                     <span key={label}>{ label }</span>
                 </button>
                 { step("", FORWARD, say!(language, "step-forward"), Msg::StepForward) }
-                { sign_button("plain icon help", say!(language, "help"), "?", Msg::Open(Opening::Help), dispatch) }
             </div>
             <div class="pace">
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />

@@ -1,20 +1,24 @@
 //! The scenario editor.
 
 pub(super) mod editor;
+mod field;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
+use editor::Editor;
 use view::frame::Content;
 use view::words::Language;
-use yew::Html;
+use yew::{Html, html};
 
 pub(super) struct Scenario;
 
 impl Tool for Scenario {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Text(view), has_old_draft, .. } = slot else {
+        let Slot::Drawer { content: Content::Text(view), draft: Some(draft), .. } = slot else {
             return None;
         };
-        Some(editor::text(view, has_old_draft, language, dispatch))
+        Some(
+            html! { <Editor view={view.clone()} draft={draft.clone()} {language} dispatch={dispatch.clone()} /> },
+        )
     }
 }

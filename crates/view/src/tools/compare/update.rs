@@ -51,8 +51,12 @@ impl Store {
         match self.play.compare(Comparison { from: (!is_from_start).then_some(now), change }) {
             Ok(()) => {
                 self.name_pair();
-                self.past.deeds += 1;
+                self.past.revision += 1;
                 self.drawer.tool = Some(Tool::Compare);
+                // Until the runs differ, the comparison has nothing to show.
+                if let Some(at) = self.play.find_difference().filter(|at| now < *at) {
+                    self.seek(at);
+                }
             }
             Err(error) => self.notices.show(Notice::Run(Remark::NotActed(error))),
         }

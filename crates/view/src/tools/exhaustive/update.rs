@@ -94,7 +94,7 @@ impl Store {
 
     fn follow_searches(&mut self) {
         let timeline = self.timeline();
-        self.searches.follow((self.past.deeds, timeline.current(), timeline.record()));
+        self.searches.follow((self.past.revision, timeline.current(), timeline.record()));
     }
 
     /// The word of the latest search that the panel shows.

@@ -10,7 +10,8 @@ use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::{Copied, DrawerMsg, Msg};
 use crate::state::store::{Effect, Request, Store};
-use view::TextView;
+use std::rc::Rc;
+use view::{DraftView, TextView};
 
 #[derive(Debug)]
 pub(super) struct Scenario;
@@ -21,8 +22,11 @@ impl Handler for Scenario {
     }
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        if intent == Intent::RestoreDraft {
-            store.restore_draft();
+        match intent {
+            Intent::RestoreDraft => store.restore_draft(),
+            Intent::FollowLine(line) => store.follow_line(line),
+            Intent::PresentDraft => store.present(),
+            _ => {}
         }
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
@@ -52,6 +56,7 @@ impl Handler for Scenario {
     fn view(&self, store: &Store, views: &mut Views) {
         if store.shown_tool() == Some(Tool::Text) {
             views.drawer = Some(Content::Text(TextView::of(store)));
+            views.draft = Some(Rc::new(DraftView::of(store)));
         }
     }
 }

@@ -21,12 +21,19 @@ pub(crate) struct Draft {
     pub(crate) mistakes: Vec<ParseError>,
     /// The line up to where one writes.
     pub(crate) line: String,
+    /// True if the current run is the one that it describes.
+    pub(crate) is_applied: bool,
 }
 
 impl Draft {
     pub(crate) fn new(text: String, line: String) -> Self {
         let errors = scenario::parse_all(&text).err();
-        Self { mistakes: errors.iter().flat_map(|it| it.iter()).cloned().collect(), text, line }
+        Self {
+            mistakes: errors.iter().flat_map(|it| it.iter()).cloned().collect(),
+            text,
+            line,
+            is_applied: false,
+        }
     }
 }
 
@@ -38,4 +45,6 @@ pub(crate) struct Judged {
     /// The run as text.
     pub(crate) text: String,
     pub(crate) verdicts: Vec<Verdict>,
+    /// The doubts about actions and the failed expectations, each with its line in the editor.
+    pub(crate) warnings: Vec<(u32, String)>,
 }

@@ -2,10 +2,12 @@
 
 use super::state::{Draft, Judged};
 use crate::state::choice::Tool;
+use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use crate::text::file_name;
 use playback::Opening;
-use scenario::Scenario;
+use scenario::internal::{outline, warnings};
+use scenario::{Scenario, Verdict, say};
 
 impl Store {
     pub(in crate::tools) fn write(&mut self, text: String, line: String) {
@@ -22,7 +24,7 @@ impl Store {
             Err(error) => {
                 let text = String::from_utf8_lossy(bytes).into_owned();
                 let (mistakes, line) = (vec![error], String::new());
-                self.scenario.draft = Some(Draft { text, mistakes, line });
+                self.scenario.draft = Some(Draft { text, mistakes, line, is_applied: false });
                 self.drawer.tool = Some(Tool::Text);
                 self.dialogs.close();
             }
@@ -44,12 +46,46 @@ impl Store {
         };
         if let Ok(scenario) = scenario::parse(&text) {
             if !scenario.program.is_empty() && !scenario.script.settings.start.is_empty() {
-                let why = scenario::say!(self.language, "table-needs-core").to_owned();
+                let why = say!(self.language, "table-needs-core").to_owned();
                 return self.notices.show(crate::state::notice::Notice::Refused(why));
             }
             self.learned.keep(&scenario);
             self.open_run(Opening::scenario(self.with_engine(scenario)));
             self.scenario.written = Some(text);
+        }
+    }
+
+    /// Shows the run of the text if that is valid, at the moment of this line. User code waits for Run.
+    pub(super) fn follow_line(&mut self, line: u32) {
+        let draft = self.scenario.draft.clone();
+        let judged = || self.scenario.judged.as_ref().map(|it| it.text.clone());
+        let Some(text) = draft.as_ref().map(|it| it.text.clone()).or_else(judged) else { return };
+        let Ok(scenario) = scenario::parse(&text) else { return };
+        let mut time = outline(&text).time_of(line, scenario.end);
+        if let Some(draft) = draft.filter(|it| !it.is_applied) {
+            if !scenario.program.is_empty() || self.code().is_some() {
+                return;
+            }
+            let window = self.window;
+            time = time.or(Some(self.play.now().min(scenario.end)));
+            self.open_run(Opening::scenario(scenario));
+            (self.window, self.scenario.draft) =
+                (window, Some(Draft { is_applied: true, ..draft }));
+        }
+        let Some(time) = time else { return };
+        let notes = self.play.lesson().map_or(&[][..], |it| &it.scenario.notes);
+        if let Some(note) = notes.iter().rposition(|it| it.moment.at <= time) {
+            self.play.go_to_note(note);
+        }
+        self.seek(time);
+    }
+
+    /// Runs the text, and presents it from its first note.
+    pub(super) fn present(&mut self) {
+        self.run();
+        if self.scenario.draft.is_none() {
+            self.play.go_to_note(0);
+            self.show_screen(Screen::Present);
         }
     }
 
@@ -81,8 +117,33 @@ impl Store {
             let scenario = self.with_code(self.play.judged_scenario());
             let verdicts = scenario::verdicts(&scenario);
             let text = self.text_of(&scenario);
-            self.scenario.judged = Some(Judged { of, text, verdicts });
+            let shown = self
+                .scenario
+                .draft
+                .as_ref()
+                .filter(|it| it.is_applied)
+                .map_or(&text, |it| &it.text);
+            let warnings = self.warnings(shown, &verdicts);
+            self.scenario.judged = Some(Judged { of, text, verdicts, warnings });
         }
+    }
+
+    /// The doubts about the actions of the current run's text, and its failed expectations, by line.
+    fn warnings(&self, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String)> {
+        let Some(scenario) = scenario::parse(text).ok().filter(|_| self.code().is_none()) else {
+            return Vec::new();
+        };
+        let (language, lines) = (self.language, outline(text).acts);
+        let doubts = warnings(&scenario, language).into_iter().filter_map(|it| {
+            let text =
+                if it.is_idle { say!(language, "editor-no-effect", why = it.why) } else { it.why };
+            Some((*lines.get(it.position)?, text))
+        });
+        let failures = scenario.expects.iter().zip(verdicts).filter_map(|(expect, verdict)| {
+            let found = verdict.found.as_ref()?;
+            Some((expect.line.0, say!(language, "verdict-failed", at = verdict.at, found = found)))
+        });
+        doubts.chain(failures).collect()
     }
 
     /// Shows the latest kept draft. The one in the editor becomes the oldest, so repeated clicks cycle through all.

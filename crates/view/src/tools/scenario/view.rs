@@ -22,6 +22,33 @@ pub struct TextView {
     pub verdicts: Vec<VerdictView>,
 }
 
+/// The parts of the editor that the released [`TextView`] lacks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DraftView {
+    /// True if the current run is the one that the text describes.
+    pub is_current: bool,
+    /// True if it has notes, and so can be presented.
+    pub is_lesson: bool,
+    /// True if an earlier draft can be restored.
+    pub has_old_draft: bool,
+    /// The doubts about actions and the failed expectations, each with its line.
+    pub warnings: Vec<(u32, String)>,
+}
+
+impl DraftView {
+    pub(crate) fn of(store: &Store) -> Self {
+        let is_current = store.scenario.draft.as_ref().is_none_or(|it| it.is_applied);
+        let judged = store.scenario.judged.as_ref().filter(|_| is_current);
+        let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        Self {
+            is_current,
+            is_lesson: has_notes && store.embedded.is_none(),
+            has_old_draft: !store.past.drafts.is_empty(),
+            warnings: judged.map(|it| it.warnings.clone()).unwrap_or_default(),
+        }
+    }
+}
+
 /// Something that is wrong with a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mistake {
@@ -80,7 +107,7 @@ impl TextView {
             (count(State::Holds), count(State::Failed), count(State::Waits));
         let mut tally =
             say!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
-        if draft.is_some() {
+        if draft.is_some_and(|it| !it.is_applied) {
             tally = format!("{tally} {}", say!(language, "verdict-stale"));
         }
         Self {
@@ -97,7 +124,7 @@ impl TextView {
 fn mistake(error: &ParseError, language: Language) -> Mistake {
     let correction = error.correction().map(|it| match it.with.trim() {
         "" => say!(language, "correct-delete").to_owned(),
-        with => say!(language, "correct", with = with),
+        with => say!(language, "correct", with = with.replace('\n', " ⏎ ")),
     });
     // The text of the button needs no second line.
     let hint = error.say_hint(language).filter(|_| correction.is_none());

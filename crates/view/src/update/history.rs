@@ -1,0 +1,353 @@
+//! Undo, Back and reload. All three restore a [`Visit`], and one comparison after each message decides what they do.
+//!
+//! Invariants (`tests/suite/history.rs`): Undo reverses exactly the last change, Back closes the view that was opened
+//! last, and a reload changes nothing.
+
+use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::intent::Intent;
+use crate::state::kind::Kind;
+use crate::state::msg::Msg;
+use crate::state::notice::Notice;
+use crate::state::past::{Change, HistoryStep, Label, View};
+use crate::state::selection::Selection;
+use crate::state::staging::Screen;
+use crate::state::store::{Effect, Request, Store};
+use crate::state::window::Window;
+use crate::tools::scenario::state::Draft;
+use crate::tools::table::state::Editor;
+use playback::internal::SavedView;
+use playback::{Playback, Remark, Visit};
+use raft::NodeId;
+use scenario::Pin;
+use sim::{Span, Time};
+
+/// The maximum number of changes that can be undone.
+const MAX_CHANGES: usize = 100;
+/// The maximum number of those that hold a whole run in memory.
+const MAX_WHOLE_RUNS: usize = 8;
+/// The maximum size of the changes that survive a reload. Browsers limit the size of a history entry.
+const MAX_SAVED_BYTES: usize = 50_000;
+
+/// The dialogs that a visit keeps, by name.
+const DIALOGS: [(Opening, &str); 5] = [
+    (Opening::Lessons, "lessons"),
+    (Opening::Share, "share"),
+    (Opening::Help, "help"),
+    (Opening::Branches, "branches"),
+    (Opening::Menu, "menu"),
+];
+
+/// The state before a message that may change the run or open a view.
+pub(crate) struct Before {
+    change: Change,
+    revision: u64,
+    views: Vec<View>,
+    tool: Option<Tool>,
+    has_edited_table: bool,
+    cause: Cause,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cause {
+    User,
+    /// The run follows the text in the scenario editor.
+    Typing,
+    Undo,
+    /// The browser has moved to another entry of its history.
+    Navigation,
+    Reload,
+}
+
+impl Store {
+    /// The state before this message; none if it only moves in time or looks.
+    pub(crate) fn before(&self, intent: &Intent) -> Option<Before> {
+        #[allow(
+            clippy::wildcard_enum_match_arm,
+            reason = "`Intent::class` has the exhaustive match"
+        )]
+        let cause = match intent {
+            _ if !intent.may_add_step() => return None,
+            Intent::Msg(Msg::Undo) => Cause::Undo,
+            Intent::Msg(Msg::Reload(_)) => Cause::Reload,
+            Intent::FollowLine(_) => Cause::Typing,
+            _ if intent.class().kind == Kind::Address => Cause::Navigation,
+            _ => Cause::User,
+        };
+        let visit = self.snapshot();
+        let needs_run = !visit.is_complete() && intent.class().kind != Kind::View;
+        let run = needs_run.then(|| Box::new(self.play.clone()));
+        Some(Before {
+            change: Change { label: Label::Other, visit, run },
+            revision: self.past.revision,
+            views: self.open_views(),
+            tool: self.drawer.tool,
+            has_edited_table: self
+                .editor
+                .as_ref()
+                .is_some_and(|it| !it.is_copy || !it.undo.is_empty()),
+            cause,
+        })
+    }
+
+    /// Records what a message has done: a change for Undo, and a step for the browser's history.
+    pub(crate) fn record(&mut self, before: Before) -> Option<Effect> {
+        let Before { mut change, revision, views, tool, has_edited_table, cause } = before;
+        let (now, open) = (self.play.visit(), self.open_views());
+        let is_changed = self.past.revision != revision
+            || !change.visit.has_same_run(&now)
+            || has_edited_table && self.editor.is_none();
+        let extends = cause == Cause::Typing && self.past.is_typing;
+        change.label = core::mem::take(&mut self.past.label);
+        if is_changed || change.visit.has_other_pins(&now) {
+            self.past.is_typing = cause == Cause::Typing;
+            if !extends && !matches!(cause, Cause::Undo | Cause::Reload) {
+                self.push_change(change);
+            }
+            if is_changed && cause != Cause::Typing {
+                self.scenario
+                    .draft
+                    .iter_mut()
+                    .for_each(|it| it.is_applied &= cause == Cause::Reload);
+            }
+        }
+        // Once its view is closed, an entry equals the one before it. One with the log editor or a question is worth a return.
+        let entry_view = self.past.entry_view.take();
+        let others: Vec<View> =
+            views.iter().copied().filter(|it| Some(*it) != entry_view).collect();
+        self.past.entry_view = entry_view.filter(|_| others == self.past.earlier_views);
+        let is_spent = self.past.entry_view.is_some_and(|it| {
+            !views.contains(&it) || !open.contains(&it) && (it == View::Dialog || !is_changed)
+        });
+        if matches!(cause, Cause::Navigation | Cause::Reload) {
+            let was_closed = self.past.entry_view.take().is_some_and(|it| !views.contains(&it));
+            return (was_closed && !is_changed).then_some(Effect::History(HistoryStep::Back));
+        }
+        // An imported log has no address.
+        let opened =
+            open.iter().copied().find(|it| !views.contains(it) && self.play.log().is_none());
+        if !is_changed && opened.is_none() {
+            let is_other_view = open != views || tool != self.drawer.tool;
+            return is_other_view.then_some(Effect::History(HistoryStep::Replace(false)));
+        }
+        self.past.entry_view = opened.filter(|_| !is_changed);
+        if !is_spent {
+            self.past.earlier_views = views;
+        }
+        Some(match (is_spent || extends, is_changed) {
+            (true, _) => Effect::History(HistoryStep::Replace(is_changed)),
+            (false, true) => Effect::Request(Request::Step),
+            (false, false) => Effect::History(HistoryStep::Push),
+        })
+    }
+
+    fn push_change(&mut self, change: Change) {
+        let changes = &mut self.past.changes;
+        changes.push(change);
+        let mut whole = changes.iter().enumerate().rev().filter(|it| it.1.run.is_some());
+        let too_old = whole.nth(MAX_WHOLE_RUNS).map_or(0, |it| it.0 + 1);
+        changes.drain(..too_old.max(changes.len().saturating_sub(MAX_CHANGES)));
+    }
+
+    fn open_views(&self) -> Vec<View> {
+        let views = [
+            (View::Dialog, self.dialogs.open.is_some()),
+            (View::Drawer, self.drawer.tool.is_some()),
+            (View::LogEditor, self.editor.is_some()),
+            (View::WhatIf, self.asks_what_if()),
+        ];
+        views.into_iter().filter(|it| it.1).map(|it| it.0).collect()
+    }
+
+    /// Restores the state before the last change. The open tool and unsaved texts stay.
+    pub(crate) fn undo(&mut self) {
+        if let Some(editor) = self.editor.as_mut().filter(|it| !it.undo.is_empty()) {
+            return editor.undo();
+        }
+        let Some(Change { mut visit, run, .. }) = self.past.changes.pop() else {
+            return self.take_back();
+        };
+        let Some(play) = run.map(|it| *it).or_else(|| Playback::reloaded(&visit)) else { return };
+        let (draft, current) =
+            (self.scenario.draft.clone().filter(|it| !it.is_applied), self.saved_view());
+        visit.note = self.note.take();
+        visit.is_on_stage &= current.tool.is_none();
+        visit.view = visit.view.map(|old| SavedView {
+            tab: old.tab,
+            asks_what_if: old.asks_what_if,
+            selection: old.selection,
+            window: old.window,
+            dialog: None,
+            ..current
+        });
+        self.restore(&visit, play);
+        self.scenario.draft = draft;
+    }
+
+    /// Undoes an action that a visit has kept without the state before it.
+    fn take_back(&mut self) {
+        match self.play.take_back() {
+            Ok(false) => {}
+            Ok(true) => {
+                self.player.pause();
+                self.past.revision += 1;
+            }
+            Err(error) => self.notices.show(Notice::Run(Remark::NotActed(error))),
+        }
+    }
+
+    /// The address of this moment, and the state to keep beside it.
+    #[must_use]
+    pub fn visit(&self) -> Visit {
+        let mut visit = self.snapshot();
+        visit.draft = self.scenario.draft.as_ref().map(|it| it.text.clone());
+        // Browsers limit the size of a history entry, and the current draft matters more.
+        visit.old_drafts =
+            self.past.drafts.iter().filter(|it| it.len() <= 100_000).cloned().collect();
+        visit.note.clone_from(&self.note);
+        let mut bytes = 0;
+        let fitting = self.past.changes.iter().rev().take_while(|it| {
+            bytes += it.visit.bytes();
+            it.run.is_none() && bytes <= MAX_SAVED_BYTES
+        });
+        let saved = |it: &Change| {
+            let acts = if let Label::Acts(acts) = &it.label { &acts[..] } else { &[] };
+            (acts.iter().map(scenario::written).collect(), it.visit.clone())
+        };
+        visit.undo = fitting.map(saved).collect();
+        visit.undo.reverse();
+        visit
+    }
+
+    /// The run and the panels, without unsaved texts.
+    fn snapshot(&self) -> Visit {
+        let mut visit = self.play.visit();
+        visit.selected = self.selected.server().map(NodeId::number);
+        if self.code().is_some() {
+            visit.fragment = self.shared_link().unwrap_or_default();
+        }
+        visit.table = self.editor.as_deref().and_then(|it| self.saved_table(it));
+        visit.entry = self.entry.map(|(id, index)| (id.number(), index));
+        visit.search = self.search_word();
+        visit.is_on_stage = self.screen() != Screen::Lab;
+        visit.view = Some(self.saved_view());
+        visit
+    }
+
+    fn saved_view(&self) -> SavedView {
+        let selection = match self.selected.what {
+            Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
+            Some(Selection::Message(id)) => Some(Pin::Message(id).option()),
+            Some(Selection::Server(_)) | None => None,
+        };
+        SavedView {
+            tool: self.drawer.tool.map(|it| it.id().into()),
+            is_wide: self.drawer.is_wide,
+            dialog: DIALOGS.iter().find(|it| Some(it.0) == self.dialogs.open).map(|it| it.1.into()),
+            tab: self.layout.tab.id().into(),
+            asks_what_if: self.searches.is_open,
+            selection,
+            speed: self.player.speed(),
+            window: (self.window.from.0, self.window.length.0),
+            input: self.console.input.clone(),
+        }
+    }
+
+    /// The table as a link, and on further lines the text in the field for pasting.
+    fn saved_table(&self, editor: &Editor) -> Option<String> {
+        let link = self.link().ok()?;
+        Some(editor.text.iter().fold(link, |link, text| format!("{link}\n{text}")))
+    }
+
+    /// Restores a visit. False, without a change, if that is not possible. True if it is shown.
+    pub fn return_to(&mut self, visit: &Visit) -> bool {
+        Playback::returned(visit).map(|play| self.restore(visit, play)).is_some()
+    }
+
+    /// Handles Back and Forward. An entry of the same run only opens and closes views; the moment stays.
+    pub(crate) fn navigate(&mut self, visit: &Visit) {
+        if self.play.log().is_none()
+            && visit.view.is_some()
+            && visit.is_complete()
+            && visit.has_same_run(&self.play.visit())
+        {
+            self.restore_views(visit);
+        } else if !self.return_to(visit) {
+            self.open_fragment(&visit.fragment);
+        }
+    }
+
+    /// Restores a visit with the changes that it can undo, or opens its address if that is not possible.
+    pub(crate) fn reload(&mut self, visit: &Visit) {
+        let Some(play) = Playback::reloaded(visit) else {
+            return self.open_fragment(&visit.fragment);
+        };
+        self.restore(visit, play);
+        if visit.is_playing {
+            self.player.play();
+        }
+        let servers = self.timeline().world().all();
+        let change = |(acts, visit): &(Vec<String>, Visit)| {
+            let acts: Vec<_> =
+                acts.iter().filter_map(|it| scenario::act(it, servers).ok()).collect();
+            Change {
+                label: if acts.is_empty() { Label::Other } else { Label::Acts(acts) },
+                visit: visit.clone(),
+                run: None,
+            }
+        };
+        self.past.changes = visit.undo.iter().map(change).collect();
+    }
+
+    fn restore(&mut self, visit: &Visit, play: Playback) {
+        self.replace(play);
+        self.show_notes();
+        self.note.clone_from(&visit.note);
+        if self.past.drafts.is_empty() {
+            self.past.drafts.clone_from(&visit.old_drafts);
+        }
+        if let Some(text) = &visit.draft {
+            self.past.drafts.retain(|it| it != text);
+            let is_applied = scenario::parse(text)
+                .is_ok_and(|it| it.script == *self.timeline().branch().script());
+            self.scenario.draft =
+                Some(Draft { is_applied, ..Draft::new(text.clone(), String::new()) });
+            self.drawer.tool = Some(Tool::Text);
+        }
+        self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);
+        self.restore_views(visit);
+        if visit.is_on_stage && self.drawer.tool.is_none() {
+            self.enter(Screen::Stage);
+        }
+        self.window_shows_now();
+        let Some(view) = &visit.view else { return };
+        self.layout.tab =
+            Tab::ALL.iter().copied().find(|it| it.id() == view.tab).unwrap_or(self.layout.tab);
+        self.player.set_speed(view.speed);
+        self.window = Window { from: Time(view.window.0), length: Span(view.window.1.max(1)) };
+        self.console.type_in(view.input.clone());
+        if let Some(word) = &view.selection {
+            self.selected.what = match Pin::of_option(word, self.timeline().world().all()) {
+                Some(Pin::Message(id)) => Some(Selection::Message(id)),
+                Some(_) | None => self.named(word),
+            };
+        }
+    }
+
+    /// Opens the views of a visit, and closes all others.
+    fn restore_views(&mut self, visit: &Visit) {
+        self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
+        if let Some(word) = visit.search.as_ref().filter(|_| visit.search != self.search_word()) {
+            self.resume_search(word, false);
+        }
+        if self.editor.is_none() || visit.table.is_none() {
+            self.editor = visit.table.as_deref().and_then(Editor::restored);
+        }
+        let Some(view) = &visit.view else { return };
+        let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
+        self.drawer.tool = tools.find(|it| Some(it.id()) == view.tool.as_deref());
+        self.drawer.is_wide = view.is_wide;
+        self.dialogs.open =
+            DIALOGS.iter().find(|it| Some(it.1) == view.dialog.as_deref()).map(|it| it.0);
+        self.searches.is_open = view.asks_what_if;
+    }
+}

@@ -1,0 +1,165 @@
+//! The three laws of Undo, Back and reload, over seeded random sequences with all tools.
+
+use crate::manual::{open, server};
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngSeed};
+use scenario::{Pin, Variable};
+use sim::internal::set_manual;
+use sim::{LinkAct, Script, ServerAct, Time};
+use view::choice::{Opening, Tool};
+use view::intent::Intent;
+use view::internal::{Edit, Effect, HistoryStep, Page, SearchMsg};
+use view::msg::{DrawerMsg, Msg};
+use view::store::{Request, Store};
+use view::visit::Visit;
+
+/// A browser's tab: the page and its history.
+#[derive(Clone)]
+struct Tab {
+    store: Store,
+    earlier: Vec<Visit>,
+}
+
+impl Tab {
+    fn send(&mut self, intent: Intent) {
+        let before = self.store.visit();
+        for effect in self.store.dispatch(intent) {
+            if matches!(effect, Effect::Request(Request::Step) | Effect::History(HistoryStep::Push))
+            {
+                self.earlier.push(before.clone());
+            } else if matches!(effect, Effect::History(HistoryStep::Back)) {
+                self.back();
+            }
+        }
+    }
+
+    fn back(&mut self) {
+        if let Some(visit) = self.earlier.pop() {
+            self.send(Msg::Return(Box::new(visit)).into());
+        }
+    }
+
+    /// The part of the state that a change changes.
+    fn run(&self) -> (Script, usize, Option<usize>, bool) {
+        let (play, timeline) = (self.store.playback(), self.store.timeline());
+        let notes = play.lesson().map(|it| it.scenario.notes.len());
+        let (script, branches) = (timeline.branch().script(), timeline.branches().len());
+        (script.clone(), branches, notes, play.pair().is_some())
+    }
+
+    fn page(&mut self) -> Page {
+        Page::of(&mut self.store, false)
+    }
+
+    fn moment(&mut self) -> (String, Time) {
+        (self.page().frame.header.engine.clone(), self.store.timeline().now())
+    }
+
+    /// The dialog, the drawer, the log editor and What if.
+    fn views(&mut self) -> [bool; 4] {
+        let Page { frame, editor, asked, .. } = self.page();
+        [frame.dialog.is_some(), frame.drawer.is_some(), editor.is_some(), asked.is_some()]
+    }
+}
+
+/// Everything that a user can do in one go. Only the last intent of each changes the run or opens a view.
+fn gestures() -> Vec<Vec<Intent>> {
+    let drawer = |msg| Intent::from(Msg::Drawer(msg));
+    let write = |text: &str| drawer(DrawerMsg::Write(text.into(), String::new()));
+    let single = [
+        Msg::Act(ServerAct::Crash(server(1)).into()).into(),
+        Msg::Act(ServerAct::Crash(server(2)).into()).into(),
+        Msg::Act(ServerAct::Restart(server(1)).into()).into(),
+        Msg::Act(LinkAct::Heal().into()).into(),
+        Msg::Act(set_manual(true).expect("a setting")).into(),
+        Msg::Seek(Time(300_000)).into(),
+        Msg::Seek(Time(1_200_000)).into(),
+        Msg::StepForward.into(),
+        Msg::Select(server(3)).into(),
+        Msg::Restart(5).into(),
+        Msg::Undo.into(),
+        Msg::Open(Opening::Share).into(),
+        Msg::Open(Opening::Branches).into(),
+        drawer(DrawerMsg::Shut),
+        Intent::Pin(Pin::Variable(Variable::ALL[0])),
+        Intent::Edit(Edit::Open),
+        Intent::Exhaustive(SearchMsg::Open),
+    ];
+    let tools = Tool::ALL.iter().map(|it| drawer(DrawerMsg::Open(*it)));
+    let several = [
+        vec![Msg::Type("put x 1".into()).into(), Msg::Send.into()],
+        vec![Intent::BeginNote, Intent::TypeNote(Some("Look".into())), Intent::SaveNote],
+        vec![drawer(DrawerMsg::Open(Tool::Compare)), drawer(DrawerMsg::Compare)],
+        vec![write("raft-scenario 1\nservers 3\nat 500ms crash S2\n"), drawer(DrawerMsg::Run)],
+    ];
+    single.into_iter().chain(tools).map(|it| vec![it]).chain(several).collect()
+}
+
+/// The gesture that is possible now: a dialog and the log editor cover the rest of the page.
+fn possible(tab: &mut Tab, chosen: Vec<Intent>) -> Vec<Intent> {
+    match tab.views() {
+        [true, ..] => vec![Msg::Close.into()],
+        [_, _, true, _] if chosen.len() == 1 => vec![Intent::Edit(Edit::Close)],
+        [_, _, true, _] => vec![Intent::Edit(Edit::Run)],
+        _ => chosen,
+    }
+}
+
+fn check_reload(tab: &mut Tab) {
+    let mut reloaded = Tab { store: open(""), earlier: Vec::new() };
+    reloaded.send(Msg::Reload(Box::new(tab.store.visit())).into());
+    assert_eq!(reloaded.run(), tab.run(), "reload");
+    assert_eq!((reloaded.moment(), reloaded.views()), (tab.moment(), tab.views()), "reload");
+    let (new, old) = (reloaded.page(), tab.page());
+    assert_eq!((&new.pinned, &new.frame.inspector), (&old.pinned, &old.frame.inspector), "reload");
+    assert_eq!(new.frame.header.undo.is_some(), old.frame.header.undo.is_some(), "reload");
+}
+
+proptest! {
+    #![proptest_config(Config { cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+
+    #[test]
+    fn undo_reverses_the_last_change_back_closes_the_last_view_and_reload_changes_nothing(
+        chosen in prop::collection::vec(prop::sample::select(gestures()), 1..14),
+    ) {
+        let mut tab = Tab { store: open("servers=3&seed=7&at=1s"), earlier: Vec::new() };
+        for gesture in chosen {
+            for intent in possible(&mut tab, gesture) {
+                let mut before = tab.clone();
+                tab.send(intent.clone());
+                let opened = tab.views().into_iter().zip(before.views()).position(|(new, old)| new && !old);
+                let mut after = tab.clone();
+                if tab.run() != before.run() && intent != Msg::Undo.into() {
+                    after.send(Msg::Undo.into());
+                    assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {intent:?}");
+                } else if opened.is_some() && matches!(intent, Intent::Msg(Msg::Open(_) | Msg::Drawer(DrawerMsg::Open(_))) | Intent::Edit(Edit::Open) | Intent::Exhaustive(_)) {
+                    after.back();
+                    assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {intent:?}");
+                    // A view that the new one has replaced may stay closed.
+                    let mut others = tab.views();
+                    opened.into_iter().for_each(|it| others[it] = false);
+                    assert!([before.views(), others].contains(&after.views()), "Back after {intent:?}");
+                }
+                check_reload(&mut tab);
+            }
+        }
+    }
+}
+
+#[test]
+fn typing_is_one_change_and_a_line_leads_to_its_moment() {
+    let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
+    let before = tab.run();
+    for text in [
+        "raft-scenario 1\nservers 3\nat 500ms crash S2\n",
+        "raft-scenario 1\nservers 3\nat 500ms crash S2\nat 2s restart S2\n",
+    ] {
+        tab.send(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())).into());
+        tab.send(Intent::FollowLine(4));
+    }
+    assert_eq!((tab.page().frame.header.servers, tab.moment().1), (3, Time(2_000_000)));
+    tab.send(Intent::FollowLine(3));
+    assert_eq!(tab.moment().1, Time(500_000));
+    tab.send(Msg::Undo.into());
+    assert_eq!(tab.run(), before);
+}
