@@ -38,36 +38,7 @@ pub fn headline(record: &Record, language: Language) -> String {
     }
     let main_rule = rules.iter().min_by_key(|fired| rank(fired));
     let text = match &record.action {
-        Action::Act(act) if act.asks().is_some() => act.asks().and_then(|(_, asks)| {
-            let command = asks.command();
-            let waits = record.followed.session.is_some() && record.followed.settled.is_empty();
-            let (server, of_server) =
-                server.map(|it| (it, Values::default().with("server", it)))?;
-            match asks.wish() {
-                ClientOperation::Command(_) if waits => {
-                    let line = language.part("event", "registers", 0);
-                    Some(of_server.with("command", &command).fill(line))
-                }
-                ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
-                    if !record.followed.settled.is_empty() =>
-                {
-                    read_at_once(server, &key, record, language)
-                }
-                ClientOperation::Read(_, ReadBy::Local) => {
-                    let line = language.part("event", "read-locally", 0);
-                    Some(of_server.fill(line))
-                }
-                ClientOperation::Watch(key) => {
-                    Some(of_server.with("key", key).fill(language.part("event", "watches", 0)))
-                }
-                ClientOperation::Command(_)
-                | ClientOperation::Read(..)
-                | ClientOperation::Session
-                | ClientOperation::Change(_) => {
-                    served(server, &command.to_string(), rules, language)
-                }
-            }
-        }),
+        Action::Act(act) if act.asks().is_some() => requested(act, record, language),
         Action::Event(Event::Patience(request)) => {
             let line = language.find("event", "patience", one(record.followed.request.is_none()));
             line.map(|line| Values::default().with("request", request.0).fill(line))
@@ -116,6 +87,37 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
     match &record.followed.fault {
         Some(fault) => [text.as_str(), &fault.says].join(" "),
         None => text,
+    }
+}
+
+/// The event of a client's request.
+fn requested(act: &Act, record: &Record, language: Language) -> Option<String> {
+    let (_, asks) = act.asks()?;
+    let Consequences { server, rules, .. } = &record.followed;
+    let command = asks.command();
+    let waits = record.followed.session.is_some() && record.followed.settled.is_empty();
+    let (server, of_server) = server.map(|it| (it, Values::default().with("server", it)))?;
+    match asks.wish() {
+        ClientOperation::Command(_) if waits => {
+            let line = language.part("event", "registers", 0);
+            Some(of_server.with("command", &command).fill(line))
+        }
+        ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease)
+            if !record.followed.settled.is_empty() =>
+        {
+            read_at_once(server, &key, record, language)
+        }
+        ClientOperation::Read(_, ReadBy::Local) => {
+            let line = language.part("event", "read-locally", 0);
+            Some(of_server.fill(line))
+        }
+        ClientOperation::Watch(key) => {
+            Some(of_server.with("key", key).fill(language.part("event", "watches", 0)))
+        }
+        ClientOperation::Command(_)
+        | ClientOperation::Read(..)
+        | ClientOperation::Session
+        | ClientOperation::Change(_) => served(server, &command.to_string(), rules, language),
     }
 }
 
