@@ -45,7 +45,8 @@ test('every question of every lesson can be answered rightly and wrongly', async
       await page.evaluate((name) => { location.hash = `lesson/${name};lab`; }, name);
       await page.waitForSelector('.lesson .steps');
       // From one note to the next it plays, and this is the fastest.
-      await page.locator('.speed input').fill('40');
+      // Manual mode has no speed.
+      if (!await page.locator('.is-manual').count()) await page.locator('.speed input').fill('40');
     };
     await lesson();
     const first = await readThrough(page, () => 0);

@@ -103,7 +103,7 @@ const OF_PAXOS: [Fault; 4] = [
     },
     Fault {
         what: "reads before all that it took over is committed",
-        file: "election/paxos.rs",
+        file: "replication/commit.rs",
         right: "leader.first_own_index <= self.commit_index",
         wrong: "true",
     },
