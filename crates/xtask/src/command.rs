@@ -31,7 +31,7 @@ pub(crate) enum Command {
     Offline,
     /// Lists the imports that form a cycle.
     Cycles,
-    /// Does nothing.
+    /// A removed check, whose released task name is still accepted.
     Words,
     /// Builds the page, serves it, and builds it again whenever a source changes.
     Serve { port: u16 },

@@ -125,7 +125,7 @@ impl Visit {
     }
 
     fn identity(&self) -> impl PartialEq {
-        // It makes no difference which run of a comparison is shown.
+        // Either run of a comparison may be the one that is shown.
         let base =
             self.pair.as_ref().filter(|it| it.is_changed).map_or(self.current, |it| it.beside);
         let texts = [&self.lesson, &self.written].map(|it| it.as_ref().map(|it| &it.0));

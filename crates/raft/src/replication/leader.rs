@@ -104,7 +104,7 @@ impl Node {
             Verdict::Refused { previous, conflict }
                 if repairs_losses && previous == peer.match_index =>
             {
-                // It rejects the very entry that it acknowledged, so it has lost data, which Raft assumes away.
+                // The follower rejects an entry that it acknowledged, so it has lost data, which Raft assumes away.
                 // A lower matchIndex is safe: it only delays commits.
                 peer.match_index = Index::ZERO;
                 self.retry_after_rejection(from, previous, conflict, out);
@@ -160,7 +160,7 @@ impl Node {
         }
     }
 
-    /// Does a leader's work at the end of a step. `new` holds the entries appended in this step, and the index
+    /// Completes a leader's step. `new` holds the entries appended in this step, and the index
     /// before them.
     #[inline]
     pub(crate) fn flush_leader(

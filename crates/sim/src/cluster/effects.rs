@@ -44,7 +44,7 @@ impl Cluster {
         let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
-            // It reads the current settings when it resumes.
+            // A frozen server reads the current settings when it resumes.
             if !matches!(input, Input::Settings(_)) {
                 frozen.waiting.push(input);
             }
