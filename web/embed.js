@@ -10,8 +10,8 @@
     panels: 'cluster', controls: 'true', theme: 'auto', loop: 'false', readonly: 'false',
     speed: '1/20', lang: null, autoplay: null, start: null, end: null,
   };
-  // The languages of the player, each with the label of the Play button.
-  const PLAY = { en: 'Play', ko: '재생' };
+  // The languages of the player, each with the label of the Play button. The build adds the others.
+  const PLAY = { en: 'Play' };
   // The code blocks of documentation tools. `crates/figure/src/scan.rs` finds the same ones.
   const BLOCKS = 'div.highlight-raft, div.language-raft, pre.raft, pre.language-raft, pre > code.raft, pre > code.language-raft';
   const sheet = new CSSStyleSheet();

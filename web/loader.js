@@ -94,6 +94,7 @@ function chooseLanguage() {
 
 /** Translates what is shown until the program starts. @param {Texts} texts */
 function translate({ first = {}, front = [], titles, opening }) {
+  if (front.length) root.lang = language;
   for (const heading of document.querySelectorAll('.panel-head h2, .wait')) {
     const text = /** @type {Text} */ (heading.lastChild);
     text.data = first[text.data] ?? text.data;

@@ -1,5 +1,5 @@
-//! Writes the built-in scenarios with all their translations. For the page, which fetches the lessons and the
-//! translations, it writes empty lessons and English example runs.
+//! Writes the list of languages, and the built-in scenarios with all their translations. For the page, which fetches
+//! the lessons and the translations, it writes empty lessons and English example runs.
 
 extern crate alloc;
 
@@ -13,23 +13,33 @@ use std::path::{Path, PathBuf};
 const FOLDERS: [&str; 5] =
     ["lessons", "corpus/rules", "corpus/liveness", "corpus/flow", "corpus/variants"];
 const LANGUAGES: &str = "src/languages";
+const NAME: &str = "scene.language-name: ";
 
 fn main() -> Result<(), Box<dyn Error>> {
     let output = PathBuf::from(std::env::var("OUT_DIR")?);
     let is_fetched = std::env::var("CARGO_FEATURE_FETCHED_TEXTS").is_ok();
     println!("cargo::rerun-if-changed={LANGUAGES}");
-    let mut languages = Vec::new();
-    for folder in sorted(LANGUAGES)?.iter().filter(|it| !is_fetched && !it.ends_with("en")) {
+    let (mut list, mut languages) = (Vec::new(), Vec::new());
+    let mut folders = sorted(LANGUAGES)?;
+    folders.retain(|it| it.is_dir());
+    folders.sort_by_key(|it| !it.ends_with("en"));
+    for folder in folders {
         let code = folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let file = folder.join("scenarios.txt");
-        languages.push((
-            code,
-            fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?,
-        ));
+        let read = |name: &str| {
+            let file = folder.join(name);
+            fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))
+        };
+        let scene = read("scene.txt")?;
+        let name = scene.lines().find_map(|line| line.strip_prefix(NAME));
+        let name =
+            name.ok_or(format!("{LANGUAGES}/{code}/scene.txt: expected a line `{NAME}…`"))?;
+        list.push(format!("{} {code:?} {name:?},", code.to_uppercase()));
+        if !is_fetched && code != "en" {
+            // Each language is inserted directly after the English line, so the last one comes first.
+            languages.insert(0, (code, read("scenarios.txt")?));
+        }
     }
-    // Each language is inserted directly after the English line, so the last of `Language::ALL` comes first.
-    let list = include_str!("src/language/mod.rs");
-    languages.sort_by_key(|(code, _)| std::cmp::Reverse(list.find(&format!(" \"{code}\" \""))));
+    fs::write(output.join("languages.rs"), format!("languages! {{ {} }}", list.join(" ")))?;
     for folder in FOLDERS {
         println!("cargo::rerun-if-changed={folder}");
         fs::create_dir_all(output.join(folder))?;

@@ -4,6 +4,7 @@ use crate::ports;
 use crate::preferences::{colours, languages};
 use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::shell::Shell;
+use scenario::internal::typography::{needs_space, period};
 use scenario::{key, say};
 use std::cell::RefCell;
 use view::shapes;
@@ -143,13 +144,13 @@ impl Component for Front {
                                         aria-label={format!("x = {value}. {}", view.next_value())} onclick={send(Msg::Write)}>
                                         { format!("x = {value}") }
                                         <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z" /></svg>
-                                    </button>if !after.is_empty() { { "." } }</span>
-                                    { " " }
+                                    </button>if !after.is_empty() { { period(language) } }</span>
+                                    if needs_space(period(language), after) { { " " } }
                                 }
                                 <span>{ after }</span>
                             </h1>
                             <p role="status" aria-live="polite" tabindex="-1">
-                                <b key={happened.clone()}>{ happened }</b>{ " " }{ matters }
+                                <b key={happened.clone()}>{ happened }</b>if needs_space(happened, matters) { { " " } }{ matters }
                             </p>
                             if view.doors.iter().any(|door| door.is_open) {
                                 <button class="plain leave" aria-label={say!(language, "scene.leave")} title={say!(language, "scene.leave")} onclick={send(Msg::Leave)}>{ "×" }</button>
@@ -214,7 +215,7 @@ const fn pressed(press: Press) -> FrontMsg {
 
 /// The message of a key, where no control has the focus that takes it.
 fn key(event: &KeyboardEvent) -> Option<Msg> {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.is_composing() {
+    if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;
     }
     match event.key().as_str() {

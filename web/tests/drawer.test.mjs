@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, settles, together, openTool } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
+import { LOCALES } from './support/languages.mjs';
 
 const here = together();
 
@@ -445,7 +446,7 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
 });
 
 for (const [width, height] of [[1440, 900], [1280, 585], [1024, 768], [390, 844]]) {
-  for (const locale of ['en-US', 'ko-KR']) {
+  for (const locale of LOCALES) {
     test(`every setting can be reached at ${width}×${height} in ${locale}`, async (t) => {
       const watched = await open(t, { width, height, locale });
       const { page } = watched;

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, together } from './support/browser.mjs';
+import { CODES } from './support/languages.mjs';
 
 const here = together();
 
@@ -452,10 +453,10 @@ test('nobody but the page around it is heard, and nothing but what is listed', a
   await it.watched.assertClean();
 });
 
-test('from 320 to 900 wide nothing is cut and nothing scrolls sideways, in both languages', async (t) => {
+test('from 320 to 900 wide nothing is cut and nothing scrolls sideways, in every language', async (t) => {
   const it = await book(t, (url) => script(url) + embed('src="lesson/cut-off-leader" panels="cluster,why,roles,logs,client,lesson,timeline" start="1200ms"'));
   const frame = await frameOf(it.page);
-  for (const lang of ['en', 'ko']) {
+  for (const lang of CODES) {
     await it.page.locator('raft-playground').evaluate((element, lang) => element.setAttribute('lang', lang), lang);
     for (const width of [320, 360, 420, 560, 680, 760, 900]) {
       await it.page.setViewportSize({ width: width + 16, height: 900 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, together } from './support/browser.mjs';
+import { LOCALES } from './support/languages.mjs';
 
 const SIZES = [
   [1920, 940], [1536, 730], [1440, 900], [1440, 789], [1366, 650], [1280, 720], [1280, 585],
@@ -78,7 +79,7 @@ async function missed(page, state, controls, [width, height]) {
 }
 
 for (const [width, height] of SIZES) {
-  for (const locale of ['en-US', 'ko-KR']) {
+  for (const locale of LOCALES) {
     test(`everything is in reach at ${width}×${height} in ${locale}`, async (t) => {
       const watched = await openPage(here.browser, here.dist.lab, {
         width, height, locale, reducedMotion: 'reduce', ready: '.stage .server', silence: 0,

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { becomes, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { choose } from './support/lab.mjs';
+import { CODES, LOCALES } from './support/languages.mjs';
 
 const here = together();
 
@@ -108,7 +109,7 @@ test('the laboratory goes on with the same run, and Back finds the screen as it 
 });
 
 for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [3840, 2160]]) {
-  for (const locale of ['en-US', 'ko-KR']) {
+  for (const locale of LOCALES) {
     test(`picture and button stand in the first screen at ${width}×${height}, ${locale}`, async (t) => {
       const { page, button } = await front(t, { width, height, locale, reducedMotion: 'reduce' });
       const seen = await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth);
@@ -162,7 +163,7 @@ test('nothing is painted before the whole picture is parsed', () => {
 
 test('no sentence and no question moves the picture, at any width', async (t) => {
   const jumps = [];
-  for (const locale of ['en', 'ko']) {
+  for (const locale of CODES) {
     const texts = readFileSync(`${LANGUAGES}/${locale}/scene.txt`, 'utf8').replace(/^scene\./gm, '').replace(/\{(server|gone|other).*?\}/g, 'S4').replace(/\{.*?\}/g, '3');
     const rows = [...texts.slice(texts.indexOf('\ncalm:')).matchAll(/^([\w-]+): (.*?) \| (.*?)(?: \| .*)?$/gm)].map((row) => row.slice(1));
     const { page } = await front(t, { locale, reducedMotion: 'reduce' });

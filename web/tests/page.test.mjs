@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { drawn, inFlight, launch, openPage, serveDist, openTool } from './support/browser.mjs';
+import { CODES, LOCALES } from './support/languages.mjs';
 
 const REAL_TIME = '30';
 const LEADER = '.stage .is-leader';
@@ -335,8 +336,8 @@ test('a broken or newer link is said beside a working cluster', async (t) => {
   }
 });
 
-test('a lesson is read to its end, in both languages', async (t) => {
-  for (const [locale, next] of [['en-US', 'Next'], ['ko-KR', '다음']]) {
+test('a lesson is read to its end, in every language', async (t) => {
+  for (const [locale, next] of [['en-US', 'Next'], ['ko-KR', '다음'], ['zh-CN', '下一步']]) {
     // After the last one no other is offered, which would take the place of the dots.
     const { page, button, clean } = await open(t, '#lesson/stale-read;lab', { locale, pace: 6 });
     const place = page.locator('.lesson .place');
@@ -360,7 +361,7 @@ test('the language and the colours change, and are kept for the next visit', asy
   const { page, button, leader, clean } = await open(t);
   await leader();
   const languages = page.getByRole('combobox', { name: 'Language' });
-  assert.deepEqual(await languages.locator('option').allTextContents(), ['English', '한국어']);
+  assert.deepEqual(await languages.locator('option').evaluateAll((all) => all.map((it) => it.value)), CODES);
   await languages.selectOption('ko');
   await page.getByText('클러스터').first().waitFor();
   assert.equal(await page.locator('html').getAttribute('lang'), 'ko');
@@ -377,7 +378,7 @@ test('the language and the colours change, and are kept for the next visit', asy
 });
 
 for (const [width, height] of [[1440, 900], [390, 844], [320, 640], [3840, 2160]]) {
-  for (const locale of ['en-US', 'ko-KR']) {
+  for (const locale of LOCALES) {
     test(`nothing hangs over the side at ${width}×${height} in ${locale}`, async (t) => {
       const { page, leader, clean } = await open(t, '#lab', { width, height, locale });
       await leader();

@@ -6,11 +6,15 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { CODES } from './support/languages.mjs';
 
 const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
 /** The patterns of the files that each route downloads, in which `*` is any text. `after` names a route whose files it has already.
  * @type {Record<string, { files: string[], after?: string, bytes: number }>} */
-const BUDGET = JSON.parse(readFileSync(new URL('../budget.json', import.meta.url), 'utf8'));
+const { 'each language': language, ...BUDGET } = JSON.parse(readFileSync(new URL('../budget.json', import.meta.url), 'utf8'));
+for (const code of CODES.filter((it) => it !== 'en')) {
+  BUDGET[code] = { ...language, files: language.files.map((it) => it.replace('LANGUAGE', code)) };
+}
 
 /** @param {string} route @returns {string[]} */
 function filesOf(route) {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, openPage, settles, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
+import { LOCALES } from './support/languages.mjs';
 
 const here = together();
 
@@ -57,8 +58,8 @@ test('on a phone a goal is reached by three taps, with goal and success in sight
   await watched.assertClean();
 });
 
-test('a question follows its setup, and is in sight with its answers at every size, in both languages', async (t) => {
-  for (const locale of ['en-US', 'ko-KR']) {
+test('a question follows its setup, and is in sight with its answers at every size, in every language', async (t) => {
+  for (const locale of LOCALES) {
     const { page } = await open(t, '#lesson/conflicting-logs', { locale });
     await skip(page, 1);
     for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1280, 585], [3840, 2160]]) {

@@ -379,8 +379,8 @@ pub(crate) struct New {
 /// The language of sentences.
 #[derive(Clone, Copy, Debug, Args)]
 pub(crate) struct Spoken {
-    /// Output language: en or ko.
     #[arg(long = "lang", value_name = "LANGUAGE", default_value = "en", value_parser = language)]
+    #[arg(help = format!("Output language: {}", language_codes()))]
     pub(crate) of: Language,
 }
 
@@ -414,10 +414,12 @@ fn shard(text: &str) -> Result<(u64, u64), String> {
     })
 }
 
+fn language_codes() -> String {
+    Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ")
+}
+
 fn language(code: &str) -> Result<Language, String> {
-    let all =
-        || Language::ALL.iter().map(|language| language.code()).collect::<Vec<_>>().join(", ");
-    Language::from_code(code).ok_or_else(|| format!("expected one of {}", all()))
+    Language::from_code(code).ok_or_else(|| format!("expected one of {}", language_codes()))
 }
 
 fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {

@@ -36,8 +36,7 @@ struct Asked {
     /// The width in CSS pixels, from 320 to 1600.
     #[arg(long, default_value = "640", value_parser = width)]
     width: f64,
-    /// The language: en or ko.
-    #[arg(long, default_value = "en", value_parser = language)]
+    #[arg(long, default_value = "en", value_parser = language, help = format!("The language: {}", codes()))]
     lang: Language,
     /// Start time of an animated SVG, which needs no JavaScript.
     #[arg(long, value_name = "0.6s", value_parser = moment)]
@@ -273,7 +272,10 @@ fn width(value: &str) -> Result<f64, String> {
     fits.ok_or(format!("expected a width from 320 to 1600, found {value}"))
 }
 
+fn codes() -> String {
+    Language::ALL.iter().map(|it| it.code()).collect::<Vec<_>>().join(", ")
+}
+
 fn language(value: &str) -> Result<Language, String> {
-    let codes: Vec<&str> = Language::ALL.iter().map(|it| it.code()).collect();
-    view::words::of_codes([value]).ok_or(format!("expected {}, found {value}", codes.join(" or ")))
+    view::words::of_codes([value]).ok_or(format!("expected one of {}, found {value}", codes()))
 }

@@ -46,6 +46,7 @@ use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
+use view::geometry::text_width;
 use view::internal::Pinned;
 use view::internal::captioned;
 use view::msg::Msg;
@@ -184,6 +185,22 @@ fn staged(store: &Store, plan: Plan) -> (Scene, String) {
     captioned(store.playback(), plan, store.language())
 }
 
+/// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
+fn heading(sheet: &mut Pen, frame: &Frame, (title, when): (&str, &str), width: f64) {
+    let (palette, room) = (sheet.palette(), width - 2.0 * Picture::MARGIN);
+    let time = format!(" · {when}");
+    let raft = pen::cut(&frame.header.raft, room - text_width(&time, 12.0), 12.0) + &time;
+    // The title is bold, and so wider than its size.
+    let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < room;
+    let (upper, lower) = if fits { (25, 25) } else { (18, 32) };
+    let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
+    sheet.element("text", &format!("x=\"14\" y=\"{upper}\" {style}"), &pen::cut(title, room, 14.0));
+    let fill = if frame.header.is_standard { palette.muted } else { palette.warning };
+    let right = (width - Picture::MARGIN).px();
+    let place = format!("x=\"{right}\" y=\"{lower}\" text-anchor=\"end\" fill=\"{fill}\"");
+    sheet.element("text", &place, &raft);
+}
+
 /// The sheet around the drawing, with its title, its time and its description.
 fn whole(
     frame: &Frame,
@@ -212,19 +229,7 @@ fn whole(
         palette.panel,
         palette.line,
     ));
-    let right = (width - Picture::MARGIN).px();
-    sheet.element(
-        "text",
-        &format!("x=\"14\" y=\"25\" font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink),
-        title,
-    );
-    let raft = if frame.header.is_standard { palette.muted } else { palette.warning };
-    let text = format!("{} · {when}", frame.header.raft);
-    sheet.element(
-        "text",
-        &format!("x=\"{right}\" y=\"25\" text-anchor=\"end\" fill=\"{raft}\""),
-        &text,
-    );
+    heading(&mut sheet, frame, (title, when), width);
     sheet.raw(drawing);
     sheet.raw("</svg>\n");
     palette.painted(&sheet.into_text())

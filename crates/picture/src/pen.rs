@@ -1,6 +1,7 @@
 //! Writes SVG from top to bottom.
 
 use crate::palette::Palette;
+use scenario::internal::typography::breakable;
 use std::fmt::Write as _;
 use view::geometry::text_width;
 use view::words::Language;
@@ -90,16 +91,16 @@ pub(crate) fn escaped(text: &str) -> String {
 /// A sentence in lines of at most this width.
 pub(crate) fn lines(text: &str, width: f64, size: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
+    let width_of = |text: &str| text_width(text.trim_end(), size);
+    for part in breakable(text) {
         match lines.last_mut() {
-            Some(line) if text_width(line, size) + text_width(word, size) + size * 0.3 < width => {
-                line.push(' ');
-                line.push_str(word);
+            Some(line) if width_of(line) + width_of(part) + size * 0.3 < width => {
+                line.push_str(part)
             }
-            _ => lines.push(word.to_owned()),
+            _ => lines.push(part.to_owned()),
         }
     }
-    lines
+    lines.iter().map(|line| line.trim_end().to_owned()).collect()
 }
 
 /// The part of a text that fits into this width, with an ellipsis if it was cut.
@@ -115,4 +116,13 @@ pub(crate) fn cut(text: &str, width: f64, size: f64) -> String {
         kept.push(sign);
     }
     kept + "…"
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_chinese_sentence_breaks_between_characters_and_stays_within_the_width() {
+        let lines = super::lines("领导者会定期发送心跳，而跟随者没能按时收到。", 110.0, 10.0);
+        assert_eq!(lines, ["领导者会定期发送心", "跳，而跟随者没能按时", "收到。"]);
+    }
 }

@@ -1,7 +1,8 @@
 //! A picture as PNG, in the fonts that the machine has.
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Options, Tree};
+use resvg::usvg::fontdb::{Family, Query};
+use resvg::usvg::{FontResolver, Options, Tree};
 use std::sync::Arc;
 
 /// The fonts, in order of preference.
@@ -9,13 +10,16 @@ const SANS: [&str; 6] =
     ["Noto Sans", "Segoe UI", "Helvetica Neue", "DejaVu Sans", "Liberation Sans", "Arial"];
 const MONO: [&str; 5] =
     ["Noto Sans Mono", "Menlo", "Consolas", "DejaVu Sans Mono", "Liberation Mono"];
+/// The fonts for Simplified Chinese. Japanese and Korean fonts have the same characters in other forms.
+const CHINESE: [&str; 5] =
+    ["Noto Sans CJK SC", "Noto Sans SC", "PingFang SC", "Microsoft YaHei", "WenQuanYi Micro Hei"];
 /// The largest that there is: a picture of the widest, four times as large.
 const MAX: f32 = 8_192.0;
 
 /// The picture `svg` as PNG, `scale` times as large.
 ///
 /// # Errors
-/// That it would be too large, that this machine has no fonts, or that it is no picture of ours.
+/// That it would be too large, that this machine lacks the fonts, or that it is no picture of ours.
 pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     let mut options = Options::default();
     let fonts = Arc::make_mut(&mut options.fontdb);
@@ -28,6 +32,18 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
         fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == *name))
     };
     let (sans, mono) = (SANS.into_iter().find(has), MONO.into_iter().find(has));
+    let chinese = CHINESE.into_iter().find_map(|name| {
+        fonts.query(&Query { families: &[Family::Name(name)], ..Query::default() })
+    });
+    if svg.contains(" lang=\"zh\"") {
+        let chinese = chinese.ok_or(
+            "expected a Chinese font on this machine, found none: install Noto Sans CJK, or write an SVG",
+        )?;
+        let other = FontResolver::default_fallback_selector();
+        options.font_resolver.select_fallback = Box::new(move |character, tried, fonts| {
+            if tried.contains(&chinese) { other(character, tried, fonts) } else { Some(chinese) }
+        });
+    }
     if let Some(sans) = sans {
         fonts.set_sans_serif_family(sans);
         sans.clone_into(&mut options.font_family);

@@ -2,6 +2,7 @@
 
 use crate::Picture;
 use crate::pen::Pen;
+use scenario::internal::typography::join;
 use sim::RoleKind;
 use view::decimal;
 use view::frame::{EdgeView, Frame};
@@ -54,7 +55,7 @@ fn edge(pen: &mut Pen, line: &EdgeLine, taken: &EdgeView) {
     let is_short = line.is_short && !describe(1).is_empty();
     let between = if is_short && line.may_break { '\n' } else { ' ' };
     let label = format!("{}{between}×{}", describe(usize::from(is_short)), taken.count);
-    let label = if line.may_break { label } else { label.replace('\n', " ") };
+    let label = if line.may_break { label } else { join(label.lines()) };
     let (stroke, ink, width, weight) = match taken.lit {
         Some(term) => (palette.term(term).line, palette.term(term).solid, 2.4, 700),
         None => (palette.strong, palette.muted, 1.4, 400),

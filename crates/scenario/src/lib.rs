@@ -78,6 +78,7 @@ pub mod internal {
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, requirements};
     pub use crate::judge::warnings::{Warning, warnings};
+    pub use crate::language::typography;
     #[cfg(feature = "fetched-texts")]
     pub use crate::language::{install_language, is_installed};
     #[cfg(feature = "fetched-texts")]

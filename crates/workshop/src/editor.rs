@@ -126,7 +126,11 @@ fn will_answer(workshop: &Workshop, language: Language) -> Option<Mark> {
 fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<Mark> {
     let votes = answers.iter().filter(|_| blame.key != "forgot");
     let votes: Vec<String> = votes.map(|it| vote(it.1, true, language)).collect();
-    (0 < blame.line).then(|| Mark { line: blame.line, says: votes.join(", "), tone: Tone::Wrong })
+    (0 < blame.line).then(|| Mark {
+        line: blame.line,
+        says: votes.join(scenario::internal::typography::comma(language)),
+        tone: Tone::Wrong,
+    })
 }
 
 /// The lines that have answered the two candidates so far.

@@ -30,3 +30,10 @@ pub(crate) fn texts(code: &str) -> Outcome<String> {
     let lines = all.lines().filter(|line| !line.starts_with('#'));
     Ok(lines.filter_map(|line| line.split_once(": ")).flat_map(|(_, text)| [text, "\n"]).collect())
 }
+
+/// One text of a language's `scene.txt`.
+pub(crate) fn text(code: &str, key: &str) -> Outcome<String> {
+    let scene = read(code, "scene.txt")?;
+    let text = scene.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(": "));
+    text.map(str::to_owned).ok_or(format!("expected {key} in {code}/scene.txt"))
+}

@@ -27,14 +27,40 @@ pub(crate) fn write() -> Outcome {
         }
         all.insert(code, own);
     }
-    let (loader, place) = (offline::stage()?.join("loader.js"), "const LANGUAGES = {};");
-    let failed = |why: std::io::Error| format!("{}: {why}", loader.display());
-    let text = fs::read_to_string(&loader).map_err(failed)?;
-    if !text.contains(place) {
-        return Err(format!("expected {place} in {}", loader.display()));
+    fill(
+        "loader.js",
+        "const LANGUAGES = {};",
+        &format!("const LANGUAGES = {};", Value::from(all)),
+    )?;
+    list_languages()
+}
+
+/// Writes the languages into the embed script and the gallery's form.
+fn list_languages() -> Outcome {
+    const ENGLISH: &str = "<option value=\"en\">English</option>";
+    let (mut labels, mut options) = (Map::new(), Vec::new());
+    for code in languages::codes()? {
+        let name = languages::text(&code, "scene.language-name")?;
+        options.push(format!("<option value=\"{code}\">{name}</option>"));
+        labels.insert(code.clone(), languages::text(&code, "scene.play")?.into());
     }
-    fs::write(&loader, text.replace(place, &format!("const LANGUAGES = {};", Value::from(all))))
-        .map_err(failed)
+    fill("gallery.html", ENGLISH, &options.concat())?;
+    fill(
+        "embed.js",
+        "const PLAY = { en: 'Play' };",
+        &format!("const PLAY = {};", Value::from(labels)),
+    )
+}
+
+/// Replaces a placeholder in a file of the page.
+fn fill(file: &str, placeholder: &str, contents: &str) -> Outcome {
+    let file = offline::stage()?.join(file);
+    let failed = |why: std::io::Error| format!("{}: {why}", file.display());
+    let text = fs::read_to_string(&file).map_err(failed)?;
+    if !text.contains(placeholder) {
+        return Err(format!("expected {placeholder} in {}", file.display()));
+    }
+    fs::write(&file, text.replace(placeholder, contents)).map_err(failed)
 }
 
 /// Writes a file of a download, under a name that changes with its contents.
@@ -71,7 +97,8 @@ fn title<'a>(lesson: &'a str, scenarios: &'a str, code: &str) -> &'a str {
     let titles = |text: &'a str| text.lines().filter_map(|line| line.strip_prefix("title "));
     let english = titles(lesson).next().unwrap_or_default();
     let next = titles(scenarios).skip_while(|it| *it != english).nth(1);
-    next.and_then(|it| it.strip_prefix(code)?.strip_prefix(' ')).unwrap_or(english)
+    next.and_then(|it| it.strip_prefix(code)?.trim_start_matches(':').strip_prefix(' '))
+        .unwrap_or(english)
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use super::kept;
 use crate::ports;
 use crate::scene::scene;
+use scenario::internal::typography::needs_space;
 use scenario::say;
 use view::stage::Press;
 use view::words::Language;
@@ -49,7 +50,7 @@ pub(super) fn exercise(
         <main>
             <div class="own-say">
                 <h1>{ head }</h1>
-                <p role="status"><b>{ happened }</b>{ " " }{ matters }</p>
+                <p role="status"><b>{ happened }</b>if needs_space(happened, matters) { { " " } }{ matters }</p>
             </div>
             <div class={classes!("front-play", sheet.is_of_search.then_some("is-of-search"))}>
                 if !sheet.notice.is_empty() { <p class="own-notice" role="alert">{ &sheet.notice }</p> }

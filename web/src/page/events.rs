@@ -137,7 +137,7 @@ fn clipboard_text(event: &Event) -> Option<String> {
 
 /// True if this key belongs to the page, not to the browser, a button or a text field.
 fn is_ours(event: &KeyboardEvent) -> bool {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.is_composing() {
+    if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return false;
     }
     let key = event.key();

@@ -9,6 +9,7 @@ use crate::panel::pins::pinned;
 use crate::panel::question::aims;
 use crate::panel::word::{told, word};
 use crate::scene::{AGAIN, glyph, scene};
+use scenario::internal::typography::colon;
 use scenario::{Word, say};
 use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
@@ -99,7 +100,7 @@ impl App {
             html! {
                 if let Some(asked) = telling.word {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
-                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ ": " }{ asked.says(language) }
+                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ colon(language) }{ asked.says(language) }
                     </p>
                 } else {
                     <p key={telling.rest.clone()} class={classes!("telling-rest", setup)} {tabindex}>{ told(&unbroken(&telling.rest, language), &rest, language) }</p>

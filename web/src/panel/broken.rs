@@ -6,6 +6,7 @@ use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use raft::Term;
+use scenario::internal::typography::colon;
 use scenario::say;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
 use view::geometry::{Point, translate};
@@ -43,7 +44,7 @@ impl Drawing for Broken {
                     </div>
                     { for broken.entries.iter().map(|entry| html! { <p key={entry.clone()} class="holds">{ entry }</p> }) }
                     <p class="told" key={broken.told.clone()}>{ &broken.told }</p>
-                    <ol>{ for broken.steps.iter().map(|step| html! { <li key={step.record} class={class(step)}>{ view(step, dispatch) }</li> }) }</ol>
+                    <ol>{ for broken.steps.iter().map(|step| html! { <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li> }) }</ol>
                     if let Some((cause, section)) = broken.cause {
                         <p class="cause"><b>{ say!(language, "log-cause") }</b>{ " " }{ cause }{ " " }<span class="section">{ section }</span></p>
                     }
@@ -90,7 +91,7 @@ pub(crate) fn number(number: usize, kind: StepKind, term: Term, at: Point) -> Ht
     }
 }
 
-fn view(step: &StepView, dispatch: &Dispatch) -> Html {
+fn view(step: &StepView, language: Language, dispatch: &Dispatch) -> Html {
     let record = step.record;
     html! {
         <>
@@ -109,7 +110,7 @@ fn view(step: &StepView, dispatch: &Dispatch) -> Html {
                     <code class="source" key={format!("{before}{marked}{after}")} translate="no">{ before }<mark>{ marked }</mark>{ after }</code>
                 }
                 if let Some((is_off, keeps)) = &step.off {
-                    <p class="missed"><b>{ is_off }</b>{ ": " }{ *keeps }</p>
+                    <p class="missed"><b>{ is_off }</b>{ colon(language) }{ *keeps }</p>
                 }
             </div>
         </>

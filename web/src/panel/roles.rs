@@ -7,6 +7,7 @@ use super::part::Part;
 use super::term_class;
 use super::word::named;
 use crate::dispatch::Dispatch;
+use scenario::internal::typography::join;
 use scenario::say;
 use sim::RoleKind;
 use view::frame::{self, EdgeView};
@@ -85,7 +86,7 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
     let count =
         if taken.count == 0 { String::new() } else { format!("{between}×{}", taken.count) };
     let label = says(usize::from(is_short)) + &count;
-    let label = if line.may_break { label } else { label.replace('\n', " ") };
+    let label = if line.may_break { label } else { join(label.lines()) };
     let lines: Vec<&str> = label.lines().collect();
     // Bold while it is lit.
     let size = if taken.lit.is_some() { 12.6 } else { 11.5 };
@@ -118,7 +119,7 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
         html! { <tspan x={line.label.x.px().to_string()} y={y.px().to_string()}>{ *text }</tspan> }
     });
     html! {
-        <g {class} role="button" tabindex="0" aria-label={format!("{} ×{}. {last}", says(0).replace('\n', " "), taken.count)}
+        <g {class} role="button" tabindex="0" aria-label={format!("{} ×{}. {last}", join(says(0).lines()), taken.count)}
             aria-disabled={(taken.count == 0).to_string()}
             onclick={move |_: MouseEvent| sender.emit(Msg::SeekEdge(edge))} {onkeydown}>
             <title>{ &last }</title>

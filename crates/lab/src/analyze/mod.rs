@@ -12,6 +12,7 @@ use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported};
 use playback::internal::table;
 use playback::{Destination, Playback};
 use raft::{NodeId, NodeSet};
+use scenario::internal::typography::join;
 use scenario::{Language, Run};
 use serde::Serialize;
 use sim::Time;
@@ -169,7 +170,7 @@ impl Analysis {
                 && logs.servers().iter().all(|id| question.can_be_elected(id).is_some()))
             .then(|| names(logs.electable(question.up))),
             safe_through: safe.as_ref().and_then(|all| all.iter().copied().max()),
-            reason: failed.into_iter().fold(verdict, |all, it| format!("{all} {}", it.sentence)),
+            reason: failed.into_iter().fold(verdict, |all, it| join([all, it.sentence])),
             unsupported: doubt.map(|it| table::unsupported(it, language)),
             followers: table::followers(question, &occurrence, language),
             assumptions: table::assumptions(question, &occurrence, language),

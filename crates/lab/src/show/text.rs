@@ -6,6 +6,7 @@ use playback::internal::{
     Claim, Diagnosis, Period, Quoted, checked, file_notes, guesses, noun, place, warnings, when,
 };
 use playback::messages::LogFile;
+use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use sim::Sorted;
 use trace::internal::{Details, Status, Suspect};
@@ -152,7 +153,7 @@ fn verdict(trace: &Trace, language: Language) -> String {
         lines.push(say!(
             language,
             "log-verdict-broken",
-            properties = names.collect::<Vec<_>>().join(", ")
+            properties = names.collect::<Vec<_>>().join(comma(language))
         ));
     } else if !trace.judged().is_empty() && trace.suspects().is_empty() {
         lines.push(say!(language, "log-verdict-clean").to_owned());
@@ -160,7 +161,7 @@ fn verdict(trace: &Trace, language: Language) -> String {
     let count = warnings(trace).count();
     lines.extend((0 < count).then(|| say!(language, "log-warnings", count = count)));
     lines.push(checked(trace, language));
-    lines.join(" ")
+    join(lines)
 }
 
 fn quoted(it: &Quoted) -> String {
@@ -213,7 +214,12 @@ fn leaders(trace: &Trace, asked: &Show) -> String {
     lines.extend(all[..first].iter().map(line));
     lines.push(format!(
         "  {}",
-        say!(language, "log-leaders-omitted", count = last - first, servers = servers.join(", "))
+        say!(
+            language,
+            "log-leaders-omitted",
+            count = last - first,
+            servers = servers.join(comma(language))
+        )
     ));
     lines.extend(all[last..].iter().map(line));
     lines.join("\n")

@@ -29,7 +29,7 @@ fn texts(svg: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_lesson_is_a_picture_at_every_note_in_both_languages_and_themes_at_every_width() {
+fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_width() {
     for lesson in scenario::lessons::ALL {
         let notes = scenario::parse(lesson.text).unwrap().notes;
         for note in notes {
@@ -38,6 +38,7 @@ fn every_lesson_is_a_picture_at_every_note_in_both_languages_and_themes_at_every
                 (Language::ENGLISH, Theme::Light, 320.0),
                 (Language::ENGLISH, Theme::Dark, 640.0),
                 (Language::KOREAN, Theme::Light, 1_600.0),
+                (Language::from_code("zh").unwrap(), Theme::Dark, 640.0),
             ] {
                 let svg = draw(&format!("lesson/{}", lesson.name), ms, language, theme, width);
                 let said = texts(&svg);
@@ -169,4 +170,15 @@ fn a_diagram_that_nobody_would_read_is_refused() {
     let store = open("#servers=9&seed=3", Some(Time::ms(20_000)), Language::ENGLISH).unwrap();
     let why = mermaid(&store, Time::ZERO, Time::ms(20_000), true).unwrap_err();
     assert!(matches!(why, MermaidError::TooLong { .. }), "{why}");
+}
+
+#[test]
+fn the_title_and_the_time_share_a_line_only_if_both_fit() {
+    let share_a_line = |width: f64| {
+        let svg = draw("lesson/old-entry", 350, Language::ENGLISH, Theme::Light, width);
+        let document = roxmltree::Document::parse(&svg).unwrap();
+        let mut texts = document.descendants().filter(|it| it.tag_name().name() == "text");
+        texts.next().unwrap().attribute("y") == texts.next().unwrap().attribute("y")
+    };
+    assert_eq!([320.0, 1_600.0].map(share_a_line), [false, true]);
 }

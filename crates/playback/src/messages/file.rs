@@ -3,6 +3,7 @@
 use super::verdict::{file_notes, guesses, warnings};
 use crate::state::log::OpenLog;
 use raft::NodeId;
+use scenario::internal::typography::{comma, period};
 use scenario::{Language, say};
 use trace::internal::{Details, Symptom};
 use trace::{LeftOut, NoPattern, Trace, Unit, Unread};
@@ -96,7 +97,7 @@ fn notes(log: &OpenLog, language: Language) -> Vec<String> {
     let renamed: Vec<String> =
         renamed.map(|(id, name)| say!(language, "log-named", server = id, name = name)).collect();
     if !renamed.is_empty() {
-        notes.push(format!("{}.", renamed.join(", ")));
+        notes.push(renamed.join(comma(language)) + period(language));
     }
     notes.extend(guesses(trace, language));
     notes.extend(file_notes(trace, 20, language));

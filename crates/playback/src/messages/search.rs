@@ -1,6 +1,7 @@
 //! The answers of the searches from a moment, in words.
 
 use explore::internal::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
+use scenario::internal::typography::comma;
 use scenario::{Language, key, say};
 use sim::World;
 
@@ -23,7 +24,7 @@ pub fn bounds(bounds: Bounds, language: Language) -> String {
     };
     // Without pre-votes and quorum checks, timeouts have no bound of their own.
     let applies = |bound: &Bound| *bound != Bound::Timeouts || 0 < bounds[*bound];
-    Bound::ALL.into_iter().filter(applies).map(name).collect::<Vec<_>>().join(", ")
+    Bound::ALL.into_iter().filter(applies).map(name).collect::<Vec<_>>().join(comma(language))
 }
 
 /// The bounds to which the answer of the exhaustive search applies.

@@ -2,6 +2,7 @@
 
 use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{LogPosition, NodeId, NodeSet};
+use scenario::internal::typography::{comma, join};
 use scenario::{Language, Moment, Scenario, Text, key, say};
 use sim::internal::table::{Flaw, Leadership, Logs, Vote, row};
 use sim::{Script, Settings, Time, World};
@@ -86,12 +87,12 @@ pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Langua
                 }
             });
             let all = [verdict, flaw(logs, *why, language)].into_iter().chain(larger);
-            all.collect::<Vec<_>>().join(" ")
+            join(all)
         }
         Occurrence::Impossible(why) => {
             let (verdict, size) =
                 (say!(language, "table-impossible"), say!(language, "table-any-size"));
-            format!("{verdict} {} {size}", flaw(logs, *why, language))
+            join([verdict, &flaw(logs, *why, language), size])
         }
         Occurrence::Unknown => say!(language, "table-unknown").to_owned(),
     }
@@ -110,7 +111,7 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
         Occurrence::Possible(_) => say!(language, "table-follower-possible", server = server),
         Occurrence::Impossible(why) => {
             let verdict = say!(language, "table-follower-impossible", server = server);
-            format!("{verdict} {}", flaw(&question.logs, *why, language))
+            join([verdict, flaw(&question.logs, *why, language)])
         }
         Occurrence::Unknown => say!(language, "table-follower-unknown", server = server),
     };
@@ -134,12 +135,7 @@ pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Langu
             .any(|it| 0 < *it)
             .then(|| say!(language, "assumes-commits").to_owned()),
     ];
-    sentences
-        .into_iter()
-        .flatten()
-        .chain(server_assumptions(question.world(), language))
-        .collect::<Vec<_>>()
-        .join(" ")
+    join(sentences.into_iter().flatten().chain(server_assumptions(question.world(), language)))
 }
 
 /// The remark of a run whose unknown logs start empty.
@@ -223,10 +219,7 @@ pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> 
         Some(term) => say!(language, "elect-last", term = term, index = logs.of(server).len()),
         None => say!(language, "elect-empty").to_owned(),
     };
-    format!(
-        "{} {last}",
-        language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)])
-    )
+    join([language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)]), last])
 }
 
 /// The other servers' votes for a candidate, by reason: true if granted, the servers, and the reason.
@@ -307,7 +300,7 @@ pub fn fate(
                     );
                     // One election overwrites the entry with any batch size.
                     if witness.limits_batch {
-                        format!("{lost} {}", say!(language, "fate-batch"))
+                        join([&lost, say!(language, "fate-batch")])
                     } else {
                         lost
                     }
@@ -325,7 +318,7 @@ pub fn fate(
             )
         }
     };
-    more.map_or(first.clone(), |more| format!("{first} {more}"))
+    join([first.as_str(), more.unwrap_or_default()])
 }
 
 /// The work of one leader.
@@ -344,13 +337,14 @@ pub fn reign(leadership: &Leadership, language: Language) -> String {
         .map(|it| say!(language, "witness-copy", server = it.0, index = it.1))
         .collect();
     lines.extend(
-        (!copies.is_empty()).then(|| say!(language, "witness-copies", copies = copies.join(", "))),
+        (!copies.is_empty())
+            .then(|| say!(language, "witness-copies", copies = copies.join(comma(language)))),
     );
     lines.extend(
         (0 < leadership.commits)
             .then(|| say!(language, "witness-commits", index = leadership.commits)),
     );
-    lines.join(" ")
+    join(lines)
 }
 
 /// A witness as a scenario with a note for each leader, between a first note and a last sentence.

@@ -3,6 +3,7 @@
 use super::quote::{Quoted, named, sentence, when};
 use crate::clock::span;
 use raft::NodeId;
+use scenario::internal::typography::comma;
 use scenario::{Language, say};
 use sim::{Property, Span};
 use trace::internal::{Details, Limit, Note, Quote, Skipped, Suspect};
@@ -133,7 +134,9 @@ pub fn violation(
 pub fn checked(trace: &Trace, language: Language) -> String {
     let names = |is_judged: bool| {
         let all = PROPERTIES.iter().filter(|it| trace.judged().contains(it) == is_judged);
-        all.map(|it| language.part("property", it.id(), 0)).collect::<Vec<_>>().join(", ")
+        all.map(|it| language.part("property", it.id(), 0))
+            .collect::<Vec<_>>()
+            .join(comma(language))
     };
     match (names(true), names(false)) {
         (judged, _) if judged.is_empty() => say!(language, "log-checked-none").to_owned(),

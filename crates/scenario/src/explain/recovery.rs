@@ -2,6 +2,7 @@
 
 use super::sentences::{explain_violation, why_not};
 use crate::language::Language;
+use crate::language::typography::{comma, join};
 use crate::say;
 use alloc::format;
 use alloc::string::String;
@@ -39,7 +40,7 @@ pub fn explain_violation_after(
         return sentence;
     };
     let cause = say!(language, "recovery-cause", server = past.recovery.server, time = past.time);
-    format!("{sentence} {cause}")
+    join([sentence, cause])
 }
 
 /// The cost of a recovery in one or two sentences, each of which lists at most `max_writes` writes.
@@ -62,7 +63,7 @@ pub fn explain_cost(
     let list = |writes: &[AffectedWrite]| {
         let listed = writes.iter().take(max_writes).map(|it| format!("“{}”", it.command));
         let more = (max_writes < writes.len()).then(|| "…".into());
-        listed.chain(more).collect::<Vec<String>>().join(", ")
+        listed.chain(more).collect::<Vec<String>>().join(comma(language))
     };
     let loss = match (cost.lost.len(), cost.lost_entries) {
         (0, None) => say!(language, "recovery-loses-nothing").into(),
@@ -73,7 +74,7 @@ pub fn explain_cost(
         0 => loss,
         count => {
             let writes = list(&cost.forced);
-            format!("{loss} {}", say!(language, "recovery-forces", count = count, writes = writes))
+            join([loss, say!(language, "recovery-forces", count = count, writes = writes)])
         }
     }
 }

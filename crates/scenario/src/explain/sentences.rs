@@ -2,6 +2,7 @@
 
 use super::rules::{did_in, one};
 use super::values::Values;
+use crate::language::typography::{comma, join};
 use crate::language::{Language, fill, nth};
 use crate::link::{LINK_VERSION, LinkError};
 use crate::syntax::setting::AmountText;
@@ -85,7 +86,7 @@ pub fn headline_of_program(record: &Record, language: Language) -> String {
         |(id, server)| Values::default().with("server", server).fill(language.part("event", id, 0)),
     );
     match &record.followed.fault {
-        Some(fault) => [text.as_str(), &fault.says].join(" "),
+        Some(fault) => join([text.as_str(), &fault.says]),
         None => text,
     }
 }
@@ -238,7 +239,7 @@ fn describe_act(act: &Act, language: Language, part: usize, message: Option<&Mes
             Value::Choices(bits, words) => {
                 let words = words.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
                 let words = words.map(|(_, word)| language.part("choice", word, 0));
-                values.add("choices", words.collect::<Vec<_>>().join(", "));
+                values.add("choices", words.collect::<Vec<_>>().join(comma(language)));
             }
             Value::Choice(word) => values.add("choice", language.part("choice", word, 0)),
             Value::Client(client) => values.add("client", client),

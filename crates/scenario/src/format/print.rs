@@ -3,6 +3,7 @@
 use crate::format::parse::{PROGRAM, TEXT_VERSION};
 use crate::language::Language;
 use crate::language::text::Text;
+use crate::language::typography::breakable;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::scenario::Scenario;
@@ -23,7 +24,7 @@ pub fn print(scenario: &Scenario) -> String {
     scenario.to_string()
 }
 
-/// The width at which a note continues on another line. A Korean letter counts as two.
+/// The width at which a note continues on another line. A character outside ASCII counts as two.
 const WIDTH: usize = 96;
 
 impl fmt::Display for Scenario {
@@ -179,7 +180,7 @@ fn wrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
 /// The number of bytes of `text` that fit into one line: whole words, and at least one.
 fn fitting(text: &str) -> usize {
     let (mut wide, mut fits) = (0, 0);
-    for word in text.split_inclusive(' ') {
+    for word in breakable(text) {
         wide += word.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>();
         if WIDTH < wide && 0 < fits {
             break;
@@ -189,13 +190,6 @@ fn fitting(text: &str) -> usize {
     fits
 }
 
-/// English needs no code, unless its first word looks like one.
 fn line(f: &mut fmt::Formatter<'_>, head: &str, language: Language, text: &str) -> fmt::Result {
-    let looks_like_code =
-        text.split(' ').next().is_some_and(|word| Language::from_code(word).is_some());
-    if language == Language::ENGLISH && !looks_like_code {
-        writeln!(f, "{head} {text}")
-    } else {
-        writeln!(f, "{head} {} {text}", language.code())
-    }
+    writeln!(f, "{head} {}{text}", language.prefix(text))
 }

@@ -20,7 +20,8 @@ pub(crate) fn twice(words: &Words<'_>, name: &str) -> ParseError {
 
 /// The language of a text: a code, or none for English.
 pub(crate) fn language(words: &mut Words<'_>) -> Language {
-    let named = words.peek().and_then(|word| Language::from_code(word.text));
+    let named =
+        words.peek().and_then(|word| Language::from_prefix(word.text, words.clone().rest()));
     if named.is_some() {
         words.next();
     }

@@ -1,5 +1,6 @@
 //! A line with its values in their places, and the particles that follow them.
 
+use super::typography::needs_space;
 use alloc::string::{String, ToString};
 use core::fmt::Display;
 
@@ -10,21 +11,39 @@ pub fn fill(template: &str, values: &[(&str, &dyn Display)]) -> String {
     let mut filled = String::with_capacity(template.len());
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
-        filled.push_str(before);
+        push(&mut filled, before);
         let (place, after) = after.split_once('}').unwrap_or((after, ""));
         let (name, particles) = place.split_once(':').unwrap_or((place, ""));
         match values.iter().find(|(known, _)| *known == name) {
             Some((_, value)) => {
                 let value = value.to_string();
-                filled.push_str(&value);
+                push(&mut filled, &value);
                 filled.push_str(particle(&value, particles));
             }
             None => filled.extend(["{", place, "}"]),
         }
         rest = after;
     }
-    filled.push_str(rest);
+    push(&mut filled, rest);
     filled
+}
+
+/// Appends a part. A Chinese template has spaces around a value for the case that it is Latin; they are dropped if
+/// it is Chinese too.
+fn push(filled: &mut String, part: &str) {
+    let (before, after) = (filled.trim_end_matches(' '), part.trim_start_matches(' '));
+    // The separators of a line's parts, such as ` | `, keep their spaces.
+    let is_sign = |it: char| it.is_ascii_punctuation();
+    let is_kept = before.is_empty()
+        || after.is_empty()
+        || before.ends_with(is_sign)
+        || after.starts_with(is_sign);
+    if is_kept || needs_space(before, after) {
+        filled.push_str(part);
+    } else {
+        filled.truncate(before.len());
+        filled.push_str(after);
+    }
 }
 
 /// Of `a/b` the particle that follows this word: a after a consonant, b after a vowel. A final ㄹ is a
@@ -74,6 +93,13 @@ mod tests {
         assert_eq!(all("\"S1\""), "\"S1\"이 \"S1\"을 \"S1\"로 \"S1\"이다");
         assert_eq!(all("10"), "10이 10을 10으로 10이다");
         assert_eq!(all("하트비트"), "하트비트가 하트비트를 하트비트로 하트비트다");
+    }
+
+    #[test]
+    fn only_a_latin_value_is_set_off_from_chinese_text() {
+        let filled = |value: &str| fill("收到 {x} 后", &[("x", &value)]);
+        assert_eq!(["S1", "心跳"].map(filled), ["收到 S1 后", "收到心跳后"]);
+        assert_eq!(fill("{x} | 好", &[("x", &"完。")]), "完。 | 好");
     }
 
     #[test]

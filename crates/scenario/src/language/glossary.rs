@@ -1,5 +1,6 @@
 //! The words that the page explains, each in one sentence. `docs/glossary.md` lists them.
 
+use crate::language::typography::is_unspaced;
 use crate::language::{Language, nth};
 use core::ops::Range;
 
@@ -106,14 +107,16 @@ impl Word {
     #[must_use]
     pub fn find(self, text: &str, language: Language) -> Option<Range<usize>> {
         let lower = text.to_ascii_lowercase();
-        let is_letter = |letter: Option<char>| letter.is_some_and(char::is_alphanumeric);
+        let is_letter = |letter: Option<char>| {
+            letter.is_some_and(|it| it.is_alphanumeric() && !is_unspaced(it))
+        };
         let place = |form: &'static str| {
             let form = form.to_ascii_lowercase();
             let is_whole = |at: &usize| {
                 let (before, after) = (&lower[..*at], &lower[at + form.len()..]);
                 // In Korean a particle follows.
                 let ends = !form.is_ascii() || !is_letter(after.chars().next());
-                !is_letter(before.chars().next_back()) && ends
+                form.starts_with(is_unspaced) || !is_letter(before.chars().next_back()) && ends
             };
             let at = lower.match_indices(&form).map(|(at, _)| at).find(is_whole)?;
             Some(at..at + form.len())
@@ -136,7 +139,7 @@ mod tests {
             for language in Language::ALL.iter().copied() {
                 let text = word.says(language);
                 assert!(
-                    text.ends_with('.') && word.forms(language).all(|it| !it.is_empty()),
+                    text.ends_with(['.', '。']) && word.forms(language).all(|it| !it.is_empty()),
                     "{word:?}"
                 );
             }
@@ -154,6 +157,9 @@ mod tests {
         assert_eq!(find("committed", "It commits entry 3.", english).as_deref(), Some("commits"));
         assert_eq!(find("term", "determined", english), None);
         assert_eq!(find("term", "임기가 바뀐다.", Language::KOREAN).as_deref(), Some("임기"));
+        let chinese = Language::from_code("zh").expect("a language");
+        assert_eq!(find("term", "S1进入新任期了", chinese).as_deref(), Some("任期"));
+        assert_eq!(find("next", "减小nextIndex后", chinese).as_deref(), Some("nextIndex"));
     }
 
     #[test]

@@ -15,9 +15,19 @@ pub struct Line(pub(super) usize);
 macro_rules! files {
     ($code:literal) => {
         concat!(
-            include_str!(concat!("../languages/", $code, "/scene.txt")),
-            include_str!(concat!("../languages/", $code, "/lab.txt")),
-            include_str!(concat!("../languages/", $code, "/exercise.txt")),
+            include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/src/languages/",
+                $code,
+                "/scene.txt"
+            )),
+            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/src/languages/", $code, "/lab.txt")),
+            include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/src/languages/",
+                $code,
+                "/exercise.txt"
+            )),
         )
     };
 }
@@ -159,6 +169,7 @@ static KINDS: &[(&str, Line)] = &[
     ("exercise", line("exercise.name-1")),
     ("rule", line("rule.newer-term")),
     ("finding", line("finding.lost-quorum")),
+    ("connection-error", line("connection-error.tls")),
     ("assume", line("assume.one-run")),
     ("skipped", line("skipped.name")),
     ("both", line("both.counts-vote")),

@@ -1,4 +1,4 @@
-//! The languages. Each is a folder in `languages`, and an entry here.
+//! The languages. Each is a folder in `languages`, which `build.rs` lists.
 //!
 //! Invariant: a line that a program names is there, or the program does not compile. What rows name
 //! is looked up; a test asks for all of it in every language.
@@ -13,6 +13,7 @@ pub(crate) mod phrase;
 pub(crate) mod text;
 #[cfg(any(feature = "fetched-texts", test))]
 mod translations;
+pub mod typography;
 
 pub use fill::fill;
 pub use lines::{Line, line};
@@ -37,9 +38,9 @@ struct Sheet {
 
 /// Names every language: its code, which is its folder's name as well, and its name in itself.
 macro_rules! languages {
-    ($($(#[$doc:meta])* $constant:ident $code:literal $name:literal,)+) => {
+    ($($constant:ident $code:literal $name:literal,)+) => {
         impl Language {
-            $($(#[$doc])* pub const $constant: Self = {
+            $(const $constant: Self = {
                 // A static is evaluated once. A constant is evaluated again in each crate that uses it, which
                 // takes seconds.
                 static FILE: Index = Index::of(lines::files!($code));
@@ -57,14 +58,14 @@ macro_rules! languages {
     };
 }
 
-languages! {
-    /// English, which every text has. The others may be missing.
-    ENGLISH "en" "English",
-    /// Korean.
-    KOREAN "ko" "한국어",
-}
+include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
 impl Language {
+    /// English, which every text has. The others may be missing.
+    pub const ENGLISH: Self = Self::EN;
+    /// Korean.
+    pub const KOREAN: Self = Self::KO;
+
     /// A language that is read while the program runs, from a text in the form of the English one.
     ///
     /// # Errors
@@ -90,6 +91,29 @@ impl Language {
     #[must_use]
     pub fn from_code(code: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|language| language.code() == code)
+    }
+
+    /// The language that `word` names at the start of a scenario's text, before `rest`. Scenario text 1 was released
+    /// with English and Korean, and any other code was a word of an English text. So another code needs a colon, or
+    /// Chinese or Japanese characters after it.
+    pub(crate) fn from_prefix(word: &str, rest: &str) -> Option<Self> {
+        let is_first = |it: &Self| [Self::ENGLISH, Self::KOREAN].contains(it);
+        match word.strip_suffix(':') {
+            Some(code) => Self::from_code(code).filter(|it| !is_first(it)),
+            None => Self::from_code(word)
+                .filter(|it| is_first(it) || rest.contains(typography::is_unspaced)),
+        }
+    }
+
+    /// The start of a scenario's text in this language, with its space. English needs none, unless its first word
+    /// looks like one.
+    pub(crate) fn prefix(self, text: &str) -> String {
+        let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
+        if self == Self::ENGLISH && Self::from_prefix(word, rest).is_none() {
+            return String::new();
+        }
+        let colon = if Self::from_prefix(self.code(), text).is_some() { "" } else { ":" };
+        [self.code(), colon, " "].concat()
     }
 
     /// The place among all languages.

@@ -1,7 +1,9 @@
 //! Text for readers, in each language.
 
 use crate::language::Language;
+use crate::language::typography::append;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 /// One text in several languages. Each is a single line with single spaces between its words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,13 +31,9 @@ impl Text {
     /// Adds words at the end.
     pub fn add(&mut self, language: Language, text: &str) {
         let Some(place) = language.place() else { return };
-        let line = &mut self.by_language[place];
-        for word in text.split(|c: char| c.is_whitespace() || c.is_control()) {
-            if !line.is_empty() && !word.is_empty() {
-                line.push(' ');
-            }
-            line.push_str(word);
-        }
+        let words = text.split(|c: char| c.is_whitespace() || c.is_control());
+        let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+        append(&mut self.by_language[place], &words.join(" "));
     }
 
     /// The text in exactly this language.

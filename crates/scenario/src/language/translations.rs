@@ -1,5 +1,6 @@
 //! The texts of a language's `scenarios.txt`, by their English text.
 
+use super::typography::append;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -9,16 +10,14 @@ pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<[String; 2]> {
     for line in scenarios.lines().filter(|it| !it.starts_with('#')) {
         let mut words = line.split_whitespace().peekable();
         let Some(keyword) = words.next() else { continue };
-        let is_translated = words.next_if_eq(&code).is_some();
+        let is_translated = words.next_if(|it| it.trim_end_matches(':') == code).is_some();
         if !is_translated && previous != (keyword, false) {
             all.push(Default::default());
         }
         previous = (keyword, is_translated);
         let Some(pair) = all.last_mut() else { continue };
         let text = &mut pair[usize::from(is_translated)];
-        for word in words {
-            text.extend([if text.is_empty() { "" } else { " " }, word]);
-        }
+        append(text, &words.collect::<Vec<_>>().join(" "));
     }
     all
 }
@@ -30,7 +29,14 @@ mod tests {
 
     #[test]
     fn every_built_in_text_is_found_by_its_english() {
-        let all = pairs(include_str!("../languages/ko/scenarios.txt"), "ko");
+        Language::ALL[1..].iter().copied().for_each(check);
+    }
+
+    fn check(language: Language) {
+        extern crate std;
+        let (folder, code) = (env!("CARGO_MANIFEST_DIR"), language.code());
+        let file = alloc::format!("{folder}/src/languages/{code}/scenarios.txt");
+        let all = pairs(&std::fs::read_to_string(file).expect("a file"), code);
         let examples =
             raft::Rule::ALL.iter().filter_map(|it| corpus::parse(corpus::run_without(*it)?));
         let mut count = 0;
@@ -47,8 +53,8 @@ mod tests {
                     }
                 }
             }
-            for text in texts.into_iter().filter(|it| it.get(Language::KOREAN).is_some()) {
-                let expected = [Language::ENGLISH, Language::KOREAN].map(|it| text.read(it));
+            for text in texts.into_iter().filter(|it| it.get(language).is_some()) {
+                let expected = [Language::ENGLISH, language].map(|it| text.read(it));
                 assert!(all.iter().any(|it| *it == expected), "{expected:?}");
                 count += 1;
             }

@@ -105,7 +105,9 @@ pub fn run_without(rule: Rule) -> Option<&'static str> {
 #[must_use]
 pub fn title(text: &'static str, language: Language) -> &'static str {
     let titles = || text.lines().filter_map(|line| line.strip_prefix("title "));
-    let other = |title: &&str| title.split(' ').next().is_some_and(|code| code == language.code());
+    let other = |title: &&str| {
+        title.split(' ').next().is_some_and(|code| code.trim_end_matches(':') == language.code())
+    };
     let own = titles().find(other).and_then(|title| title.split_once(' '));
     let english = titles().next().unwrap_or_default();
     #[cfg(feature = "fetched-texts")]

@@ -7,7 +7,8 @@ use alloc::string::String;
 /// # Errors
 /// The English line that the translations name and the scenario lacks.
 pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result<String, &'a str> {
-    let is_translated = |line: &str| line.split(' ').nth(1) == Some(code);
+    let is_translated =
+        |line: &str| line.split(' ').nth(1).map(|it| it.trim_end_matches(':')) == Some(code);
     let title = text.lines().find(|line| line.starts_with("title "));
     let is_ours =
         |line: &&str| Some(*line) == title || is_translated(line) || !line.starts_with("title ");

@@ -8,16 +8,13 @@ use alloc::string::String;
 /// A small lesson with a comment for each part, in this language.
 #[must_use]
 pub fn template(language: Language) -> String {
-    let code = match language.code() {
-        "en" => String::new(),
-        code => format!("{code} "),
-    };
     let [title, first, second, ask] = [
         say!(language, "template-title"),
         say!(language, "template-first"),
         say!(language, "template-second"),
         say!(language, "template-ask"),
-    ];
+    ]
+    .map(|text| language.prefix(text) + text);
     let question = say!(language, "template-question");
     let [settings, acts, notes, expects] = [
         say!(language, "template-settings"),
@@ -27,7 +24,7 @@ pub fn template(language: Language) -> String {
     ];
     format!(
         "raft-scenario 1
-title {code}{title}
+title {title}
 
 # {settings}
 servers 3
@@ -38,18 +35,18 @@ at 400ms put x 1
 
 # {notes}
 at 500ms
-note {code}{first}
+note {first}
 
 at 600ms crash S1
 
 # {question}
 at 610ms
-ask {code}{ask}
+ask {ask}
 right yes
 wrong no
 
 at 1s
-note {code}{second}
+note {second}
 
 # {expects}
 expect finally S1 is down

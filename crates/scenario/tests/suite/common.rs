@@ -394,3 +394,12 @@ pub(crate) fn asks(act: ClientAct) -> Value {
     let (number, values) = Act::from(act).apart();
     Value::Asks(number, values)
 }
+
+/// The text without its translations, whose lines may break anywhere.
+pub(crate) fn english(text: &str) -> Vec<&str> {
+    let is_translation = |line: &str| {
+        let code = line.split(' ').nth(1).unwrap_or_default().trim_end_matches(':');
+        scenario::Language::from_code(code).is_some()
+    };
+    text.lines().filter(|line| !is_translation(line)).collect()
+}

@@ -1,6 +1,7 @@
 //! For each rule that can be off there is a run that shows what it is for.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::common::english;
 use raft::{Fired, Rule, RuleSet};
 use scenario::{Claim, Language, Scenario, check, corpus, parse, print};
 use sim::{Property, Run, Step, Timeline, Violation};
@@ -10,7 +11,7 @@ fn runs() -> impl Iterator<Item = (Rule, Scenario)> {
         let id = rule.id();
         let text = corpus::run_without(rule).unwrap_or_else(|| panic!("{id} has no run"));
         let scenario = parse(text).unwrap_or_else(|error| panic!("{id}: {error}"));
-        assert_eq!(print(&scenario), text, "{id}: as it is printed");
+        assert_eq!(english(&print(&scenario)), english(text), "{id}: as it is printed");
         (rule, scenario)
     })
 }

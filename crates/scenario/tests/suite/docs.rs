@@ -216,11 +216,11 @@ fn rules() -> String {
 
 fn words() -> String {
     let rows = scenario::Word::ALL.iter().map(|word| {
-        let name = word.forms(Language::ENGLISH).next().unwrap_or_default().to_owned();
-        let korean = word.forms(Language::KOREAN).next().unwrap_or_default().to_owned();
-        vec![name, korean, word.says(Language::ENGLISH).to_owned()]
+        let names = Language::ALL.iter().map(|it| word.forms(*it).next().unwrap_or_default());
+        names.chain([word.says(Language::ENGLISH)]).map(str::to_owned).collect()
     });
-    table(&["Term", "Korean", "Definition"], rows)
+    let names = Language::ALL.iter().map(|it| it.name());
+    table(&names.chain(["Definition"]).collect::<Vec<_>>(), rows)
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The lessons come out as they say, and tell what they told when they were last read.
 
+use crate::common::english;
 use scenario::{Choice, Language, check, lessons, parse, print, trace};
 
 #[test]
@@ -31,18 +32,19 @@ fn every_lesson_tells_what_was_read() {
     }
 }
 
-/// `UPDATE=1` breaks the lines of the lesson's file anew. Those in `scenarios.txt` are broken by hand.
+/// `UPDATE=1` breaks the lines of the lesson's file anew.
 #[test]
 fn every_lesson_is_written_as_it_is_printed() {
     for lesson in lessons::ALL {
         let printed = print(&parse(lesson.text).unwrap());
         if std::env::var_os("UPDATE").is_some() {
             let name = format!("{}/lessons/{}.raft", env!("CARGO_MANIFEST_DIR"), lesson.name);
-            let english = parse(&std::fs::read_to_string(&name).unwrap()).unwrap();
-            std::fs::write(name, print(&english)).unwrap();
+            let source = parse(&std::fs::read_to_string(&name).unwrap()).unwrap();
+            std::fs::write(name, print(&source)).unwrap();
             continue;
         }
-        assert_eq!(printed, lesson.text, "{}", lesson.name);
+        assert_eq!(english(&printed), english(lesson.text), "{}", lesson.name);
+        assert_eq!(parse(&printed), parse(lesson.text), "{}", lesson.name);
     }
 }
 

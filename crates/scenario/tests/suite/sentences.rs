@@ -29,7 +29,7 @@ fn is_korean(text: &str) -> bool {
 fn check(fired: &Fired, language: Language) {
     let Explained { reason, consequence, section } = explain(fired, language);
     for text in [&reason, &consequence] {
-        assert!(!text.is_empty() && !text.ends_with('.'), "{fired:?}: {text}");
+        assert!(!text.is_empty() && !text.ends_with(['.', '。']), "{fired:?}: {text}");
         assert!(!text.contains(['{', '}', '=', '>']), "{fired:?}: {text}");
         assert_eq!(is_korean(text), language == Language::KOREAN, "{fired:?}: {text}");
     }
@@ -51,7 +51,10 @@ fn every_rule_of_the_paper_fires_somewhere_and_every_rule_is_explained_in_every_
             let mut record = Record::clone(&first());
             record.followed.rules = vec![*fired];
             let told = headline(&record, language);
-            assert!(told.ends_with('.') && !told.contains(['{', '=', '>']), "{fired:?}: {told}");
+            assert!(
+                told.ends_with(['.', '。']) && !told.contains(['{', '=', '>']),
+                "{fired:?}: {told}"
+            );
             assert_eq!(is_korean(&told), language == Language::KOREAN, "{fired:?}: {told}");
         }
     }
@@ -141,7 +144,7 @@ fn every_record_has_a_headline_in_every_language() {
     records(|record| {
         for language in Language::ALL.iter().copied() {
             let told = headline(record, language);
-            assert!(told.ends_with('.') && !told.contains("{"), "{record:?}: {told}");
+            assert!(told.ends_with(['.', '。']) && !told.contains("{"), "{record:?}: {told}");
             assert_eq!(is_korean(&told), language == Language::KOREAN, "{told}");
         }
     });

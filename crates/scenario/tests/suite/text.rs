@@ -594,3 +594,21 @@ fn an_end_before_the_last_action_has_a_correction() {
     let corrected = parse(text).unwrap_err().correct(text).unwrap();
     assert!(parse(&corrected).is_ok() && corrected.contains("s // soon\n"), "{corrected}");
 }
+
+#[test]
+fn a_later_language_code_leaves_older_english_texts_as_they_are() {
+    let chinese = Language::from_code("zh").unwrap();
+    let note = |lines: &str| {
+        let scenario = parse(&format!("raft-scenario 1\n{lines}")).unwrap();
+        assert_eq!(parse(&scenario.to_string()).unwrap(), scenario);
+        let text = &scenario.notes[0].text;
+        [Language::ENGLISH, chinese].map(|it| text.get(it).unwrap_or_default().to_owned())
+    };
+    assert_eq!(note("note The code\nnote zh is “new”."), ["The code zh is “new”.", ""]);
+    assert_eq!(note("note ko: no code"), ["ko: no code", ""]);
+    assert_eq!(note("note One\nnote zh 领导\nnote zh 者是\nnote zh: S1"), ["One", "领导者是 S1"]);
+    assert_eq!(note("note zh: x = 1"), ["", "x = 1"]);
+    assert_eq!(note("note en zh 你好"), ["zh 你好", ""]);
+    let long = "S1 在任期 1 提交了条目，然后（立即）宕机。".repeat(9);
+    assert_eq!(note(&format!("note zh {long}")), ["", &long]);
+}

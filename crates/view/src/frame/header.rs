@@ -4,6 +4,7 @@ use crate::state::past::Label;
 use crate::state::store::Store;
 use playback::OpenLog;
 use playback::internal::summary;
+use scenario::internal::typography::{colon, comma};
 use scenario::{Language, say};
 use sim::ENGINE_VERSION;
 use trace::internal::Details;
@@ -59,7 +60,7 @@ impl Header {
         }
         .to_owned();
         if !is_standard {
-            raft = format!("{raft}: {}", list(true).join(", "));
+            raft = format!("{raft}{}{}", colon(language), list(true).join(comma(language)));
         }
         let others = list(false).into_iter().filter(|what| *what != "paxos on");
         let others =
@@ -93,7 +94,7 @@ fn undo(store: &Store) -> Option<String> {
     Some(match store.past.changes.last().map(|it| it.label.clone()).or_else(kept)? {
         Label::Acts(acts) => {
             let acts: Vec<_> = acts.iter().map(|act| scenario::mark(act, language)).collect();
-            say!(language, "undo-act", act = acts.join(", "))
+            say!(language, "undo-act", act = acts.join(comma(language)))
         }
         Label::Answer => say!(language, "undo-answer").to_owned(),
         Label::Run => say!(language, "undo-hint").to_owned(),

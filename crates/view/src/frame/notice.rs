@@ -5,6 +5,7 @@ use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
+use scenario::internal::typography::{colon, join};
 use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::say;
 use sim::InitialLogs;
@@ -32,7 +33,7 @@ impl NoticeView {
             Notice::NotOpened(error) if store.embedded.is_some() => (true, error.say(language)),
             Notice::NotOpened(error) => {
                 let why = error.say(language);
-                (true, format!("{why} {}", say!(language, "fresh-instead")))
+                (true, join([&why, say!(language, "fresh-instead")]))
             }
             Notice::BadWord(word) => (true, say!(language, "bad-word", word = word)),
             Notice::BadOptions(errors) => (true, bad_options(errors, language)),
@@ -61,7 +62,7 @@ impl NoticeView {
             Notice::Refused(why) => (true, say!(language, "not-done", why = why)),
             Notice::Word(word) => {
                 let name = word.forms(language).next().unwrap_or_default();
-                (false, format!("{name}: {}", word.says(language)))
+                (false, [name, colon(language), word.says(language)].concat())
             }
         };
         Self { is_error, text }
@@ -72,5 +73,5 @@ fn bad_options(errors: &[OptionError], language: Language) -> String {
     let one = |OptionError { name, expected, found }: &OptionError| {
         say!(language, "bad-option", name = name, expected = expected, found = found)
     };
-    errors.iter().map(one).collect::<Vec<_>>().join(" ")
+    join(errors.iter().map(one))
 }

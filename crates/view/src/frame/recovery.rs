@@ -4,6 +4,7 @@ use super::menu_items::{Item, MenuView, Row, Section};
 use crate::state::msg::Msg;
 use raft::NodeId;
 use scenario::internal::explain_cost;
+use scenario::internal::typography::join;
 use scenario::{Language, say};
 use sim::internal::{NoCost, Recovery, RecoveryStyle};
 use sim::{ServerAct, World};
@@ -32,7 +33,7 @@ pub(super) fn menu(world: &World, selected: NodeId, language: Language) -> MenuV
     let styles = RecoveryStyle::ALL.map(|it| (it.id(), language.part("choice", it.id(), 1).into()));
     let mut state = say!(language, "recovery-means").to_owned();
     if !world.settings().start.is_empty() {
-        state = format!("{state} {}", say!(language, "recovery-initial-logs"));
+        state = join([&state, say!(language, "recovery-initial-logs")]);
     }
     MenuView {
         title: say!(language, "recovery-title").into(),

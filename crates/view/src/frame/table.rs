@@ -46,7 +46,7 @@ impl Table {
                 let needed = if variable == Variable::Store {
                     u32::MAX
                 } else {
-                    name.chars().count() as u32 * LETTER
+                    name.chars().map(|it| if it.is_ascii() { LETTER } else { 2 * LETTER }).sum()
                 };
                 table.pinned.push(PINNED.into_iter().find(|it| needed <= *it).unwrap_or(PINNED[2]));
             }

@@ -107,8 +107,12 @@ pub fn path(points: &[Point]) -> String {
 /// About how wide `text` is in a proportional type of this size.
 #[must_use]
 pub fn text_width(text: &str, size: f64) -> f64 {
-    let ems: f64 = text.chars().map(|c| if c.is_ascii() { 0.56 } else { 0.95 }).sum();
-    ems * size
+    let ems = |character: char| match character {
+        '\0'..='\x7f' => 0.56,
+        _ if scenario::internal::typography::is_unspaced(character) => 1.0,
+        _ => 0.95,
+    };
+    text.chars().map(ems).sum::<f64>() * size
 }
 
 /// As an SVG transform.

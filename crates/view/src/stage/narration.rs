@@ -12,6 +12,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Index;
+use scenario::internal::typography::{colon, join, reading_length, sentence_end};
 use scenario::{Aim, Note, Pin, Word, say};
 
 /// The picture and its text.
@@ -80,8 +81,13 @@ impl Narration {
             .first()
             .filter(|_| speaks && !has_reply && !is_asking && has_request(lesson))
         {
-            narration.status =
-                format!("{}: {} · {}", say!(language, "panel.client"), last.text, last.outcome);
+            narration.status = format!(
+                "{}{}{} · {}",
+                say!(language, "panel.client"),
+                colon(language),
+                last.text,
+                last.outcome
+            );
         }
         Some(narration)
     }
@@ -89,8 +95,8 @@ impl Narration {
     /// True if the large sentence is so long that it is set smaller.
     #[must_use]
     pub fn is_long(&self) -> bool {
-        let max = if self.scene.language == Language::KOREAN { 34 } else { 56 };
-        max < self.large.chars().count()
+        // About 56 Latin letters.
+        31.5 < crate::geometry::text_width(&self.large, 1.0)
     }
 
     fn narrate(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
@@ -109,7 +115,7 @@ impl Narration {
             entries.for_each(|entry| entry.conflicts = false);
         } else if let Some(goal) = &view.goal {
             // The note may begin with the answer to the last question.
-            self.set_goal(goal, format!("{asked} {}", view.note).trim_start(), play);
+            self.set_goal(goal, &join([asked, &view.note]), play);
         } else {
             self.above = asked.to_owned();
             let (large, rest) = first_sentence(&view.note);
@@ -193,7 +199,7 @@ fn leadership(stage: &Stage, language: Language) -> String {
         stage.leaders().map(|it| say!(language, "stage-leads", server = it.id, term = it.term));
     let leads: Vec<String> = leads.collect();
     match stage.servers.iter().find(|it| it.lane == Lane::Candidate) {
-        _ if !leads.is_empty() => leads.join(" "),
+        _ if !leads.is_empty() => join(leads),
         Some(candidate) => say!(language, "stage-asks", server = candidate.id),
         None => say!(language, "stage-nobody").to_owned(),
     }
@@ -225,16 +231,17 @@ fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
 
 /// The first sentence of a note.
 fn whole_sentence(note: &str) -> &str {
-    let ends = [". ", "? ", "! "].into_iter().filter_map(|end| note.find(end));
-    &note[..ends.min().map_or(note.len(), |at| at + 1)]
+    &note[..sentence_end(note)]
 }
 
 /// The first sentence, and the rest. A very long one ends at its colon.
 fn first_sentence(note: &str) -> (&str, &str) {
     const LONGEST: usize = 90;
     let end = whole_sentence(note).len();
-    let colon = note[..end].find(": ").filter(|_| LONGEST < note[..end].chars().count());
-    let (first, rest) = note.split_at(colon.map_or(end, |at| at + 1));
+    let colon =
+        [": ", "："].into_iter().find_map(|it| Some(note[..end].find(it)? + it.trim_end().len()));
+    let (first, rest) =
+        note.split_at(colon.filter(|_| LONGEST < reading_length(&note[..end])).unwrap_or(end));
     (first, rest.trim_start())
 }
 

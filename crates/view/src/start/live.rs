@@ -8,6 +8,7 @@ use crate::stage::{has, saved};
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
+use scenario::internal::typography::{join, reading_length};
 use scenario::{Line, key};
 use sim::{Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time};
 
@@ -309,7 +310,7 @@ impl Live {
     fn reading(&self, language: Language) -> f64 {
         const LEAST: f64 = 2_600.0;
         const A_LETTER: f64 = 40.0;
-        (self.sentence(language).chars().count() as f64 * A_LETTER).max(LEAST)
+        (reading_length(&self.sentence(language)) as f64 * A_LETTER).max(LEAST)
     }
 
     /// The thing to do now; none while an election runs.
@@ -357,7 +358,7 @@ impl Live {
                 let mut others = shown.servers.iter().filter(|it| it.id != server);
                 match others.find(|it| it.standing == RoleKind::Candidate) {
                     Some(rival) => {
-                        format!("{asks} {}", text(key!("scene.asks-too"), &[("server", &rival.id)]))
+                        join([asks, text(key!("scene.asks-too"), &[("server", &rival.id)])])
                     }
                     None => asks,
                 }

@@ -298,6 +298,7 @@ mod tests {
 
     #[test]
     fn what_cannot_be_is_said_and_the_rest_is_as_asked() {
+        let languages = Language::ALL.iter().map(|it| it.code()).collect::<Vec<_>>().join(", ");
         let wrong = [
             (
                 "panels",
@@ -320,7 +321,7 @@ mod tests {
             ("speed", "0", "1/1000 … 10"),
             ("speed", "1/0", "1/1000 … 10"),
             ("theme", "mauve", "auto, light, dark"),
-            ("lang", "tlh", "en, ko"),
+            ("lang", "tlh", &languages),
         ];
         for (name, found, expected) in wrong {
             let (embed, errors) = Embed::of(&format!("?embed&{name}={found}&readonly")).unwrap();

@@ -1,4 +1,4 @@
-//! The browser in which the page is tested, and a font for its Korean text.
+//! The browser in which the page is tested, and a font for its Korean and Chinese text.
 
 use super::{apt, may_fetch, node, path};
 use crate::{Outcome, project, report, run};
@@ -14,7 +14,7 @@ const PLACES: [&str; 2] = [
 ];
 /// The same browser without a window: it opens a page in half the time.
 const WITHOUT_WINDOW: [&str; 2] = ["chromium-headless-shell", "chrome-headless-shell"];
-const KOREAN_FONT: &str = "fonts-nanum";
+const CJK_FONT: &str = "fonts-noto-cjk";
 
 /// The program to test in: `$CHROME`, one that the system has, or one that is installed now.
 pub(crate) fn chromium() -> Outcome<PathBuf> {
@@ -24,14 +24,14 @@ pub(crate) fn chromium() -> Outcome<PathBuf> {
         return if chosen.is_file() { Ok(chosen) } else { Err(missing) };
     }
     if let Some(found) = on_this_system() {
-        korean_font();
+        cjk_font();
         return Ok(found);
     }
     if let Some(fetched) = fetched_by_playwright() {
         return Ok(fetched);
     }
     let by_apt = || {
-        apt::install("Chromium", &["chromium", KOREAN_FONT])?;
+        apt::install("Chromium", &["chromium", CJK_FONT])?;
         on_this_system().ok_or("apt-get installed chromium, but it does not start".to_owned())
     };
     // Ubuntu's package is only a launcher for a snap, which fails in containers and without snapd.
@@ -51,12 +51,12 @@ pub(crate) fn headless() -> Outcome<PathBuf> {
     // A Chromium with a window serves too, so a package that this system does not know is not looked for.
     if on_path(&WITHOUT_WINDOW).is_none()
         && (on_this_system().is_none() || is_known())
-        && let Err(why) = apt::install("Chromium without a window", &[package, KOREAN_FONT])
+        && let Err(why) = apt::install("Chromium without a window", &[package, CJK_FONT])
     {
         report::note(&why);
     }
     let Some(found) = on_path(&WITHOUT_WINDOW) else { return chromium() };
-    korean_font();
+    cjk_font();
     Ok(found)
 }
 
@@ -73,11 +73,11 @@ fn starts(browser: &Path) -> bool {
     run::answer(run::program(browser).arg("--version")).is_ok()
 }
 
-/// Installs a Korean font. Without it the tests run, but draw boxes.
-fn korean_font() {
-    let fonts = run::answer(run::program("fc-list").args([":lang=ko", "family"]));
+/// Installs a font for Korean and Chinese. Without it the tests run, but draw boxes.
+fn cjk_font() {
+    let fonts = run::answer(run::program("fc-list").args([":lang=ko|zh-cn", "family"]));
     if fonts.is_ok_and(|fonts| fonts.trim().is_empty())
-        && let Err(why) = apt::install("a Korean font", &[KOREAN_FONT])
+        && let Err(why) = apt::install("a font for Korean and Chinese", &[CJK_FONT])
     {
         report::note(&why);
     }
@@ -91,7 +91,7 @@ fn fetch_by_playwright() -> Outcome<PathBuf> {
     // The download has none of the system libraries that it links.
     install.args(apt::is_available().then_some("--with-deps"));
     run::succeed(&mut install)?;
-    korean_font();
+    cjk_font();
     fetched_by_playwright().ok_or_else(|| {
         "Playwright's Chromium does not start; run `npx playwright-core install-deps chromium` in web/tests".into()
     })

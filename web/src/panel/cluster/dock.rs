@@ -6,6 +6,7 @@ use crate::panel::button::{button, on_click};
 use crate::panel::term_class;
 use crate::panel::word::word;
 use raft::NodeId;
+use scenario::internal::typography::join;
 use scenario::{Word, say};
 use sim::MessageKind;
 use view::choice::MenuOf;
@@ -102,7 +103,7 @@ fn legend(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
                 { for marks.iter().map(|mark| mark_item(*mark, language)) }
             </ul>
             if marks.len() < FEW_MARKS {
-            <p>{ say!(language, "arc-hint") }{ " " }{ say!(language, "cluster-hint") }</p>
+            <p>{ join([say!(language, "arc-hint"), say!(language, "cluster-hint")]) }</p>
             }
         </div>
     }

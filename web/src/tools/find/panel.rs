@@ -4,6 +4,7 @@ use super::answers::answers;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::panel::select::select;
+use scenario::internal::typography::colon;
 use scenario::say;
 use sim::Property;
 use view::finder::{Fault, SearchOptions, Share};
@@ -30,10 +31,10 @@ pub(crate) fn find(
         Msg::Drawer(rule.map_or(DrawerMsg::StopFinding, |rule| DrawerMsg::Find(Some(rule))))
     });
     let option = |(rule, keeps): &(raft::Rule, &'static str)| {
-        html! { <option value={rule.id()} selected={chosen == Some(rule.id())}>{ rule.id() }{ ": " }{ *keeps }</option> }
+        html! { <option value={rule.id()} selected={chosen == Some(rule.id())}>{ rule.id() }{ colon(language) }{ *keeps }</option> }
     };
     let off = |(id, instead): &(&'static str, &'static str)| {
-        html! { <p key={*id}><b class="is-modified" translate="no">{ *id }</b>{ " " }{ say!(language, "is-off") }{ ": " }{ *instead }</p> }
+        html! { <p key={*id}><b class="is-modified" translate="no">{ *id }</b>{ " " }{ say!(language, "is-off") }{ colon(language) }{ *instead }</p> }
     };
     html! {
         <>

@@ -7,6 +7,7 @@ use crate::panel::button::{choice, on_click};
 use crate::panel::term_class;
 use crate::panel::why::cited;
 use crate::tools::compare::panel::{choosing, differ};
+use scenario::internal::typography::colon;
 use scenario::{Change, say};
 use view::choice::Listed;
 use view::frame::{ChapterView, RuleRow, RulesView, Runs};
@@ -122,7 +123,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             if is_foreign && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
             if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
             if !row.instead.is_empty() {
-                <p class={row.is_off.then_some("is-modified")}>{ say!(language, "is-off") }{ ": " }{ row.instead }</p>
+                <p class={row.is_off.then_some("is-modified")}>{ say!(language, "is-off") }{ colon(language) }{ row.instead }</p>
             }
             <p class="hint">
                 <code translate="no">{ rule.id() }</code>

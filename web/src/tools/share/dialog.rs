@@ -6,6 +6,7 @@ use crate::panel::button::choice;
 use crate::panel::select::select;
 use crate::{ports, single_file};
 use picture::Passage;
+use scenario::internal::typography::colon;
 use scenario::say;
 use sim::Time;
 use std::rc::Rc;
@@ -154,7 +155,7 @@ pub(crate) fn share(
                     value={text.to_owned()} />
                 <div><button onclick={copies(text, "textarea", None, dispatch)}>{ say!(language, "copy-text") }</button></div>
             }
-            <p class="hint">{ ports::VERSION }{ " · " }{ say!(language, "engine") }{ ": " }<code>{ engine }</code></p>
+            <p class="hint">{ ports::VERSION }{ " · " }{ say!(language, "engine") }{ colon(language) }<code>{ engine }</code></p>
             <span class="unseen" role="status">{ if copied { say!(language, "copied") } else { "" } }</span>
         </div>
     }

@@ -7,6 +7,7 @@ use crate::panel::drawing::Drawing;
 use crate::panel::{LOG_GRID, term_class};
 use crate::tools::find::answers::answers;
 use raft::Term;
+use scenario::internal::typography::join;
 use scenario::say;
 use sim::InitialLogs;
 use sim::internal::InitialRow;
@@ -185,7 +186,7 @@ impl LogEditor {
             )))
         });
         let reading = |(place, (text, doubts)): (usize, &(String, Vec<String>))| {
-            html! { <div key={text.clone()}>{ self.button(text.clone(), true, Edit::Choose(place)) }<p class="hint">{ doubts.join(" ") }</p></div> }
+            html! { <div key={text.clone()}>{ self.button(text.clone(), true, Edit::Choose(place)) }<p class="hint">{ join(doubts) }</p></div> }
         };
         html! {
             <div class="pasted">

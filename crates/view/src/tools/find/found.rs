@@ -3,6 +3,7 @@
 
 use explore::{Effect, effects};
 use raft::{Rule, RuleSet};
+use scenario::internal::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
 use sim::{Act, Action, Amount, Property, Run, SettingAct, Time};
 
@@ -87,7 +88,7 @@ fn without(off: &[Rule], language: Language) -> String {
         let instead = language.part("off", rule.id(), 0);
         say!(language, "found-rule", rule = rule.id(), instead = instead)
     };
-    off.iter().map(one).collect::<Vec<_>>().join(" ")
+    join(off.iter().map(one))
 }
 
 /// The sentences of a run that its notes need.

@@ -2,6 +2,7 @@
 
 use crate::state::store::Store;
 use crate::text::words::Language;
+use scenario::internal::typography::join;
 use scenario::{Completion, ParseError, Verdict, complete, say};
 use sim::Time;
 
@@ -111,7 +112,7 @@ impl TextView {
         let mut tally =
             say!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
         if draft.is_some_and(|it| !it.is_applied) {
-            tally = format!("{tally} {}", say!(language, "verdict-stale"));
+            tally = join([&tally, say!(language, "verdict-stale")]);
         }
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),

@@ -4,6 +4,7 @@ use crate::state::store::Store;
 use crate::tools::find::question::story::Story;
 use explore::internal::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 use playback::internal::{search, table};
+use scenario::internal::typography::join;
 use scenario::{Language, Scenario, key, say};
 use sim::internal::stay_down;
 use sim::{Timeline, World};
@@ -91,7 +92,7 @@ fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> St
     let violates = property.map(|it| {
         say!(language, "search-violates", property = language.part("property", it.id(), 0))
     });
-    violates.into_iter().chain([steps]).collect::<Vec<_>>().join(" ")
+    join(violates.into_iter().chain([steps]))
 }
 
 /// True if a server that takes part has an unknown initial log.
@@ -231,8 +232,7 @@ impl SearchView {
         }
         view.sentences.extend(table::server_assumptions(timeline.world(), language));
         let alone = obstacle(timeline, goal).map(|it| search::obstacle(it, language).0);
-        view.sentences
-            .extend(alone.map(|it| format!("{} {it}", say!(language, "search-random-alone"))));
+        view.sentences.extend(alone.map(|it| join([say!(language, "search-random-alone"), &it])));
         view
     }
 }
