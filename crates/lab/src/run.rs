@@ -7,6 +7,7 @@ use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
 use report::{ClusterState, ServerState};
 use scenario::{Language, described};
+use sim::internal::recoveries;
 use sim::{Outcome as Ended, RequestLife, RequestStatus, Response, World};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -48,13 +49,13 @@ fn summary(state: &ClusterState, world: &World, language: Language) -> String {
         let _ = writeln!(text, "{name:<14} {value}");
     };
     row("time", format!("{} after {} records", world.now(), state.record));
-    row("leader", state.leader.clone().unwrap_or_else(|| "none".to_owned()));
+    row("leader", leaders(state, world));
     for (id, server) in world.all().iter().zip(&state.servers) {
         row(&server.id, server_line(server, world.members().contains(id)));
     }
     row("requests", requests(world));
     row("commands", format!("{} acknowledged", world.commands_acknowledged()));
-    row("clients", clients(world));
+    row("clients", clients(world, language));
     row("digest", state.digest.clone());
     for (record, violation) in world.broken() {
         row(
@@ -63,6 +64,16 @@ fn summary(state: &ClusterState, world: &World, language: Language) -> String {
         );
     }
     text
+}
+
+/// The leader of the latest term. After a forced recovery, each cluster can have its own.
+fn leaders(state: &ClusterState, world: &World) -> String {
+    let all = state.servers.iter().filter(|it| it.standing == "leader");
+    let all: Vec<&str> = all.map(|it| it.id.as_str()).collect();
+    if 1 < all.len() && !recoveries(world).is_empty() {
+        return all.join(", ");
+    }
+    state.leader.clone().unwrap_or_else(|| "none".to_owned())
 }
 
 fn server_line(server: &ServerState, is_member: bool) -> String {
@@ -76,7 +87,7 @@ fn server_line(server: &ServerState, is_member: bool) -> String {
 const STEPS: usize = 30_000;
 
 /// The judgement of what clients saw, without a look into the servers.
-fn clients(world: &World) -> String {
+fn clients(world: &World, language: Language) -> String {
     match history::judge_all(world, STEPS) {
         Verdict::Linearizable => "history is linearizable".to_owned(),
         Verdict::Impossible(request) => {
@@ -84,7 +95,17 @@ fn clients(world: &World) -> String {
             let all = || world.ended_from(0).chain(world.pending());
             let of = |number: u64| all().find(|status| status.id.0 == number);
             let together = history::contradiction(world, STEPS).into_iter().filter_map(of);
-            together.fold(answer, |text, status| text + "\n" + &asked(status))
+            let text = together.fold(answer, |text, status| text + "\n" + &asked(status));
+            let is_earlier = |time| {
+                let life = of(request).map(|it| &it.life);
+                matches!(life, Some(RequestStatus::Settled { at, .. }) if time <= *at)
+            };
+            let Some(past) = recoveries(world).iter().rfind(|it| is_earlier(it.time)) else {
+                return text;
+            };
+            let (server, time) = (past.recovery.server, past.time);
+            let cause = scenario::say!(language, "recovery-cause", server = server, time = time);
+            format!("{text}\n{:<14} {cause}", "")
         }
         Verdict::Undecided => "history was not checked: the search limit was reached".to_owned(),
     }

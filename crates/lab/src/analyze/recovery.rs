@@ -1,10 +1,11 @@
 //! `analyze --recovery`: the cost of a forced recovery, for each survivor and style.
 
 use scenario::internal::explain_cost;
+use scenario::internal::typography::{colon, join, period};
 use scenario::{Language, say};
 use serde::Serialize;
 use sim::World;
-use sim::internal::{AffectedWrite, NoCost, Recovery, RecoveryStyle};
+use sim::internal::{AffectedWrite, NoCost, Recovery, RecoveryStyle, recoveries};
 
 /// The maximum number of writes in a sentence. The JSON lists have all of them.
 const MAX_WRITES: usize = 20;
@@ -58,13 +59,21 @@ pub(super) fn is_needed(world: &World, costs: &[Cost]) -> bool {
 
 pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String {
     let (title, means) = (say!(language, "recovery-title"), say!(language, "recovery-means"));
-    let mut lines = vec![format!("{title}. {means}")];
+    let mut lines = vec![join([&format!("{title}{}", period(language)), means])];
     lines.extend(
-        RecoveryStyle::IDS.iter().map(|id| format!("  {id}: {}", language.part("choice", id, 1))),
+        RecoveryStyle::IDS
+            .iter()
+            .map(|id| format!("  {id}{}{}", colon(language), language.part("choice", id, 1))),
     );
     if !world.settings().start.is_empty() {
         lines.push(say!(language, "recovery-initial-logs").to_owned());
     }
+    lines.extend(
+        recoveries(world).iter().map(|it| {
+            say!(language, "recovery-earlier", server = it.recovery.server, time = it.time)
+        }),
+    );
+    lines.push(say!(language, "recovery-at", time = world.now()));
     for cost in costs {
         if cost.style == RecoveryStyle::IDS[0] {
             lines.push(if cost.is_up {
@@ -73,7 +82,9 @@ pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String 
                 say!(language, "recovery-server-down", server = cost.server)
             });
         }
-        lines.push(format!("  {}: {}", cost.style, cost.sentence));
+        let kept = cost.kept_through.map(|it| say!(language, "recovery-keeps", index = it));
+        let sentences = join(kept.iter().chain([&cost.sentence]));
+        lines.push(format!("  {}{}{sentences}", cost.style, colon(language)));
     }
     lines.join("\n")
 }

@@ -207,3 +207,19 @@ fn a_search_attributes_its_violation_to_an_earlier_recovery() {
         assert!(text.contains("forced recovery of S1 at 601ms"), "{text}");
     }
 }
+
+#[test]
+fn after_a_recovery_the_summary_has_both_leaders_and_the_cause_of_a_stale_read() {
+    let split = "servers 3\nseed 1\nat 0us timeout S1\nat 200ms put x 1\nat 500ms crash S3\n\
+        at 600ms put x 2\nat 700ms force-recovery S3 etcd\nat 1500ms get x to S3\nend 2s";
+    let text = on(&["run", "-"], split).1;
+    assert!(text.contains("leader         S1, S3\n"), "{text}");
+    let clients = text.split_once("not linearizable").and_then(|it| it.1.split_once("digest"));
+    assert!(clients.is_some_and(|it| it.0.contains("forced recovery of S3 at 700ms")), "{text}");
+
+    let text = on(&["analyze", "-", "--recovery"], split).1;
+    assert!(text.contains("S3 was already recovered at 700ms"), "{text}");
+    assert!(text.contains("The cost at 1.5s"), "{text}");
+    let text = on(&["analyze", "-", "--recovery", "--at", "690ms"], split).1;
+    assert!(text.contains("etcd: Keeps its log through index 2. Acknowledged"), "{text}");
+}
