@@ -6,7 +6,7 @@ pub use crate::cluster::outage::{Opening, Outage};
 pub use crate::cluster::proof::Assumption;
 pub use crate::cluster::status::Status;
 pub use crate::file::{Limit, Note, Skipped};
-pub use crate::format::symptom::Symptom;
+pub use crate::format::symptom::{ConnectionError, Symptom};
 pub use crate::log::{Log, Options, most};
 pub use crate::text::path::{is_log, oldest_first};
 pub use crate::text::scan::unescaped;

@@ -83,6 +83,7 @@ struct Trigger<'a> {
 #[derive(Debug, Serialize)]
 struct Finding<'a> {
     event: &'static str,
+    error: Option<&'static str>,
     server: Option<&'a str>,
     peer: Option<&'a str>,
     leader: Option<&'a str>,
@@ -243,6 +244,7 @@ fn finding<'a>(
 ) -> Finding<'a> {
     Finding {
         event: it.symptom.id(),
+        error: it.error.map(trace::internal::ConnectionError::id),
         server: it.reporter.as_deref(),
         peer: it.peer.as_deref(),
         leader: it.leader.as_deref(),

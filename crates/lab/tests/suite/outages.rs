@@ -152,3 +152,56 @@ fn a_java_thread_is_no_server_unless_it_is_named_after_one() {
     };
     assert_eq!([servers("scheduling"), servers("node")], [1, 2]);
 }
+
+/// A line of etcd's JSON log.
+fn etcd(second: u32, fields: &str) -> String {
+    format!(
+        "{{\"level\":\"warn\",\"ts\":\"2026-06-01T08:00:{second:02}.000Z\",\"msg\":{fields}}}\n"
+    )
+}
+
+#[test]
+fn a_failed_connection_has_the_last_error_that_its_lines_state() {
+    let probe = |second: u32, error: &str| {
+        let fields = r#""prober detected unhealthy status","remote-peer-id":"91bc3c398fb3c146""#;
+        etcd(second, &format!(r#"{fields},"error":"{error}""#))
+    };
+    let errors = [
+        ("x509: certificate has expired", "tls", "TLS or certificate failure"),
+        ("dial tcp: lookup etcd-1 on 10.0.0.2:53: i/o timeout", "dns", "host name not resolved"),
+        ("dial tcp 10.0.0.3:2380: connect: connection refused", "refused", "connection refused"),
+        ("connect: no route to host", "no-route", "no route to host"),
+    ];
+    for (error, id, name) in errors {
+        let log = probe(1, "i/o timeout") + &probe(6, error) + &probe(11, "EOF");
+        let text = report(&log);
+        assert_says(text.lines().next().expect("a line"), &[name], &["timeout"]);
+        assert_eq!(diagnosis(&log)["symptoms"][0]["error"], id);
+    }
+    assert_says(&report(&probe(1, "EOF")), &["could not reach"], &["Last error"]);
+}
+
+#[test]
+fn a_rejected_connection_is_a_symptom_only_with_a_tls_error() {
+    let log = |error: &str| {
+        etcd(1, r#""8e9e05c52164694d became leader at term 7""#)
+            + &etcd(9, &format!(r#""rejected connection","remote-addr":"a:1","error":"{error}""#))
+    };
+    let sentence = "rejected an incoming connection";
+    assert_says(&report(&log("remote error: tls: bad certificate")), &[sentence, "TLS"], &[]);
+    assert_says(&report(&log("EOF")), &[], &[sentence]);
+}
+
+#[test]
+fn the_headline_names_the_trouble_of_a_leader_that_was_just_replaced() {
+    let (old, new) = ("8e9e05c52164694d", "91bc3c398fb3c146");
+    let log = [
+        etcd(1, &format!(r#""{old} became leader at term 7""#)),
+        etcd(20, r#""slow fdatasync""#),
+        etcd(21, &format!(r#""leader failed to send out heartbeat on time","to":"{new}""#)),
+        etcd(22, &format!(r#""{old} became follower at term 8""#)),
+        etcd(23, &format!(r#""raft.node: {old} changed leader from {old} to {new} at term 8""#)),
+    ];
+    let text = report(&log.concat());
+    assert_says(&text, &["Before that, 8e9e05c52164694d reported a slow disk", "(2 lines"], &[]);
+}

@@ -4,6 +4,7 @@ use super::findings::{findings, quoted, select, symptoms};
 use super::quote::{Quoted, named, when};
 use super::status::{missing, status};
 use crate::clock::span;
+use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
 use trace::Trace;
@@ -134,10 +135,7 @@ impl Period {
                 Opening::SteppedDown => say!(language, "opening-stepped-down", server = server),
                 Opening::Stopped => say!(language, "opening-stopped", server = server),
                 Opening::Election => say!(language, "opening-election", server = server),
-                Opening::TimedOut => scenario::fill(
-                    language.part("finding", Symptom::LostLeader.id(), 0),
-                    &[("server", &server)],
-                ),
+                Opening::TimedOut => say!(language, "opening-timed-out", server = server),
                 Opening::NewTerm => say!(language, "opening-new-term", server = server),
             };
             let place = all.partition_point(|it| {
@@ -177,6 +175,8 @@ fn other_symptoms(
 
 fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     let from = when(trace, outage.start.line, language);
+    let server = named(trace, outage.server, language);
+    let is_only_server = outage.end.is_none() && (outage.is_partial || trace.cut_off().is_some());
     let mut lines = Vec::from([match outage.end {
         Some((end, _)) if outage.has_gap => {
             say!(
@@ -189,6 +189,7 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
         Some((end, _)) => {
             say!(language, "outage-between", from = from, to = when(trace, end.line, language))
         }
+        None if is_only_server => say!(language, "outage-since-on", server = server, from = from),
         None => say!(language, "outage-since", from = from),
     }]);
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
@@ -200,16 +201,15 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
         1 => lines.push(say!(language, "outage-elections.one").to_owned()),
         count => lines.push(say!(language, "outage-elections", count = count)),
     }
-    let is_cut_off = outage.end.is_none() && trace.cut_off().is_some();
-    if outage.is_partial || is_cut_off || trace.servers().len() == 1 {
-        lines.push(say!(
-            language,
-            "outage-partial",
-            server = named(trace, outage.server, language)
-        ));
+    if !is_only_server && (outage.is_partial || trace.servers().len() == 1) {
+        lines.push(say!(language, "outage-partial", server = server));
     }
     let first = lines.remove(0);
-    if lines.is_empty() { first } else { format!("{first} ({})", lines.join(", ")) }
+    if lines.is_empty() {
+        first
+    } else {
+        parenthesized(&first, &lines.join(comma(language)), language)
+    }
 }
 
 /// The name of the lesson that shows the same situation, if one does.

@@ -1,6 +1,7 @@
 //! The symptoms in an imported log, in sentences.
 
 use super::quote::{Quoted, noun, when};
+use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use trace::Trace;
 use trace::internal::{Details, Finding, Opening, Outage, Symptom};
@@ -65,6 +66,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::RejectedMember
         | Symptom::Denied
         | Symptom::Slow
+        | Symptom::RejectedConnection
         | Symptom::ElectionTimeout
         | Symptom::RequestTimeout => true,
     }
@@ -82,7 +84,7 @@ pub(super) fn list(names: &mut dyn Iterator<Item = &str>, language: Language) ->
     for name in names.map(|it| noun(it, language)) {
         all.extend((!all.contains(&name)).then_some(name));
     }
-    all.join(", ")
+    all.join(comma(language))
 }
 
 /// The sentence about a finding.
@@ -101,7 +103,22 @@ pub fn sentence(finding: &Finding, language: Language) -> String {
         return say!(language, "finding-unanswered", server = server, peer = peer);
     }
     let text = language.part("finding", finding.symptom.id(), 0);
-    scenario::fill(text, &[("server", &server), ("peer", &peer), ("count", &finding.count)])
+    let text =
+        scenario::fill(text, &[("server", &server), ("peer", &peer), ("count", &finding.count)]);
+    with_errors(text, &[finding], language)
+}
+
+/// Appends the errors that the lines of these findings state.
+pub(super) fn with_errors(text: String, findings: &[&Finding], language: Language) -> String {
+    let mut errors: Vec<&str> = Vec::new();
+    for error in findings.iter().filter_map(|it| it.error) {
+        let name = language.part("connection-error", error.id(), 0);
+        errors.extend((!errors.contains(&name)).then_some(name));
+    }
+    if errors.is_empty() {
+        return text;
+    }
+    join([text, say!(language, "finding-error", errors = errors.join(comma(language)))])
 }
 
 /// The sentence about a finding, with the number and the time range of its lines, and the first of them.

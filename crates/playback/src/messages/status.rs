@@ -1,8 +1,9 @@
 //! The state of an imported cluster at the end of its log, and the logs that would say more.
 
-use super::findings::{findings, list, reporter, sentence, symptoms};
+use super::findings::{findings, list, reporter, sentence, symptoms, with_errors};
 use super::quote::{named, noun, when};
 use raft::NodeId;
+use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use sim::{Span, Time};
 use trace::Trace;
@@ -47,9 +48,10 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
         let is_vote = |it: &Finding| (Symptom::Asked..=Symptom::Denied).contains(&it.symptom);
         let telling = current.iter().filter(|it| 1 < it.count || !is_vote(it));
         let first = telling.min_by_key(|it| it.symptom);
-        lines.extend(first.map(|it| summary(it, &current, language)));
+        let summary = first.map(|it| summary(it, &current, language));
+        lines.extend(summary.or_else(|| last_change(trace, language)));
     }
-    lines.join(" ")
+    join(lines)
 }
 
 fn headline(trace: &Trace, language: Language) -> String {
@@ -110,21 +112,36 @@ fn current(trace: &Trace) -> Vec<&Finding> {
     symptoms(trace).filter(is_current).collect()
 }
 
-/// The peers that the reporter of a finding cannot reach.
-fn unreachable<'a>(finding: &Finding, all: &[&'a Finding]) -> Vec<&'a str> {
-    let own = all.iter().filter(|it| it.is_failure() && it.reporter == finding.reporter);
-    own.filter_map(|it| it.peer.as_deref()).collect()
+/// The sentence about the previous leader's trouble, if the log ends soon after it was replaced.
+fn last_change(trace: &Trace, language: Language) -> Option<String> {
+    let outage = trace.outages().last().filter(|it| !it.is_partial)?;
+    let (end, place) = outage.end?;
+    let previous = &trace.leaders().get(outage.previous?)?.server;
+    let causes = [Symptom::LostQuorum, Symptom::Transfer, Symptom::Stop, Symptom::Slow];
+    let cause = findings(outage)
+        .filter(|it| it.reporter.as_ref() == Some(previous) && causes.contains(&it.symptom))
+        .min_by_key(|it| it.symptom)?;
+    (trace.status() == Status::Leader(place) && trace.end() <= end.time + RECENT)
+        .then(|| say!(language, "log-status-before", sentence = sentence(cause, language)))
+}
+
+/// The failures of one reporter to reach a named peer.
+fn failures<'a>(reporter: Option<&str>, all: &[&'a Finding]) -> Vec<&'a Finding> {
+    let is_own = |it: &&Finding| it.reporter.as_deref() == reporter && it.peer.is_some();
+    all.iter().copied().filter(|it| it.is_failure()).filter(is_own).collect()
 }
 
 /// The sentence about a finding. One about a failure names all peers that its server cannot reach.
 fn summary(finding: &Finding, all: &[&Finding], language: Language) -> String {
-    let peers = unreachable(finding, all);
-    if !finding.is_failure() || peers.len() < 2 {
+    let failures = failures(finding.reporter.as_deref(), all);
+    if !finding.is_failure() || failures.len() < 2 {
         return sentence(finding, language);
     }
-    let (server, voters) = (reporter(finding, language), 2 * peers.len());
-    let peers = list(&mut peers.into_iter(), language);
-    say!(language, "finding-no-majority", server = server, peers = peers, voters = voters)
+    let (server, voters) = (reporter(finding, language), 2 * failures.len() + 1);
+    let peers = list(&mut failures.iter().filter_map(|it| it.peer.as_deref()), language);
+    let text =
+        say!(language, "finding-no-majority", server = server, peers = peers, voters = voters);
+    with_errors(text, &failures, language)
 }
 
 /// The most telling sentence about a period.
@@ -135,22 +152,28 @@ fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
     let all: Vec<&Finding> = findings(outage).filter(|it| !is_own_refusal(it)).collect();
     let first = all.iter().copied().min_by_key(|it| (it.symptom, it.quote != outage.shown_by));
     let is_stated = first.is_some_and(|it| it.symptom <= Symptom::NotMember);
-    let missing = |(id, _): &(NodeId, String)| {
+    let missing = |(id, name): &(NodeId, String)| {
         let (silent, voters) = silent_voters(outage, *id);
         let (server, peers) = (
             named(trace, *id, language),
-            silent.iter().map(|it| noun(it, language)).collect::<Vec<_>>().join(", "),
+            silent.iter().map(|it| noun(it, language)).collect::<Vec<_>>().join(comma(language)),
         );
         (1 < voters && voters - silent.len() <= voters / 2).then(|| {
-            say!(language, "finding-no-quorum", server = server, peers = peers, voters = voters)
+            let text = say!(
+                language,
+                "finding-no-quorum",
+                server = server,
+                peers = peers,
+                voters = voters
+            );
+            with_errors(text, &failures(Some(name), &all), language)
         })
     };
     let quorum = trace.servers().iter().filter(|_| !is_stated).find_map(missing);
     // The lasting symptoms explain more than the event that ended the last leadership.
     let is_old =
         |it: &Finding| it.quote.time + Span::ms(30_000) < outage.start.time && it.count == 1;
-    let is_lasting =
-        |it: &&Finding| (Symptom::Unreachable..Symptom::LostLeader).contains(&it.symptom);
+    let is_lasting = |it: &&Finding| (Symptom::Unreachable..=Symptom::Slow).contains(&it.symptom);
     let lasting = all.iter().copied().filter(is_lasting).filter(|_| !is_stated);
     let first = lasting
         .min_by_key(|it| (is_old(it) || (it.symptom, it.count) == (Symptom::Asked, 1), it.symptom))
@@ -202,5 +225,5 @@ pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
     let lacks_roles = trace.counts().roles == 0 && !trace.symptoms().is_empty();
     let level = lacks_roles.then(|| say!(language, "log-missing-level").to_owned());
     let sentences: Vec<String> = logs.into_iter().chain(level).collect();
-    (!sentences.is_empty()).then(|| sentences.join(" "))
+    (!sentences.is_empty()).then(|| join(sentences))
 }

@@ -135,7 +135,9 @@ impl Builder {
         let quote = Quote { line: report.line, time };
         let statement = report.symptom.filter(|_| !is_own).map(|symptom| {
             let leader = leader.filter(|_| symptom == Symptom::RejectedLeader);
-            Statement { symptom, quote, server, reporter, peer: name(report.peer), leader }
+            // A late heartbeat is reported once per follower, but says nothing about them.
+            let peer = name(report.peer).filter(|_| symptom != Symptom::Slow);
+            Statement { symptom, error: report.error, quote, server, reporter, peer, leader }
         });
         let period = self.outages.findings(&mut trace.outages);
         for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {

@@ -1,6 +1,6 @@
 //! The symptoms that lines state, grouped by their servers. They do not depend on any role.
 
-use crate::format::symptom::Symptom;
+use crate::format::symptom::{ConnectionError, Symptom};
 use alloc::collections::VecDeque;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -22,6 +22,8 @@ pub struct Quote {
 pub struct Finding {
     /// The symptom. For [`Symptom::Asked`], only the requests since the last answer count.
     pub symptom: Symptom,
+    /// The last error that these lines state.
+    pub error: Option<ConnectionError>,
     /// The server that reports it, if the log shows its state.
     pub server: Option<NodeId>,
     /// The name of that server, or else of the host or file of the line.
@@ -48,6 +50,7 @@ pub struct Finding {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Statement<'a> {
     pub(crate) symptom: Symptom,
+    pub(crate) error: Option<ConnectionError>,
     pub(crate) quote: Quote,
     pub(crate) server: Option<NodeId>,
     pub(crate) reporter: Option<&'a str>,
@@ -141,6 +144,7 @@ impl Statement<'_> {
             it.symptom == symptom && is_pair(it) && it.leader.as_deref() == self.leader
         };
         if let Some(known) = findings.iter_mut().find(is_same) {
+            known.error = self.error.or(known.error.filter(|_| !known.is_over));
             known.add(self.quote, scope);
             known.is_lasting |= is_lasting;
         } else if symptom < Symptom::Reachable {
@@ -151,6 +155,7 @@ impl Statement<'_> {
             }
             findings.push(Finding {
                 symptom,
+                error: self.error,
                 server: self.server,
                 reporter: self.reporter.map(String::from),
                 peer: self.peer.map(String::from),

@@ -37,6 +37,8 @@ pub enum Symptom {
     Denied,
     /// The server's disk or its heartbeats were slow.
     Slow,
+    /// The server rejected an incoming connection.
+    RejectedConnection,
     /// The server stopped hearing from its leader.
     LostLeader,
     /// The server's election ended without a winner.
@@ -61,7 +63,7 @@ pub enum Symptom {
 
 impl Symptom {
     /// All symptoms with their names.
-    pub const ALL: [(Self, &str); 27] = [
+    pub const ALL: [(Self, &str); 28] = [
         (Self::LostQuorum, "lost-quorum"),
         (Self::WrongCluster, "wrong-cluster"),
         (Self::NotMember, "not-member"),
@@ -79,6 +81,7 @@ impl Symptom {
         (Self::Rejected, "rejected"),
         (Self::Denied, "denied"),
         (Self::Slow, "slow"),
+        (Self::RejectedConnection, "rejected-connection"),
         (Self::LostLeader, "lost-leader"),
         (Self::ElectionTimeout, "election-timeout"),
         (Self::RequestTimeout, "request-timeout"),
@@ -99,5 +102,62 @@ impl Symptom {
     #[must_use]
     pub fn id(self) -> &'static str {
         Self::ALL.iter().find(|(symptom, _)| *symptom == self).map_or("", |(_, name)| name)
+    }
+}
+
+/// The error that a line gives for a failed connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConnectionError {
+    /// The TLS handshake failed, or a certificate is not valid.
+    Tls,
+    /// The host name did not resolve.
+    Dns,
+    /// The connection was refused.
+    Refused,
+    /// There was no route to the host.
+    NoRoute,
+    /// The attempt timed out.
+    Timeout,
+}
+
+impl ConnectionError {
+    /// The messages of Go, Java, Rust and the C library. The first match counts.
+    const MESSAGES: [(&str, Self); 17] = [
+        ("x509: ", Self::Tls),
+        ("tls: ", Self::Tls),
+        ("SSLHandshake", Self::Tls),
+        ("certificate verify failed", Self::Tls),
+        ("no such host", Self::Dns),
+        ("UnknownHost", Self::Dns),
+        ("Host not found", Self::Dns),
+        ("Name or service not known", Self::Dns),
+        (": lookup ", Self::Dns),
+        ("onnection refused", Self::Refused),
+        ("actively refused", Self::Refused),
+        ("o route to host", Self::NoRoute),
+        ("etwork is unreachable", Self::NoRoute),
+        ("i/o timeout", Self::Timeout),
+        ("onnection timed out", Self::Timeout),
+        ("deadline exceeded", Self::Timeout),
+        ("connection setup timeout", Self::Timeout),
+    ];
+
+    /// The error in a line with this symptom.
+    pub(crate) fn of(symptom: Symptom, line: &str) -> Option<Self> {
+        let symptoms = [Symptom::Unreachable, Symptom::Disconnected, Symptom::RejectedConnection];
+        let messages = if symptoms.contains(&symptom) { &Self::MESSAGES[..] } else { &[] };
+        messages.iter().find(|(text, _)| line.contains(text)).map(|(_, error)| *error)
+    }
+
+    /// The name in JSON.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Tls => "tls",
+            Self::Dns => "dns",
+            Self::Refused => "refused",
+            Self::NoRoute => "no-route",
+            Self::Timeout => "timeout",
+        }
     }
 }

@@ -380,6 +380,7 @@ impl Reader {
             basis,
             origin: values.origin,
             symptom: values.symptom,
+            error: values.error,
             peer,
             follows_reset: false,
         };

@@ -1,6 +1,6 @@
 //! A report: the facts that one line tells of one server.
 
-use crate::format::symptom::Symptom;
+use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::names::Slot;
 use crate::text::stamp::Written;
 use core::ops::Range;
@@ -42,6 +42,7 @@ pub(crate) struct Report {
     pub(crate) basis: Basis,
     pub(crate) origin: Origin,
     pub(crate) symptom: Option<Symptom>,
+    pub(crate) error: Option<ConnectionError>,
     /// The other server in the symptom.
     pub(crate) peer: Option<Slot>,
     /// True if the file was truncated before this line, so that the program may have been run again.

@@ -4,7 +4,7 @@ use super::{Line, Reader, STATE_FIELDS, Unread, first_of_two, symptom, writer_of
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Shape, Way};
-use crate::format::symptom::Symptom;
+use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::names::Names;
 use crate::line::prose::{self, Event};
 use crate::line::report::{Basis, Origin};
@@ -130,6 +130,13 @@ impl Reader {
         let mut all = Values::default();
         (all.print, all.of_time, all.origin) = (values.print, values.of_time, origin);
         all.symptom = symptom::of(&captured);
+        all.error = all.symptom.and_then(|it| ConnectionError::of(it, line.text));
+        // Port probes cause rejections without such an error.
+        if all.symptom == Some(Symptom::RejectedConnection)
+            && all.error != Some(ConnectionError::Tls)
+        {
+            return Err(Unread::Nothing);
+        }
         // `failed to contact: time=500ms` is a duration.
         let is_duration = |it: &Value<'_>| all.symptom.is_some() && it.text().ends_with('s');
         let time = values.get(Field::Time).filter(|it| !is_duration(it));

@@ -1,6 +1,6 @@
 //! The fields of a line, by their names.
 
-use crate::format::symptom::Symptom;
+use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::report::Origin;
 use crate::text::field::{Field, Key};
 use crate::text::scan::Value;
@@ -54,6 +54,7 @@ pub(crate) struct Values<'a> {
     /// True if the line is the header of a trace from `raft-lab`.
     pub(crate) is_simulated: bool,
     pub(crate) symptom: Option<Symptom>,
+    pub(crate) error: Option<ConnectionError>,
     pub(crate) peer: Option<&'a str>,
     pub(crate) origin: Origin,
 }
