@@ -205,3 +205,16 @@ fn the_headline_names_the_trouble_of_a_leader_that_was_just_replaced() {
     let text = report(&log.concat());
     assert_says(&text, &["Before that, 8e9e05c52164694d reported a slow disk", "(2 lines"], &[]);
 }
+
+#[test]
+fn a_candidate_that_a_majority_keeps_refusing_is_cut_off() {
+    let line = |second: u32, text: &str| {
+        format!("2026.06.01 08:00:{second:02}.000000 [ 13 ] {{}} <Warning> RaftInstance: {text}\n")
+    };
+    let timeout = |second| line(second, "Election timeout, initiate leader election");
+    let round = |second| timeout(second) + &line(second, "[PRE-VOTE] rejected by quorum, count 1");
+    let (log, has_leader) = (round(1) + &round(3), "The cluster has a leader");
+    assert_says(&report(&log), &[has_leader, "Cut off"], &["No leader since"]);
+    assert_says(&report(&round(1)), &["A majority refused"], &[has_leader]);
+    assert_says(&report(&(log + &timeout(50))), &[], &[has_leader]);
+}

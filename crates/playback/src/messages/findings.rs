@@ -64,6 +64,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::RejectedVoted
         | Symptom::RejectedLeader
         | Symptom::RejectedMember
+        | Symptom::DeniedLeader
         | Symptom::Denied
         | Symptom::Slow
         | Symptom::RejectedConnection

@@ -23,8 +23,7 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
     let (open, status) = (open(trace), trace.status());
     let mut lines = Vec::from([headline(trace, language)]);
     if let Some(refusal) = trace.cut_off() {
-        let peers =
-            list(&mut refusals(trace, refusal).filter_map(|it| it.peer.as_deref()), language);
+        let peers = list(&mut refusals(trace, refusal).filter_map(Finding::refused), language);
         lines.extend(
             (!peers.is_empty()).then(|| say!(language, "log-status-cut-off", server = peers)),
         );
@@ -66,6 +65,9 @@ fn headline(trace: &Trace, language: Language) -> String {
                 }
                 None => say!(language, "log-status-leader-no-term", server = server, time = time),
             }
+        }
+        (Status::Followed, _, Some(refusal)) if refusal.symptom == Symptom::DeniedLeader => {
+            say!(language, "log-status-majority").to_owned()
         }
         (Status::Followed, _, Some(refusal)) => {
             let mut witnesses = refusals(trace, refusal).filter_map(|it| it.reporter.as_deref());

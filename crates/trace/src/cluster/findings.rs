@@ -99,6 +99,17 @@ impl Finding {
         !self.is_over
     }
 
+    /// The candidate that was refused because the voters still have a leader.
+    #[must_use]
+    pub fn refused(&self) -> Option<&str> {
+        let name = if self.symptom == Symptom::DeniedLeader { &self.reporter } else { &self.peer };
+        name.as_deref().filter(|_| self.shows_leader())
+    }
+
+    pub(super) fn shows_leader(&self) -> bool {
+        matches!(self.symptom, Symptom::RejectedLeader | Symptom::DeniedLeader)
+    }
+
     /// True if the peer is still unreachable, as far as the lines say.
     #[must_use]
     pub fn is_failure(&self) -> bool {

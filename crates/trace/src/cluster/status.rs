@@ -44,13 +44,13 @@ impl Trace {
     ///
     /// Followers of a dead leader also refuse the first candidate, but time out themselves before its second round.
     pub(crate) fn lasting_refusal(&self) -> Option<&Finding> {
-        let refusals = || self.symptoms.iter().filter(|it| it.symptom == Symptom::RejectedLeader);
+        let refusals = || self.symptoms.iter().filter(|it| it.shows_leader());
         let is_repeated = |it: &&Finding| {
             it.window.front().is_some_and(|first| first.time.0 + SHORTEST_TIMEOUT <= it.last.time.0)
         };
         let refusal = refusals().filter(is_repeated).max_by_key(|it| it.last.time)?;
         let time = refusal.last.time;
-        let is_refused = |name: &str| refusals().any(|it| it.peer.as_deref() == Some(name));
+        let is_refused = |name: &str| refusals().any(|it| it.refused() == Some(name));
         let contradicts = |it: &Finding| {
             matches!(it.symptom, Symptom::LostLeader | Symptom::LostQuorum | Symptom::Stop)
                 && time < it.last.time

@@ -33,6 +33,8 @@ pub enum Symptom {
     RejectedMember,
     /// The server rejected the peer as a candidate, for a reason that the line does not state.
     Rejected,
+    /// A majority denied the server its pre-vote, because it still has a leader.
+    DeniedLeader,
     /// The peer denied the server its vote.
     Denied,
     /// The server's disk or its heartbeats were slow.
@@ -63,7 +65,7 @@ pub enum Symptom {
 
 impl Symptom {
     /// All symptoms with their names.
-    pub const ALL: [(Self, &str); 28] = [
+    pub const ALL: [(Self, &str); 29] = [
         (Self::LostQuorum, "lost-quorum"),
         (Self::WrongCluster, "wrong-cluster"),
         (Self::NotMember, "not-member"),
@@ -79,6 +81,7 @@ impl Symptom {
         (Self::RejectedLeader, "rejected-leader"),
         (Self::RejectedMember, "rejected-member"),
         (Self::Rejected, "rejected"),
+        (Self::DeniedLeader, "denied-leader"),
         (Self::Denied, "denied"),
         (Self::Slow, "slow"),
         (Self::RejectedConnection, "rejected-connection"),
@@ -122,9 +125,10 @@ pub enum ConnectionError {
 
 impl ConnectionError {
     /// The messages of Go, Java, Rust and the C library. The first match counts.
-    const MESSAGES: [(&str, Self); 17] = [
+    const MESSAGES: [(&str, Self); 18] = [
         ("x509: ", Self::Tls),
         ("tls: ", Self::Tls),
+        ("bad certificate", Self::Tls),
         ("SSLHandshake", Self::Tls),
         ("certificate verify failed", Self::Tls),
         ("no such host", Self::Dns),
