@@ -145,7 +145,8 @@ impl Component for Front {
                                         { format!("x = {value}") }
                                         <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z" /></svg>
                                     </button>if !after.is_empty() { { period(language) } }</span>
-                                    if needs_space(period(language), after) { { " " } }
+                                    // The loader translates text nodes by position, so each language needs this one.
+                                    { if needs_space(period(language), after) { " " } else { "\u{200b}" } }
                                 }
                                 <span>{ after }</span>
                             </h1>

@@ -43,7 +43,7 @@ const atFirst = (page) => page.evaluate(() => {
 });
 
 test('the first paint is what the program draws at first, in every language', async (t) => {
-  const { html } = await atFirst((await front(t)).page);
+  const { html, said: english } = await atFirst((await front(t)).page);
   const page = readFileSync(INDEX, 'utf8');
   const [before, rest] = page.split(/(?<=<!-- front: [^>]*UPDATE=1 -->\n)/);
   const [, after] = rest.split(/(?=\n *<!-- front: end -->)/);
@@ -52,6 +52,7 @@ test('the first paint is what the program draws at first, in every language', as
   for (const locale of readdirSync(LANGUAGES).filter((code) => code !== 'en')) {
     const loader = `${LANGUAGES}/${locale}/loader.json`;
     const { said } = await atFirst((await front(t, { locale })).page);
+    assert.equal(said.length, english.length, `the loader replaces text nodes by position, but ${locale} has others`);
     expected.set(loader, `${JSON.stringify({ ...JSON.parse(readFileSync(loader, 'utf8')), front: said }, null, 2)}\n`);
   }
   for (const [path, text] of expected) {

@@ -1,6 +1,7 @@
 //! Words that explain themselves: pointed at, or pressed.
 
 use scenario::Word;
+use scenario::internal::typography::closing_length;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -32,10 +33,15 @@ pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
         // Of two that overlap the first one counts.
         if from <= place.start {
             parts.push(html! { { text[from..place.start].to_owned() } });
-            parts.push(html! {
+            let button = html! {
                 <button class="word" title={known.says(language)} data-word={known.id()}>{ text[place.clone()].to_owned() }</button>
+            };
+            from = place.end + closing_length(&text[place.end..]);
+            // Browsers allow a line break after a button, even before punctuation.
+            parts.push(match &text[place.end..from] {
+                "" => button,
+                marks => html! { <span class="no-break">{ button }{ marks.to_owned() }</span> },
             });
-            from = place.end;
         }
     }
     parts.push(html! { { text[from..].to_owned() } });

@@ -68,6 +68,12 @@ pub fn breakable(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
+/// The length in bytes of the punctuation at a text's start, which must not start a line.
+#[must_use]
+pub fn closing_length(text: &str) -> usize {
+    text.len() - text.trim_start_matches(|it| CLOSING.contains(it) || "”…".contains(it)).len()
+}
+
 /// The length in bytes of a text's first sentence.
 #[must_use]
 pub fn sentence_end(text: &str) -> usize {
@@ -119,6 +125,7 @@ mod tests {
 
     #[test]
     fn a_line_never_starts_with_a_closing_mark_or_ends_with_an_opening_one() {
+        assert_eq!(["”。好", "好。", ""].map(closing_length), [6, 0, 0]);
         let parts = |text| breakable(text).collect::<Vec<_>>();
         assert_eq!(parts("a well-known 리더는 x"), ["a ", "well-known ", "리더는 ", "x"]);
         assert_eq!(
