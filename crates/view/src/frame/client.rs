@@ -237,6 +237,9 @@ fn ended(store: &Store, request: &RequestLife, outcome: &Outcome) -> (RequestSta
         }
         Outcome::Read { is_stale: true, .. } => (RequestState::Stale, say!(language, "read-stale")),
         Outcome::Read { .. } if is_local => (RequestState::Stale, say!(language, "read-local")),
+        Outcome::Acknowledged { .. } if is_in_one_history(store, request) => {
+            (RequestState::Stale, say!(language, "acknowledged-diverged"))
+        }
         Outcome::Acknowledged { .. } if is_overwritten(store, request) => {
             (RequestState::Failed, say!(language, "acknowledged-lost"))
         }
@@ -268,6 +271,17 @@ fn is_overwritten(store: &Store, request: &RequestLife) -> bool {
         let other = node.log().term_at(index).is_some_and(|there| there != term);
         other && index <= node.commit_index()
     })
+}
+
+/// True if a forced recovery has split the cluster, and running servers of only one side have committed the entry.
+fn is_in_one_history(store: &Store, request: &RequestLife) -> bool {
+    let Some(LogPosition { term, index }) = request.entry else { return false };
+    let world = store.timeline().world();
+    let mut running =
+        world.servers().iter().filter(|it| it.running().is_some()).map(|it| it.node());
+    !sim::internal::recoveries(world).is_empty()
+        && is_overwritten(store, request)
+        && running.any(|it| it.log().term_at(index) == Some(term) && index <= it.commit_index())
 }
 
 /// The precision at which a waiting time is shown, in microseconds.

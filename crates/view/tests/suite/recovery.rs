@@ -49,3 +49,18 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
         "{sentences:?}"
     );
 }
+
+#[test]
+fn a_write_is_lost_only_if_no_running_server_has_committed_it() {
+    let later = "at 699ms crash S3\nat 700ms force-recovery S3 etcd\nat 1500ms restart S1\n\
+        at 1500ms restart S2\nend 3s";
+    let text = LAGGING.replace("end 3s", later);
+    let mut store = Store::open("https://a.example/", &text, Language::ENGLISH, Theme::System);
+    let mut outcome = |ms| {
+        store.update(Msg::Seek(sim::Time::ms(ms)));
+        let requests = Frame::of(&store).client.requests;
+        requests.into_iter().find(|it| it.text == "put y 2").expect("the write").outcome
+    };
+    assert_eq!(outcome(1_400), "acknowledged, then lost");
+    assert_eq!(outcome(2_900), "acknowledged in one history");
+}
