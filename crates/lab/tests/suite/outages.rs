@@ -218,3 +218,11 @@ fn a_candidate_that_a_majority_keeps_refusing_is_cut_off() {
     assert_says(&report(&round(1)), &["A majority refused"], &[has_leader]);
     assert_says(&report(&(log + &timeout(50))), &[], &[has_leader]);
 }
+
+#[test]
+fn a_server_that_names_itself_in_a_refusal_leads_until_it_steps_down() {
+    let log = "2026/06/01 08:00:01 [WARN] raft: Rejecting vote request from 10.1.0.3:4647 since we have a leader: 10.1.0.9:4647\n\
+        2026/06/01 08:00:02 [ERR] raft: peer 10.1.0.3:4647 has newer term, stopping replication\n\
+        2026/06/01 08:00:02 [INFO] raft: Node at 10.1.0.9:4647 [Follower] entering Follower state (Leader: \"\")\n";
+    assert_says(&report(log), &["10.1.0.9:4647 stepped down"], &["still leads"]);
+}

@@ -259,6 +259,13 @@ impl Speakers {
             // The writer has not stopped if it says that another server has.
             report.symptom = report.symptom.filter(|it| *it != Symptom::Stop);
         }
+        // A server that refuses a vote because it is the leader itself states its role.
+        if report.symptom == Some(Symptom::RejectedLeader) && own.is_some() && report.leader == own
+        {
+            // The term in such a line may be the candidate's.
+            (report.standing, report.term) = (Some(RoleKind::Leader), Number::default());
+            report.basis = Basis::State;
+        }
         (report, naming)
     }
 
