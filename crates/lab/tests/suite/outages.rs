@@ -226,3 +226,137 @@ fn a_server_that_names_itself_in_a_refusal_leads_until_it_steps_down() {
         2026/06/01 08:00:02 [INFO] raft: Node at 10.1.0.9:4647 [Follower] entering Follower state (Leader: \"\")\n";
     assert_says(&report(log), &["10.1.0.9:4647 stepped down"], &["still leads"]);
 }
+
+#[test]
+fn a_server_that_times_out_names_the_leader_that_it_lost() {
+    let timeout = "heartbeat timeout reached, starting election: last-leader-addr=10.1.0.9:8300";
+    let lost = "10.1.0.3:8300 lost its leader 10.1.0.9:8300.";
+    let mut lines = vec![("08:00:01", timeout), ("08:00:01", CAMPAIGNS)];
+    let text = report(&hashicorp(&lines));
+    assert_says(text.lines().next().expect("a line"), &["No leader since", lost], &[]);
+    assert_says(&text, &["add the logs of 10.1.0.9:8300"], &[]);
+    lines.push(("08:00:03", "New leader elected: payload=db-a"));
+    assert_says(&report(&hashicorp(&lines)), &[&format!("Before that, {lost}")], &[]);
+}
+
+#[test]
+fn the_client_of_a_failed_request_is_no_peer() {
+    let log = hashicorp(&[
+        ("08:00:01", "Request error: from=127.0.0.1:40001 error=\"No cluster leader\""),
+        ("08:00:02", "Request error: from=127.0.0.1:40002 error=\"No cluster leader\""),
+        ("08:00:03", "rpc: failed to read byte: tls: bad certificate from=10.1.0.2:40003"),
+        ("08:00:04", "rpc: failed to read byte: tls: bad certificate from=10.1.0.2:40004"),
+    ]);
+    let has = ["heard from no leader. (2 lines", "certificate failure. (2 lines"];
+    assert_says(&report(&log), &has, &["127.0.0.1"]);
+}
+
+#[test]
+fn an_ipv6_peer_keeps_its_port() {
+    let refusal =
+        "rejecting vote request since our last index is greater: candidate=[fd00::2]:8201";
+    assert_eq!(
+        diagnosis(&hashicorp(&[("08:00:01", refusal)]))["symptoms"][0]["peer"],
+        "[fd00::2]:8201"
+    );
+}
+
+#[test]
+fn syslog_names_its_host_without_a_process_id_too() {
+    let server = |prefix: &str| {
+        let log = format!("{prefix}: health check for peer 91bc3c398fb3c146 could not connect\n");
+        diagnosis(&log)["symptoms"][0]["server"].clone()
+    };
+    assert_eq!(server("Nov  8 17:16:44 moss etcd"), "moss");
+    for prefix in ["Nov  8 17:16:44 WARN rafthttp", "2026-06-01 17:16:44 moss etcd"] {
+        assert_eq!(server(prefix), server("Nov  8 17:16:44 etcd"), "{prefix}");
+    }
+}
+
+#[test]
+fn each_voter_that_refused_a_kafka_candidate_is_named() {
+    let log = "[2026-06-01 08:00:01,000] INFO [RaftManager id=0] Insufficient remaining votes to become leader \
+        (rejected by [1, 2, 5]). We will backoff before retrying election again\n";
+    let has = ["refused a vote by node 1.", "by node 2.", "by node 5."];
+    assert_says(&report(log), &has, &["another server"]);
+}
+
+#[test]
+fn a_symptom_names_the_peer_that_its_line_names() {
+    let lines = [
+        (
+            "failed to dial 91bc3c398fb3c146 on stream MsgApp v2 (cluster ID mismatch)",
+            "wrong-cluster",
+            "91bc3c398fb3c146",
+        ),
+        (
+            "request sent was ignored (cluster ID mismatch: peer[91bc3c398fb3c146]=f2, local=2d)",
+            "wrong-cluster",
+            "91bc3c398fb3c146",
+        ),
+        (
+            "Error in heartbeat request to db-b:27017; InvalidReplicaSetConfig: replica set IDs do not match",
+            "wrong-cluster",
+            "db-b:27017",
+        ),
+        (
+            "VoteRequester(term 3 dry run) received a no vote from db-b:27017 with reason \"stale\"",
+            "denied",
+            "db-b:27017",
+        ),
+    ];
+    for (line, event, peer) in lines {
+        let symptom = &diagnosis(&format!("2026-06-01 08:00:01.000 {line}\n"))["symptoms"][0];
+        assert_eq!([&symptom["event"], &symptom["peer"]], [event, peer], "{line}");
+    }
+}
+
+#[test]
+fn a_kafka_pre_vote_without_enough_answers_is_reported() {
+    let log = "[2026-06-01 08:00:01,000] INFO [RaftManager id=4] Election timed out before receiving \
+        sufficient vote responses to become candidate.\n";
+    assert_says(&report(log), &["Too few servers answered the vote requests of node 4"], &[]);
+}
+
+#[test]
+fn tls_errors_explain_more_than_one_unanswered_vote_request() {
+    let own = "8e9e05c52164694d";
+    let log = [
+        etcd(1, r#""rejected connection","error":"remote error: tls: bad certificate""#),
+        etcd(2, &format!(r#""{own} became candidate at term 8""#)),
+        etcd(
+            2,
+            &format!(
+                r#""{own} [logterm: 1, index: 3] sent MsgVote request to 91bc3c398fb3c146 at term 8""#
+            ),
+        ),
+    ];
+    assert_says(report(&log.concat()).lines().next().expect("a line"), &["TLS"], &[]);
+}
+
+#[test]
+fn refusals_alone_do_not_give_the_number_of_voters() {
+    let log: String = [
+        "Completed transition to CandidateState(localId=0, epoch=9, retries=1)",
+        "Insufficient remaining votes to become leader (rejected by [1]).",
+        "Connection to node 1 (db-b/10.1.0.2:9093) could not be established.",
+    ]
+    .map(|it| format!("[2026-06-01 08:00:01,000] INFO [RaftManager id=0] {it}\n"))
+    .concat();
+    assert_says(&report(&log), &["could not reach node 1"], &["quorum of"]);
+}
+
+#[test]
+fn complaints_that_are_hours_apart_do_not_prove_one_long_outage() {
+    let complaint = "Coordinate update error: error=\"No cluster leader\"";
+    let log = |time: &str| report(&hashicorp(&[("01:00:00", complaint), (time, complaint)]));
+    assert_says(&log("09:00:00"), &["there may have been a leader"], &[]);
+    assert_says(&log("01:00:10"), &["No leader since"], &["may have been"]);
+}
+
+#[test]
+fn a_named_refusal_is_not_repeated_without_its_name() {
+    let log = "2026-06-01 08:00:01.000 VoteRequester(term 3) received a no vote from db-b:27017 with reason x\n\
+        2026-06-01 08:00:01.000 not becoming primary, we received insufficient votes\n";
+    assert_says(&report(log), &["refused a vote by db-b:27017"], &["another server"]);
+}

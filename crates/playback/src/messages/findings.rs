@@ -38,6 +38,9 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         let is_reason = (Symptom::RejectedLog..Symptom::Rejected).contains(&other.symptom);
         is_reason && other.server == finding.server && other.peer.is_none()
     };
+    let names_voter = |other: &Finding| {
+        (other.symptom, other.server) == (Symptom::Denied, finding.server) && other.peer.is_some()
+    };
     match finding.symptom {
         Symptom::Answered
         | Symptom::Reachable
@@ -46,10 +49,12 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::Disconnected
         | Symptom::NewLeader
         | Symptom::Resigned => false,
-        // The first timeout opens a period, which reports it.
-        Symptom::LostLeader => 1 < finding.count,
+        // The first timeout opens a period, which reports it, but not its leader.
+        Symptom::LostLeader => 1 < finding.count || finding.lost_leader().is_some(),
         // Kafka reports each rejection twice, once with its reason.
         Symptom::Rejected => !all.iter().any(has_reason),
+        // MongoDB sums up the refusals that it has already named.
+        Symptom::Denied => finding.peer.is_some() || !all.iter().any(names_voter),
         Symptom::LostQuorum
         | Symptom::WrongCluster
         | Symptom::NotMember
@@ -65,7 +70,6 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::RejectedLeader
         | Symptom::RejectedMember
         | Symptom::DeniedLeader
-        | Symptom::Denied
         | Symptom::Slow
         | Symptom::RejectedConnection
         | Symptom::ElectionTimeout
@@ -102,6 +106,9 @@ pub fn sentence(finding: &Finding, language: Language) -> String {
     }
     if (finding.symptom, finding.count) == (Symptom::Asked, 1) {
         return say!(language, "finding-unanswered", server = server, peer = peer);
+    }
+    if finding.lost_leader().is_some() {
+        return say!(language, "finding-lost-named", server = server, leader = peer);
     }
     let text = language.part("finding", finding.symptom.id(), 0);
     let text =

@@ -33,7 +33,11 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
                 (named(trace, open.server, language), when(trace, open.start.line, language));
             lines.push(say!(language, "log-status-partial", server = server, time = time));
         }
-        let cause = cause(trace, open, language);
+        if open.has_gap && status == Status::NoLeader {
+            lines.push(say!(language, "log-status-gap").to_owned());
+        }
+        let (lost, cause) = (lost_leader(open, language), cause(trace, open, language));
+        lines.extend(lost.filter(|it| Some(it) != cause.as_ref()));
         if cause.is_none() && status == Status::NoLeader && open.elections == 1 {
             lines.push(say!(language, "log-status-electing").to_owned());
         }
@@ -114,17 +118,25 @@ fn current(trace: &Trace) -> Vec<&Finding> {
     symptoms(trace).filter(is_current).collect()
 }
 
+/// The sentence about the leader whose loss began a period, if the line names it.
+fn lost_leader(outage: &Outage, language: Language) -> Option<String> {
+    let is_start = |it: &&Finding| it.server == Some(outage.server) && it.lost_leader().is_some();
+    outage.findings.iter().find(is_start).map(|it| sentence(it, language))
+}
+
 /// The sentence about the previous leader's trouble, if the log ends soon after it was replaced.
 fn last_change(trace: &Trace, language: Language) -> Option<String> {
     let outage = trace.outages().last().filter(|it| !it.is_partial)?;
     let (end, place) = outage.end?;
-    let previous = &trace.leaders().get(outage.previous?)?.server;
+    let previous = outage.previous.and_then(|it| trace.leaders().get(it)).map(|it| &it.server);
     let causes = [Symptom::LostQuorum, Symptom::Transfer, Symptom::Stop, Symptom::Slow];
     let cause = findings(outage)
-        .filter(|it| it.reporter.as_ref() == Some(previous) && causes.contains(&it.symptom))
-        .min_by_key(|it| it.symptom)?;
+        .filter(|it| previous.is_some() && it.reporter.as_ref() == previous)
+        .filter(|it| causes.contains(&it.symptom))
+        .min_by_key(|it| it.symptom);
+    let cause = cause.map(|it| sentence(it, language)).or_else(|| lost_leader(outage, language))?;
     (trace.status() == Status::Leader(place) && trace.end() <= end.time + RECENT)
-        .then(|| say!(language, "log-status-before", sentence = sentence(cause, language)))
+        .then(|| say!(language, "log-status-before", sentence = cause))
 }
 
 /// The failures of one reporter to reach a named peer.
@@ -175,7 +187,8 @@ fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
     // The lasting symptoms explain more than the event that ended the last leadership.
     let is_old =
         |it: &Finding| it.quote.time + Span::ms(30_000) < outage.start.time && it.count == 1;
-    let is_lasting = |it: &&Finding| (Symptom::Unreachable..=Symptom::Slow).contains(&it.symptom);
+    let is_lasting =
+        |it: &&Finding| (Symptom::Unreachable..=Symptom::RejectedConnection).contains(&it.symptom);
     let lasting = all.iter().copied().filter(is_lasting).filter(|_| !is_stated);
     let first = lasting
         .min_by_key(|it| (is_old(it) || (it.symptom, it.count) == (Symptom::Asked, 1), it.symptom))
@@ -192,7 +205,9 @@ fn silent_voters(outage: &Outage, server: NodeId) -> (Vec<&str>, usize) {
     {
         voters.extend(it.peer.as_deref().filter(|peer| !voters.contains(peer)));
     }
-    let count = voters.len() + 1;
+    // Answers alone show only some of the voters.
+    let has_requests = own().any(|it| it.symptom == Symptom::Asked);
+    let count = if has_requests { voters.len() + 1 } else { 0 };
     let is_silent = |it: &Finding| it.symptom == Symptom::Asked && 1 < it.count || it.is_failure();
     voters.retain(|peer| own().any(|it| it.peer.as_deref() == Some(peer) && is_silent(it)));
     (voters, count)
@@ -203,7 +218,9 @@ pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
     let (status, open) = (trace.status(), open(trace));
     let all: Vec<&Finding> = open.map_or_else(|| current(trace), |it| findings(it).collect());
     let is_absent = |name: &&str| trace.servers().iter().all(|(_, known)| known != name);
-    let failures = all.iter().filter(|it| it.is_failure() || it.symptom == Symptom::Asked);
+    let failures = all
+        .iter()
+        .filter(|it| it.is_failure() || it.symptom == Symptom::Asked || it.lost_leader().is_some());
     let peers = list(&mut failures.filter_map(|it| it.peer.as_deref()).filter(is_absent), language);
     let is_unconfirmed =
         |it: &&Outage| !matches!(it.opening, Opening::SteppedDown | Opening::Stopped);

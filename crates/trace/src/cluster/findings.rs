@@ -106,6 +106,13 @@ impl Finding {
         name.as_deref().filter(|_| self.shows_leader())
     }
 
+    /// The leader that the reporter lost, if the line names it.
+    #[must_use]
+    pub fn lost_leader(&self) -> Option<&str> {
+        let is_other = self.symptom == Symptom::LostLeader && self.peer != self.reporter;
+        self.peer.as_deref().filter(|_| is_other)
+    }
+
     pub(super) fn shows_leader(&self) -> bool {
         matches!(self.symptom, Symptom::RejectedLeader | Symptom::DeniedLeader)
     }

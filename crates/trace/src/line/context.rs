@@ -67,6 +67,18 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     // `Aug 19 02:15:31 cp-2 etcd[877]: …`
     let mut words = line.get(time.end..)?.split_whitespace();
     let (host, program) = (words.next()?, words.next().unwrap_or_default());
-    let is_program = program.ends_with("]:") && program.contains('[') && !host.contains(['[', ':']);
+    let has_pid = program.ends_with("]:") && program.contains('[');
+    let is_program = (has_pid || is_syslog_without_pid(&line[time.clone()], host, program))
+        && !host.contains(['[', ':']);
     if is_program { Some(host) } else { prose::tag(line, time) }
+}
+
+/// The programs that are recognized without a process id. Any other two words may begin a sentence.
+const PROGRAMS: [&str; 7] = ["etcd:", "k3s:", "rke2:", "dockerd:", "consul:", "nomad:", "vault:"];
+
+/// True for `Aug 19 02:15:31 cp-2 etcd: …`.
+fn is_syslog_without_pid(time: &str, host: &str, program: &str) -> bool {
+    PROGRAMS.contains(&program)
+        && time.trim_start().starts_with(|it: char| it.is_ascii_uppercase())
+        && !prose::is_common_word(host)
 }

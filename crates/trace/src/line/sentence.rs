@@ -163,28 +163,50 @@ impl Reader {
             }
         }
         let has_fields = all.says(&STATE_FIELDS) && (own_term.is_none() || all.says(&OF_SENTENCES));
-        if all.symptom.is_some() {
-            // Fields such as `peer` and `id` name the other server here.
-            let symptom::Servers { own, peer, leader, member } = symptom::Servers::of(line.text);
-            all.set(Field::Server, all.get(Field::Server).or(own.map(Value)));
-            all.peer = all.peer.or(peer);
-            if all.symptom == Some(Symptom::RejectedLeader) {
-                all.leader = all.leader.or(leader.map(Value));
-            }
-            self.note_address(member);
-            if all.symptom == Some(Symptom::Resigned) {
-                let mut before = all.clone();
-                before.set(Field::Role, Some(Value("leader")));
-                self.take_of(line, &before, Basis::State, writer_of(line))?;
-            }
+        if let Some(symptom) = all.symptom {
             let basis = if has_fields { Basis::Event } else { Basis::Mention };
-            return self.take_of(line, &all, basis, writer_of(line));
+            return self.take_symptom(line, all, symptom, basis);
         }
         if !has_fields && all.leader.is_none() {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut all, values);
         self.take_of(line, &all, Basis::Event, wrote.or(writer_of(line)))
+    }
+
+    /// Takes a line that reports a symptom. Fields such as `peer` and `id` name the other server there.
+    fn take_symptom<'a>(
+        &mut self,
+        line: Line<'a>,
+        mut all: Values<'a>,
+        symptom: Symptom,
+        basis: Basis,
+    ) -> Result<(), Unread> {
+        let symptom::Servers { own, peer, leader, member } =
+            symptom::Servers::of(line.text, symptom);
+        all.set(Field::Server, all.get(Field::Server).or(own.map(Value)));
+        all.peer = all.peer.or(peer);
+        if symptom == Symptom::RejectedLeader {
+            all.leader = all.leader.or(leader.map(Value));
+        }
+        self.note_address(member);
+        // In `peer[91bc]`, the brackets hold no writer.
+        let writer =
+            writer_of(line).filter(|it| all.says(&[Field::Server]) || all.peer != Some(it));
+        if symptom == Symptom::Resigned {
+            let mut before = all.clone();
+            before.set(Field::Role, Some(Value("leader")));
+            self.take_of(line, &before, Basis::State, writer)?;
+        }
+        if symptom == Symptom::Denied && all.peer.is_none() {
+            for voter in symptom::rejecting_voters(line.text) {
+                if all.peer.is_some() {
+                    self.take_of(line, &all, basis, writer)?;
+                }
+                all.peer = Some(voter);
+            }
+        }
+        self.take_of(line, &all, basis, writer)
     }
 
     /// Remembers the first address of a server id.

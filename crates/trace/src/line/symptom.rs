@@ -4,12 +4,14 @@ use crate::format::pattern::{Capture, Captured};
 use crate::format::symptom::Symptom;
 use crate::line::context::record;
 use crate::text::scan::{Pairs, Value};
+use crate::text::words::is_number;
 use alloc::vec::Vec;
+use raft::NodeId;
 
 /// The fields that name the server that wrote the line.
 const OWN: [&str; 2] = ["local-member-id", "raft_id"];
 /// The fields that name the other server.
-const PEERS: [&str; 15] = [
+const PEERS: [&str; 13] = [
     "peer-id",
     "remote-peer-id",
     "remote-member-id",
@@ -20,12 +22,30 @@ const PEERS: [&str; 15] = [
     "candidate",
     "from",
     "address",
-    "last-leader-addr",
-    "last-leader",
     "to",
     "addr",
     "hostAndPort",
 ];
+/// The fields that name the leader that a server lost.
+const LAST_LEADERS: [&str; 2] = ["last-leader-addr", "last-leader"];
+
+/// The fields that name the peer in this symptom. The client of a request or of a connection is no peer.
+fn peer_fields(symptom: Symptom) -> &'static [&'static str] {
+    if symptom == Symptom::LostLeader {
+        &LAST_LEADERS
+    } else if matches!(symptom, Symptom::RejectedConnection | Symptom::RequestTimeout) {
+        &[]
+    } else {
+        &PEERS
+    }
+}
+
+/// The voters in Kafka's `rejected by [1, 2]`.
+pub(super) fn rejecting_voters(line: &str) -> impl Iterator<Item = &str> {
+    let list = line.split_once("rejected by [").and_then(|(_, rest)| rest.split_once(']'));
+    let voters = list.into_iter().flat_map(|(list, _)| list.split(',').map(str::trim));
+    voters.filter(|it| is_number(it)).take(usize::from(NodeId::MAX))
+}
 
 /// Returns the symptom that a pattern found. A rejected vote gets its reason if the line compares both logs.
 pub(super) fn of(captured: &Captured<'_>) -> Option<Symptom> {
@@ -52,7 +72,7 @@ pub(super) struct Servers<'a> {
 }
 
 impl<'a> Servers<'a> {
-    pub(super) fn of(line: &'a str) -> Self {
+    pub(super) fn of(line: &'a str, symptom: Symptom) -> Self {
         let mut fields: Vec<(&str, Value<'_>)> =
             match record(line).and_then(|(_, it)| Value(it).members()) {
                 Some(members) => members.collect(),
@@ -64,7 +84,7 @@ impl<'a> Servers<'a> {
         let find = |names: &[&str]| {
             names.iter().find_map(|name| Some(fields.iter().find(|(key, _)| key == name)?.1))
         };
-        let peer = find(&PEERS).map(member);
+        let peer = find(peer_fields(symptom)).map(member);
         let tied = |id: &str, address: &str| Some((find(&[id])?.text(), find(&[address])?.text()));
         Self {
             own: find(&OWN).map(Value::text),

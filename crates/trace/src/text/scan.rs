@@ -168,7 +168,7 @@ impl<'a> Iterator for Pairs<'a> {
             let end = if after.starts_with(['"', '\'', '{', '[']) {
                 let end = (!self.is_unclosed).then(|| end_of(after)).flatten();
                 self.is_unclosed = end.is_none();
-                end
+                end.map(|end| end + port_length(after, end))
             } else if !key.starts_with(|it: char| it.is_ascii_alphabetic()) {
                 None
             } else {
@@ -191,6 +191,13 @@ impl<'a> Iterator for Pairs<'a> {
             return Some((key, Value(value)));
         }
     }
+}
+
+/// The length of the port behind an IPv6 address that ends at `end`, with its colon: `[::1]:8300`.
+fn port_length(text: &str, end: usize) -> usize {
+    let port = text[end..].strip_prefix(':').filter(|_| text.starts_with('['));
+    let digits = port.map_or(0, |it| it.bytes().take_while(u8::is_ascii_digit).count());
+    digits + usize::from(0 < digits)
 }
 
 /// The most words before the first pair of a line that is no sentence: a module, say.
