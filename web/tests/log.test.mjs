@@ -216,3 +216,17 @@ test('a file that is too large is refused before it is read', async (t) => {
   await watched.page.getByText('Expected at most 256 MB').waitFor();
   await watched.assertClean();
 });
+
+test('the cluster, the roles and the log table show the names that the log has', async (t) => {
+  const watched = await open(t, { width: 1440, height: 900 });
+  const { page } = watched;
+  const log = '12:00:01 vault-b2 became follower in term 5\n12:00:02 vault-a1 became leader in term 5\n';
+  await choose(page, 'Import logs');
+  await page.locator('.trace input[type=file]').setInputFiles({ ...FILE, buffer: Buffer.from(log) });
+  await page.locator('.trace .counts').waitFor();
+  assert.match(await page.locator('[data-name=server-S1]').textContent(), /vault-a1/);
+  assert.deepEqual(await page.locator('.logs .log-name').allTextContents(), ['vault-a1', 'vault-b2']);
+  await page.keyboard.press('Escape');
+  await page.getByRole('img', { name: 'Leader: vault-a1' }).waitFor();
+  await watched.assertClean();
+});

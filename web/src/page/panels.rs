@@ -34,10 +34,8 @@ impl App {
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => {
                 let (roles, room) = (Part::of(frame, |frame| &frame.roles), self.sizes.roles);
-                drawn(
-                    "roles",
-                    Roles { roles, room, language, dispatch, has_left: self.page.annex.has_left },
-                )
+                let (has_left, names) = (self.page.annex.has_left, self.page.names.clone());
+                drawn("roles", Roles { roles, room, language, dispatch, has_left, names })
             }
             Panel::Tab(Tab::Logs) => self.logs(frame),
             Panel::Tab(Tab::Lesson) => {
@@ -105,6 +103,7 @@ impl App {
                 exception: self.page.annex.exception.clone(),
                 back_to_code: self.back_to_code.clone(),
                 is_log: frame.is_log,
+                names: page.names.clone(),
                 language,
                 dispatch,
             },

@@ -52,7 +52,7 @@ pub(crate) struct Cluster {
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
     /// The names of the servers in that log.
-    pub(crate) names: Vec<(raft::NodeId, String)>,
+    pub(crate) names: super::names::Names,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) language: Language,
@@ -83,7 +83,7 @@ impl Drawing for Cluster {
             let (label, anchor) = ring.label(place);
             let of = Server {
                 server: server.clone(),
-                log_name: self.names.iter().find(|it| it.0 == server.id).map(|it| it.1.clone()),
+                log_name: super::names::find(&self.names, server.id).map(str::to_owned),
                 composed,
                 group,
                 radius: ring.radius,

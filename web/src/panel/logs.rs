@@ -3,6 +3,7 @@
 use super::broken::of_kind;
 use super::button::{choice, on_click};
 use super::drawing::Drawing;
+use super::names::{self, Names};
 use super::pair::{label, whose};
 use super::part::Part;
 use super::pins;
@@ -43,6 +44,7 @@ pub(crate) struct Logs {
     pub(crate) exception: Option<String>,
     /// True if they are known from a log, which tells nothing of disks and peers.
     pub(crate) is_log: bool,
+    pub(crate) names: Names,
     pub(crate) language: Language,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,
@@ -71,10 +73,12 @@ impl Drawing for Logs {
             };
             let hidden = table.hidden.get(place).copied().unwrap_or_default();
             let selected = asked.filter(|it| it.0 == row.id).map(|it| it.1 as u64);
-            view(row, (logs.first, hidden), (term, selected), beside, *language)
+            let name = names::find(&self.names, row.id);
+            view((row, name), (logs.first, hidden), (term, selected), beside, *language)
         };
         let class = classes!(
             table.is_compact.then_some("is-compact"),
+            (!self.names.is_empty()).then_some("has-names"),
             (!table.has_store).then_some("lacks-store"),
             table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
         );
@@ -184,7 +188,7 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
 
 /// A row. `hidden` counts its entries before and after the columns, and `beside` has the cells that follow them.
 fn view(
-    row: &LogRow,
+    (row, name): (&LogRow, Option<&str>),
     (first, hidden): (Index, [u64; 2]),
     (leader, selected): (Term, Option<u64>),
     beside: Html,
@@ -208,6 +212,7 @@ fn view(
                 { sign(row.standing, row.term, language) }
                 { row.id.to_string() }
                 if hidden != [0, 0] { { outside(hidden, language) } }
+                if let Some(name) = name { <small class="log-name" title={name.to_owned()}>{ names::shortened(name) }</small> }
             </th>
             { for row.snapshot.filter(|_| 0 < compacted).map(|last| snapshot(last, compacted, language)) }
             { for cells }

@@ -13,6 +13,7 @@ pub(crate) mod handle;
 pub(crate) mod lesson;
 pub(crate) mod logs;
 pub(crate) mod menu;
+mod names;
 pub(crate) mod note;
 mod pair;
 pub(crate) mod part;

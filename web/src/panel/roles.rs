@@ -3,6 +3,7 @@
 mod role_box;
 
 use super::drawing::Drawing;
+use super::names::Names;
 use super::part::Part;
 use super::term_class;
 use super::word::named;
@@ -29,6 +30,7 @@ pub(crate) struct Roles {
     pub(crate) dispatch: Dispatch,
     /// True if all servers that stand where learners do were removed.
     pub(crate) has_left: bool,
+    pub(crate) names: Names,
 }
 
 impl Drawing for Roles {
@@ -44,7 +46,7 @@ impl Drawing for Roles {
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
             let has_left = stand.standing == RoleKind::Learner && self.has_left;
             let id = if has_left { "no-member" } else { stand.standing.id() };
-            role_box::role_box(*stand, language.part("standing", id, 0), &on_it)
+            role_box::role_box(*stand, language.part("standing", id, 0), &on_it, &self.names)
         });
         let edges = diagram.edges.iter().filter_map(|line| {
             let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;

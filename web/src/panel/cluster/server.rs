@@ -104,7 +104,7 @@ impl Drawing for Server {
             }),
         );
         let mut goes_on = self.server.goes_on(language);
-        goes_on.extend(self.log_name.as_deref().map(shortened));
+        goes_on.extend(self.log_name.as_deref().map(crate::panel::names::shortened));
         let pressed = is_apart.unwrap_or(server.is_selected);
         html! {
             <g data-name={name_of(id)} {class} role="button" tabindex="0"
@@ -130,16 +130,6 @@ impl Drawing for Server {
             </g>
         }
     }
-}
-
-/// A name that fits beside a server. Hosts differ at their start, and addresses at their end.
-fn shortened(name: &str) -> String {
-    const MAX_CHARS: usize = 21;
-    let chars: Vec<char> = name.chars().collect();
-    if chars.len() <= MAX_CHARS {
-        return name.to_owned();
-    }
-    chars[..14].iter().chain(&['…']).chain(&chars[chars.len() - 6..]).collect()
 }
 
 /// The marks around a server.

@@ -1,5 +1,6 @@
 //! A role of the diagram, and its servers.
 
+use crate::panel::names::{self, Names};
 use crate::panel::term_class;
 use raft::{NodeId, Term};
 use sim::RoleKind;
@@ -13,6 +14,7 @@ pub(crate) fn role_box(
     stand: geometry::Stand,
     name: &'static str,
     servers: &[(NodeId, RoleKind, Term)],
+    names: &Names,
 ) -> Html {
     let rect = stand.rect;
     let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
@@ -23,9 +25,10 @@ pub(crate) fn role_box(
         (rect.x + rect.width / 2.0, rect.y + 17.0, "middle")
     };
     let ids: Vec<NodeId> = servers.iter().map(|(id, ..)| *id).collect();
-    let chips =
-        servers.iter().zip(chips(stand, &ids)).map(|((id, _, term), it)| chip(*id, *term, it));
-    let listed: Vec<String> = servers.iter().map(|(id, ..)| id.to_string()).collect();
+    let title = |id: &NodeId| names::find(names, *id).map_or_else(|| id.to_string(), str::to_owned);
+    let listed: Vec<String> = ids.iter().map(title).collect();
+    let chips = servers.iter().zip(chips(stand, &ids)).zip(&listed);
+    let chips = chips.map(|(((id, _, term), it), title)| chip(*id, *term, it, title));
     html! {
         <g class={classes!("stand", is_down.then_some("is-down"))} role="img"
             aria-label={format!("{name}: {}", if listed.is_empty() { "–".into() } else { listed.join(", ") })}>
@@ -37,14 +40,13 @@ pub(crate) fn role_box(
     }
 }
 
-fn chip(id: NodeId, term: Term, Chip { rect, label }: Chip) -> Html {
+fn chip(id: NodeId, term: Term, Chip { rect, label }: Chip, title: &str) -> Html {
     html! {
         <g key={id.number()} class={classes!("chip", term_class(term))}
             transform={format!("translate({} {})", rect.x.px(), rect.y.px())}>
             <rect width={rect.width.px().to_string()} height={rect.height.px().to_string()} rx="3" />
-            if label.is_empty() {
-                <title>{ id.to_string() }</title>
-            } else {
+            if label.is_empty() || title != id.to_string() { <title>{ title }</title> }
+            if !label.is_empty() {
                 <text x={(rect.width / 2.0).px().to_string()} y={(rect.height / 2.0 + 4.0).px().to_string()} text-anchor="middle">{ label }</text>
             }
         </g>
