@@ -12,7 +12,10 @@ jobs:
   build:
     runs-on: ubuntu-latest
     # A program linked on the runner itself needs glibc 2.39, which Debian 12 and Ubuntu 22.04 lack.
-    container: rust:1-bookworm
+    container:
+      image: rust:1-bookworm
+      # Browsers keep their frames in shared memory, of which a container has 64 MB.
+      options: --shm-size=1g
     steps:
       - uses: actions/checkout@v5
         with:

@@ -12,7 +12,10 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # The container of the release, so that the test of the required glibc can run.
-    container: rust:1-bookworm
+    container:
+      image: rust:1-bookworm
+      # Browsers keep their frames in shared memory, of which a container has 64 MB.
+      options: --shm-size=1g
     steps:
       - uses: actions/checkout@v5
         with:

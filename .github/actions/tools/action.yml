@@ -17,6 +17,9 @@ runs:
         java-version: 21
     - shell: bash
       run: |
+        # The container has Python, but no pip for MkDocs and Sphinx.
+        apt-get -qq update
+        apt-get -qq install -y --no-install-recommends python3-pip
         cargo install --locked cargo-deny --version 0.22.3
         cargo fetch
         mkdir -p "$RUNNER_TEMP/tla"

@@ -27,10 +27,13 @@ export const OTHERS = {
 
 /** @returns {Promise<Driven>} */
 async function firefox() {
+  // As root it refuses a home folder of another user, which a container of GitHub has.
+  const home = await mkdtemp(join(tmpdir(), 'raft-firefox-'));
   // The window has the size: older releases cannot emulate a viewport.
   const browser = await puppeteer.launch({
     browser: 'firefox',
     executablePath: FIREFOX,
+    env: { ...process.env, HOME: home },
     headless: true,
     defaultViewport: null,
     args: ['--width=1366', '--height=735'],
@@ -39,7 +42,10 @@ async function firefox() {
   return {
     goto: (url) => page.goto(url, { waitUntil: 'load' }),
     run: async (told, ...given) => page.evaluate(told, ...given),
-    close: () => browser.close(),
+    async close() {
+      await browser.close();
+      await rm(home, { recursive: true, force: true, maxRetries: 3 });
+    },
   };
 }
 
