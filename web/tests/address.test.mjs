@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
 import { choose } from './support/lab.mjs';
 
 const here = together();
 
 const READY = { ready: '.stage .server' };
 
-async function open(t, fragment = '#lab', options = {}) {
+async function open(t, fragment = ELECTED, options = {}) {
   const watched = await openPage(here.browser, here.dist.url + fragment, { ...READY, ...options });
   t.after(() => watched.close());
   return watched;
@@ -27,7 +27,6 @@ const seen = (page) =>
 
 async function led(page) {
   await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
 }
 
 async function crash(page, server) {
@@ -53,7 +52,7 @@ test('what was done while the browser ignored changes of the address survives a 
   // Playwright switches off the limit that every visitor's Chromium has.
   const browser = await launch({ ignoreDefaultArgs: ['--disable-ipc-flooding-protection'] });
   t.after(() => browser.close());
-  const watched = await openPage(browser, here.dist.lab, READY);
+  const watched = await openPage(browser, here.dist.url + ELECTED, READY);
   const { page } = watched;
   await led(page);
   await settles(page);

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, settles, together } from './support/browser.mjs';
+import { ELECTED, openPage, settles, together } from './support/browser.mjs';
 import { breaks } from './support/broken.mjs';
 
 const here = together();
 
 async function broken(t, options = {}) {
-  const watched = await openPage(here.browser, here.dist.lab, {
+  const watched = await openPage(here.browser, here.dist.url + ELECTED, {
     width: 1366, height: 650, ready: '.stage .server', ...options,
   });
   t.after(() => watched.close());
@@ -85,7 +85,7 @@ test('the rule is put back and the same run holds; the modified one can be had b
 });
 
 test('on a phone it is shown at once, whole, and its buttons can be touched', async (t) => {
-  const watched = await openPage(here.browser, here.dist.lab, {
+  const watched = await openPage(here.browser, here.dist.url + ELECTED, {
     width: 390, height: 844, hasTouch: true, ready: '.stage .server',
   });
   t.after(() => watched.close());

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, servePages, together } from './support/browser.mjs';
+import { becomes, passes, servePages, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { choose } from './support/lab.mjs';
 
@@ -47,7 +47,9 @@ test('an embed downloads the player, and a tool or the lessons only if it may sh
     await page.locator('[data-name=server-S1]').click();
     await page.keyboard.press('c');
     await page.keyboard.press('ArrowRight');
-    await page.waitForTimeout(500);
+    await page.locator('[data-name=server-S1].is-down').waitFor();
+    // Longer than the delay of a prefetch, on the page's own clock.
+    await passes(page, 200);
     assert.deepEqual(names.filter((it) => !it.includes('player')), others);
   }
   const { page, names } = await open(t, `?embed&panels=cluster,rules${SCENARIO}`);

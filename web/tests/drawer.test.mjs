@@ -2,20 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, settles, together, openTool } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, openPage, resize, settles, together, openTool } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { LOCALES } from './support/languages.mjs';
 
 const here = together();
 
-async function open(t, options = {}, fragment = '#lab') {
+async function open(t, options = {}, fragment = ELECTED) {
   const watched = await openPage(here.browser, here.dist.url + fragment, {
-    width: 1366, height: 650, ready: '.stage .server', ...options,
+    width: 1366, height: 650, ready: '.stage .is-leader', ...options,
   });
   t.after(() => watched.close());
-  const { page } = watched;
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
   return watched;
 }
 
@@ -445,31 +442,29 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
   await watched.assertClean();
 });
 
-for (const [width, height] of [[1440, 900], [1280, 585], [1024, 768], [390, 844]]) {
-  for (const locale of LOCALES) {
-    test(`every setting can be reached at ${width}×${height} in ${locale}`, async (t) => {
-      const watched = await open(t, { width, height, locale });
-      const { page } = watched;
+for (const locale of LOCALES) {
+  test(`every setting can be reached at every size in ${locale}`, async (t) => {
+    const watched = await open(t, { locale });
+    const { page } = watched;
+    for (const [width, height] of [[1440, 900], [1280, 585], [1024, 768], [390, 844]]) {
+      await resize(page, width, height);
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();
       const rows = page.locator('.setting');
       assert.equal(await rows.count(), 42);
-      for (const row of await rows.all()) {
-        await row.locator('input, .switch').first().scrollIntoViewIfNeeded();
-        const hit = await row.evaluate((row) => {
-          const box = row.querySelector('input, .switch').getBoundingClientRect();
-          const at = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
-          const over = row.scrollWidth - row.clientWidth;
-          return [row.contains(at), over <= 0, box.right <= innerWidth];
-        });
-        assert.deepEqual(hit, [true, true, true], await row.textContent());
-      }
+      const missed = await rows.evaluateAll((all) => all.filter((row) => {
+        row.querySelector('input, .switch').scrollIntoViewIfNeeded();
+        const box = row.querySelector('input, .switch').getBoundingClientRect();
+        const at = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+        return !row.contains(at) || row.clientWidth < row.scrollWidth || innerWidth < box.right;
+      }).map((row) => row.textContent));
+      assert.deepEqual(missed, [], `${width}×${height}`);
       const [across, down] = await page.evaluate(() => [
         document.documentElement.scrollWidth - innerWidth, document.documentElement.scrollHeight - innerHeight]);
-      assert.deepEqual([Math.max(0, across), Math.max(0, down)], [0, 0]);
+      assert.deepEqual([Math.max(0, across), Math.max(0, down)], [0, 0], `${width}×${height}`);
       await page.locator('.drawer > header button').last().click();
       assert.equal(await page.locator('.drawer').count(), 0);
-      await watched.assertClean();
-    });
-  }
+    }
+    await watched.assertClean();
+  });
 }

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { DIST, becomes, openPage, serveDist, together } from './support/browser.mjs';
+import { DIST, becomes, drawn, openPage, passes, serveDist, together } from './support/browser.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -90,7 +90,13 @@ test('a player that is taller than its picture grows only off screen or after a 
   const heights = () => embeds.evaluateAll((all) => all.map((it) => it.offsetHeight));
   const before = await heights();
   await Promise.all([0, 1, 2].map(state));
-  await page.waitForTimeout(500);
+  // Each player has drawn and reported its height, and has then answered a later call.
+  for (const frame of page.mainFrame().childFrames()) {
+    await frame.locator('.panel').first().waitFor();
+    await drawn(frame);
+  }
+  await Promise.all([0, 1, 2].map(state));
+  await drawn(page);
   assert.deepEqual([await heights(), before[2]], [before, 300]);
   await embeds.nth(1).frameLocator('iframe').locator('h1').click();
   assert.equal((await becomes(heights, (now) => before[1] < now[1]))[0], before[0]);
@@ -141,9 +147,10 @@ test('autoplay waits until the embed is seen, and pauses out of sight and on a h
   }
   await embeds.evaluate((it) => it.pause());
   await hide();
-  await page.waitForTimeout(100);
+  await drawn(page);
   await show();
-  await page.waitForTimeout(300);
+  // Longer than the embed's second look after a change, on the page's own clock.
+  await passes(page, 450);
   assert.equal((await state()).playing, false);
 });
 

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, together, openTool } from './support/browser.mjs';
+import { ELECTED, openPage, together, openTool } from './support/browser.mjs';
 
 const here = together();
 
 test('a rule is switched off, and within seconds there is a run that shows what it is there for', async (t) => {
-  const watched = await openPage(here.browser, here.dist.lab, { ready: '.stage .server' });
+  const watched = await openPage(here.browser, here.dist.url + ELECTED, { ready: '.stage .server' });
   t.after(() => watched.close());
   const { page } = watched;
   await openTool(page, 'Can it fail?');

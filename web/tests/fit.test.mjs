@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, openPage, together } from './support/browser.mjs';
+import { drawn, openPage, resize, together } from './support/browser.mjs';
 import { LOCALES } from './support/languages.mjs';
 
 const SIZES = [
@@ -78,29 +78,42 @@ async function missed(page, state, controls, [width, height]) {
   return found;
 }
 
-for (const [width, height] of SIZES) {
-  for (const locale of LOCALES) {
-    test(`everything is in reach at ${width}×${height} in ${locale}`, async (t) => {
-      const watched = await openPage(here.browser, here.dist.lab, {
-        width, height, locale, reducedMotion: 'reduce', ready: '.stage .server', silence: 0,
-      });
-      t.after(() => watched.close());
-      const { page } = watched;
-      const found = [];
-      for (const [state, address, controls, more] of STATES) {
-        if (address) {
-          await page.keyboard.press('Escape');
-          await page.evaluate((hash) => { location.hash = hash; }, address);
-          await page.locator('.lesson .note').waitFor({ state: 'attached' });
-          await drawn(page);
-        }
-        found.push(...await missed(page, state, controls, [width, height]));
-        await page.locator('[data-name=server-S1]').click();
-        const selected = [...controls, ...SELECTED, ...more];
-        found.push(...await missed(page, `${state}, with a server selected`, selected, [width, height]));
-      }
-      await watched.assertClean();
-      assert.deepEqual(found, []);
-    });
+/** One page is loaded at the first of these sizes, and resized to the others. */
+async function check(t, locale, sizes) {
+  const [[width, height]] = sizes;
+  const watched = await openPage(here.browser, here.dist.lab, {
+    width, height, locale, reducedMotion: 'reduce', ready: '.stage .server', silence: 0,
+  });
+  t.after(() => watched.close());
+  const { page } = watched;
+  const found = [];
+  for (const [state, address, controls, more] of STATES) {
+    if (address) {
+      await page.keyboard.press('Escape');
+      await page.evaluate((hash) => { location.hash = hash; }, address);
+      await page.locator('.lesson .note').waitFor({ state: 'attached' });
+      await drawn(page);
+    }
+    for (const size of sizes) {
+      await resize(page, ...size);
+      found.push(...await missed(page, `${size.join('×')} ${state}`, controls, size));
+    }
+    await page.locator('[data-name=server-S1]').click();
+    for (const size of sizes) {
+      await resize(page, ...size);
+      const selected = [...controls, ...SELECTED, ...more];
+      found.push(...await missed(page, `${size.join('×')} ${state}, with a server selected`, selected, size));
+    }
   }
+  await watched.assertClean();
+  assert.deepEqual(found, []);
+}
+
+for (const locale of LOCALES) {
+  test(`everything is in reach at every size in ${locale}`, (t) => check(t, locale, SIZES));
+}
+
+// A page that starts at a size measures itself otherwise than one that is resized to it.
+for (const size of [[1280, 585], [900, 600], [390, 844]]) {
+  test(`everything is in reach in a page that is loaded at ${size.join('×')}`, (t) => check(t, 'en-US', [size]));
 }

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { becomes, openPage, together } from './support/browser.mjs';
+import { becomes, openPage, resize, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { choose } from './support/lab.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
@@ -109,19 +109,21 @@ test('the laboratory goes on with the same run, and Back finds the screen as it 
   await page.locator('.front').waitFor();
 });
 
-for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [3840, 2160]]) {
-  for (const locale of LOCALES) {
-    test(`picture and button stand in the first screen at ${width}×${height}, ${locale}`, async (t) => {
-      const { page, button } = await front(t, { width, height, locale, reducedMotion: 'reduce' });
+for (const locale of LOCALES) {
+  test(`picture and button stand in the first screen at every size, ${locale}`, async (t) => {
+    const { page, button } = await front(t, { width: 320, height: 568, locale, reducedMotion: 'reduce' });
+    for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [3840, 2160]]) {
+      await resize(page, width, height);
+      const size = `${width}×${height}`;
       const seen = await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth);
-      assert.ok(seen, 'nothing hangs over the side');
+      assert.ok(seen, `${size}: nothing hangs over the side`);
       const [box, scene] = await Promise.all([button.boundingBox(), page.locator('.scene').boundingBox()]);
-      assert.ok(box.x + box.width <= width && box.y + box.height <= height, JSON.stringify(box));
-      assert.ok(scene.x <= box.x && box.x + box.width <= scene.x + scene.width, 'the button is in the picture');
+      assert.ok(box.x + box.width <= width && box.y + box.height <= height, `${size}: ${JSON.stringify(box)}`);
+      assert.ok(scene.x <= box.x && box.x + box.width <= scene.x + scene.width, `${size}: the button is in the picture`);
       const said = await page.locator('.say p').boundingBox();
-      assert.ok(said.y + said.height <= scene.y + 1, 'the sentence stands over the picture');
-    });
-  }
+      assert.ok(said.y + said.height <= scene.y + 1, `${size}: the sentence stands over the picture`);
+    }
+  });
 }
 
 test('axe finds nothing, before and after a crash, in both themes and languages', async (t) => {
@@ -159,6 +161,7 @@ test('a follower crashes at a click on its middle', async (t) => {
 test('nothing is painted before the whole picture is parsed', () => {
   const html = readFileSync(INDEX, 'utf8');
   const id = /<link rel="expect" href="#(.+?)" blocking="render"/.exec(html)?.[1];
+  assert.equal(html.match(/class="door[ "]/g)?.length, 4);
   assert.ok(html.lastIndexOf('class="door') < html.indexOf(` id="${id}"`));
 });
 

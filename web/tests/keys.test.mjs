@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 
 /** Twenty-five servers, at 600 ms. */
 const CROWD = '#AQfXtpeGUkEkmI0kZsicJLg';
@@ -27,8 +27,8 @@ const clock = async (page) => {
 const isPlaying = (page) => page.getByRole('button', { name: 'Pause', exact: true }).isVisible();
 
 test('after a pointer paused the run, keys compose a partition and cut it', async (t) => {
-  const { watched, page, button } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
+  const { watched, page, button } = await open(t, ELECTED);
+  await page.keyboard.press(' ');
   await button('Pause').click();
   for (const key of ['p', '1', '2', 'Enter']) await page.keyboard.press(key);
   await drawn(page);
@@ -40,8 +40,8 @@ test('after a pointer paused the run, keys compose a partition and cut it', asyn
 });
 
 test('after a pointer moved the speed, arrows step and do not change it', async (t) => {
-  const { watched, page, button } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
+  const { watched, page, button } = await open(t, ELECTED);
+  await page.keyboard.press(' ');
   await button('Pause').click();
   const slider = page.getByRole('slider', { name: 'speed' });
   const box = await slider.boundingBox();
@@ -106,9 +106,7 @@ test('what can be done to a server is one step from it, and Escape goes back', a
 });
 
 test('a menu opens by the right button, by a second press and on a link, and its letters act', async (t) => {
-  const { watched, page } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
+  const { watched, page } = await open(t, ELECTED);
   const menu = page.locator('.menu');
   await page.locator('[data-name=server-S3]').click({ button: 'right' });
   await menu.waitFor();
@@ -133,9 +131,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
 });
 
 test('a server that is dragged onto another one makes a group with it', async (t) => {
-  const { watched, page } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
+  const { watched, page } = await open(t, ELECTED);
   const middle = async (id) => {
     const box = await page.locator(`[data-name=server-S${id}] .body`).boundingBox();
     return [box.x + box.width / 2, box.y + box.height / 2];
@@ -156,9 +152,7 @@ test('a server that is dragged onto another one makes a group with it', async (t
 });
 
 test('Home, End, PageUp and PageDown travel, also on the playhead', async (t) => {
-  const { watched, page } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
+  const { watched, page } = await open(t, ELECTED);
   const end = await clock(page);
   await page.locator('.playhead').focus();
   await page.keyboard.press('Home');
@@ -174,8 +168,7 @@ test('Home, End, PageUp and PageDown travel, also on the playhead', async (t) =>
 });
 
 test('keys work while Hangul is typed, and on a French keyboard', async (t) => {
-  const { watched, page } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
+  const { watched, page } = await open(t, ELECTED);
   const press = (key, code, keyCode = 0) => page.evaluate(([key, code, keyCode]) => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key, code, keyCode, bubbles: true, cancelable: true }));
   }, [key, code, keyCode]);
@@ -187,7 +180,7 @@ test('keys work while Hangul is typed, and on a French keyboard', async (t) => {
 });
 
 test('a lesson that was chosen by keyboard has the focus, and its notes are announced', async (t) => {
-  const { watched, page } = await open(t);
+  const { watched, page } = await open(t, ELECTED);
   await page.keyboard.press('l');
   await page.getByRole('dialog').getByRole('button').nth(2).focus();
   await page.keyboard.press('Enter');
@@ -199,9 +192,7 @@ test('a lesson that was chosen by keyboard has the focus, and its notes are anno
 });
 
 test('the order of Tab is the order of what is seen', async (t) => {
-  const { watched, page } = await open(t);
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
+  const { watched, page } = await open(t, ELECTED);
   const panels = [];
   for (let step = 0; step < 70; step += 1) {
     await page.keyboard.press('Tab');
@@ -257,11 +248,9 @@ for (const [width, height, locale] of [[1366, 650, 'en-US'], [1280, 585, 'ko-KR'
 }
 
 test('the same is done to several servers at once, by mouse, by keys and from the menu', async (t) => {
-  const { watched, page, button } = await open(t);
+  const { watched, page, button } = await open(t, ELECTED);
   const downs = page.locator('.stage .server.is-down');
   const chosen = page.locator('.stage .server.is-chosen');
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
   await page.locator('[data-name=server-S2]').click({ modifiers: ['Shift'] });
   await page.locator('[data-name=server-S4]').click();
   await becomes(() => chosen.count(), (count) => count === 2);
@@ -286,9 +275,7 @@ test('the same is done to several servers at once, by mouse, by keys and from th
 });
 
 test('on a phone several servers are chosen from the menu of one, and no button lies on a server', async (t) => {
-  const { watched, page } = await open(t, '#lab', { width: 390, height: 844, hasTouch: true, isMobile: true });
-  await page.locator('.stage .is-leader').first().waitFor();
-  await page.keyboard.press(' ');
+  const { watched, page } = await open(t, ELECTED, { width: 390, height: 844, hasTouch: true, isMobile: true });
   await page.locator('[data-name=server-S3]').tap();
   await page.locator('[data-name=server-S3]').tap();
   await page.locator('.menu').getByRole('button', { name: 'Several…' }).tap();

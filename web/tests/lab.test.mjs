@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, together } from './support/browser.mjs';
+import { becomes, drawn, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { click, openLab } from './support/lab.mjs';
 
@@ -31,15 +31,16 @@ test('the lab keeps playing when it is opened from the first screen', async (t) 
   await page.locator('.timeline').getByRole('button', { name: 'Pause' }).waitFor();
 });
 
-for (const [width, height] of [[720, 450], [640, 400], [390, 664]]) {
-  test(`the log table shows all five servers at ${width}×${height}`, async (t) => {
-    const page = await openLab(t, here, RUN, { width, height });
+test('the log table shows all five servers in a small window', async (t) => {
+  const page = await openLab(t, here, RUN, { width: 720, height: 450 });
+  for (const [width, height] of [[720, 450], [640, 400], [390, 664]]) {
+    await resize(page, width, height);
     await page.locator('.tab.of-logs').click();
     await drawn(page);
     const [area, last] = await Promise.all(['.log-scroll', '.logs tbody tr:last-child'].map((it) => page.locator(it).boundingBox()));
-    assert.ok(last.y + last.height <= area.y + area.height + 1, JSON.stringify([area, last]));
-  });
-}
+    assert.ok(last.y + last.height <= area.y + area.height + 1, JSON.stringify([width, area, last]));
+  }
+});
 
 test('Back closes the view that was opened last, and keeps the crash before it', async (t) => {
   const page = await openLab(t, here, RUN);

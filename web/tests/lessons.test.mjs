@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
 import { marked } from './support/marked.mjs';
 import { editorOf } from './support/editor.mjs';
 
 const here = together();
 
-async function open(t, fragment = '#lab', options = {}) {
+async function open(t, fragment = ELECTED, options = {}) {
   const watched = await openPage(here.browser, here.dist.url + fragment, { ready: '.stage .server', pace: 6, ...options });
   t.after(() => watched.close());
   const { page } = watched;

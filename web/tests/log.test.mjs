@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { becomes, openPage, together } from './support/browser.mjs';
+import { ELECTED, becomes, openPage, together } from './support/browser.mjs';
 import { choose } from './support/lab.mjs';
 
 const here = together();
@@ -23,7 +23,7 @@ const LOG = `test started
 `;
 
 async function open(t, options = {}) {
-  const watched = await openPage(here.browser, here.dist.lab, {
+  const watched = await openPage(here.browser, here.dist.url + ELECTED, {
     width: 1366, height: 650, ready: '.stage .server', ...options,
   });
   t.after(() => watched.close());

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, openPage, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 
 const here = together();
@@ -22,11 +22,14 @@ at 800ms put w 4
 at 900ms heal
 `;
 
+/** The lab, paused after its first election. */
 async function open(t) {
-  const watched = await openPage(here.browser, here.dist.lab, { width: 1366, height: 650, ready: '.stage .server' });
+  const watched = await openPage(here.browser, here.dist.url + ELECTED, { width: 1366, height: 650, ready: '.stage .is-leader' });
   t.after(() => watched.close());
   return watched;
 }
+
+const play = (page) => page.getByRole('button', { name: 'Play', exact: true }).click();
 
 test('a follower too far behind is seen being caught up by a snapshot, chunk by chunk', async (t) => {
   const watched = await open(t);
@@ -60,7 +63,7 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
 test('a server saves a snapshot when asked, by menu and by key, once', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.locator('.stage .is-leader').first().waitFor();
+  await play(page);
   await page.locator('.client form button').click();
   await page.locator('.requests', { hasText: 'acknowledged' }).waitFor();
   await page.keyboard.press(' ');
@@ -80,9 +83,6 @@ test('a server saves a snapshot when asked, by menu and by key, once', async (t)
 test('leadership is handed over by menu and by key, and that can be seen', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.locator('.stage .is-leader').first().waitFor();
-  await passes(page, 600);
-  await page.keyboard.press(' ');
   const leader = await page.locator('.stage .is-leader').getAttribute('data-name');
   const target = leader === 'server-S3' ? 'server-S2' : 'server-S3';
   await page.locator(`[data-name=${leader}]`).click({ button: 'right' });
@@ -133,7 +133,7 @@ at 2401ms read x read-index to S1
 
 /** A leader has committed in its term; before that it changes no members (thesis §4.1). */
 async function settled(page) {
-  await page.locator('.stage .is-leader').first().waitFor();
+  await play(page);
   await page.locator('.client form button').click();
   await page.locator('.requests', { hasText: 'acknowledged' }).waitFor();
 }
@@ -291,7 +291,7 @@ test('many keys, a journal and a watch: asked for in the client\'s line, told in
   const watched = await open(t);
   const { page } = watched;
   await page.locator('.speed input').fill('30');
-  await page.locator('.stage .is-leader').first().waitFor();
+  await play(page);
   const ask = (text) => asks(page, text);
   const told = (text) => page.locator('.requests li', { hasText: text });
   await ask('watch user/*');
@@ -324,7 +324,7 @@ test('a request that is clicked says where its entry is and what it cost', async
   const watched = await open(t);
   const { page } = watched;
   await page.locator('.speed input').fill('30');
-  await page.locator('.stage .is-leader').first().waitFor();
+  await play(page);
   await asks(page, 'put x 1');
   await page.locator('.requests li', { hasText: 'put x 1' }).filter({ hasText: 'acknowledged' }).waitFor();
   const command = page.locator('.requests .command', { hasText: 'put x 1' });

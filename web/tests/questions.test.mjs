@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, openPage, together } from './support/browser.mjs';
+import { drawn, openPage, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 
 const here = together();
@@ -144,7 +144,7 @@ function isOnScreen(element) {
 
 for (const [question, [build, values, card]] of Object.entries(QUESTIONS)) {
   test(`question ${question}`, async (t) => {
-    const watched = await openPage(here.browser, `${here.dist.url}#servers=3&seed=7`, { ready: '.stage .server' });
+    const watched = await openPage(here.browser, `${here.dist.url}#servers=3&seed=7`, { ready: '.stage .server', reducedMotion: 'reduce', silence: 0 });
     t.after(() => watched.close());
     const { page } = watched;
     const me = author(page);
@@ -158,9 +158,10 @@ for (const [question, [build, values, card]] of Object.entries(QUESTIONS)) {
     t.diagnostic(`${me.clicks} clicks, ${link.split('#')[1].length} characters: ${link.split('#')[1]}`);
     assert.deepEqual([watched.consoleErrors, watched.pageErrors, watched.violations], [[], [], []]);
 
-    for (const [width, height] of [[1440, 900], [390, 844]]) {
-      const reader = await openPage(here.browser, link, { width, height, ready: '.lesson .note' });
-      t.after(() => reader.close());
+    const reader = await openPage(here.browser, link, { width: 390, height: 844, ready: '.lesson .note', silence: 0 });
+    t.after(() => reader.close());
+    for (const [width, height] of [[390, 844], [1440, 900]]) {
+      await resize(reader.page, width, height);
       assert.deepEqual(await reader.page.evaluate(pinnedValues), values);
       const cards = reader.page.locator('.pin-cards li:visible');
       if (card) assert.match(await cards.innerText(), card);

@@ -28,6 +28,8 @@ const ARGUMENTS = [
   '--disable-component-update',
   '--disable-sync',
 ];
+/** The cluster of `#lab`, paused after its first election. To play until then costs seconds of processor time. */
+export const ELECTED = '#servers=5&seed=7&at=200ms';
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
 
 /** Chromium: `$CHROME`, which xtask sets, or one on PATH, or the one that Playwright fetched. */
@@ -88,6 +90,13 @@ export async function stands(page) {
     const ends = (one) => one.effect?.getComputedTiming().endTime !== Infinity && one.playState === 'running';
     return Promise.allSettled(document.getAnimations().filter(ends).map((one) => one.finished));
   });
+}
+
+/** Gives the window another size, and waits until the page has laid itself out for it. */
+export async function resize(page, width, height) {
+  await page.setViewportSize({ width, height });
+  await drawn(page);
+  await stands(page);
 }
 
 /** The first message on its way in a paused run, which steps on while there is none: a busy machine may

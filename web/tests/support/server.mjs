@@ -8,8 +8,8 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Where `cargo xtask build` puts the page. */
-export const DIST = fileURLToPath(new URL('../../../dist', import.meta.url));
+/** The page under test: `$PAGE`, which xtask sets, or the one of `cargo xtask build`. */
+export const DIST = process.env.PAGE ?? fileURLToPath(new URL('../../../dist', import.meta.url));
 
 const TYPES = {
   '.html': 'text/html; charset=utf-8',
