@@ -65,6 +65,11 @@ fn the_history_of_a_table_elects_the_server_that_has_the_votes() {
 fn a_read_without_a_lease_says_what_a_lease_needs() {
     let run = "servers 3\nraft lease-reads on\nat 1s read x lease";
     let sticky = format!("raft stickiness on\n{run}");
+    // The advice is right: only with it does a lease answer the read, without a round trip.
+    let is_answered_at_once = |run: &str| {
+        on(&["check", "-"], &format!("{run}\nexpect at 1001ms request 1 acknowledged")).0 == 0
+    };
+    assert!(is_answered_at_once(&sticky) && !is_answered_at_once(run));
     for (command, says) in [("trace", "leader stickiness"), ("check", "raft stickiness on")] {
         assert!(on(&[command, "-"], run).1.contains(says), "{command}");
         assert!(!on(&[command, "-"], &sticky).1.contains(says), "{command}");

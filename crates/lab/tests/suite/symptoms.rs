@@ -26,6 +26,9 @@ fn similar_words_of_other_programs_are_no_symptoms() {
 fn a_symptom_in_a_field_of_a_json_line_counts() {
     let log = r#"{"t":{"$date":"2026-06-01T08:00:01.000+00:00"},"s":"I","c":"ELECTION","msg":"Not starting an election, since we are not electable","attr":{"reason":"Not standing for election because I cannot see a majority (mask 0x1)"}}"#;
     assert_says(&first_line(log), &["No leader since", "has no quorum"], &[]);
+    let diagnosis = diagnosis(log);
+    assert_eq!(diagnosis["state"], "no-leader");
+    assert_eq!(diagnosis["symptoms"][0]["event"], "no-quorum", "{diagnosis}");
 }
 
 #[test]
@@ -49,6 +52,10 @@ fn only_a_leader_misses_its_followers() {
     assert_says(&first_line(&log), &["n1 is the last known leader"], &[]);
     assert_says(&report(&log), &["n1 could not reach n2. (2 lines"], &[]);
     assert_eq!(report(&log).matches("was leader").count(), 1);
+    let diagnosis = diagnosis(&log);
+    assert_eq!(diagnosis["state"], "leader");
+    assert_eq!(diagnosis["leader"]["server"], "n1", "{diagnosis}");
+    assert_eq!(diagnosis["symptoms"][0]["event"], "unreachable", "{diagnosis}");
 }
 
 #[test]
