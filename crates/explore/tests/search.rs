@@ -114,11 +114,9 @@ fn the_same_start_finds_the_same_run_however_it_is_sliced() {
 /// A short search. `cargo xtask test planted` asks for a longer one, with a fault in the algorithm.
 #[test]
 fn with_all_rules_on_nothing_fails() {
-    let records = std::env::var("RECORDS").ok().and_then(|records| records.parse().ok());
+    let records = scale::count(1_000_000);
     let mut search = Search::new(anything(RuleSet::NONE), 7);
-    while search.shortest().is_none()
-        && search.advance(50_000).records < records.unwrap_or(1_000_000)
-    {}
+    while search.shortest().is_none() && search.advance(50_000).records < records {}
     assert_eq!(search.shortest(), None);
 }
 

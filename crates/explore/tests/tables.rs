@@ -125,9 +125,8 @@ fn has(table: &Table, index: usize, term: u64) -> bool {
 
 #[test]
 fn small_tables_occur_exactly_if_brute_force_reaches_them() {
-    for (servers, longest, highest) in
-        [(1, 3, 3), (2, 3, 3), (3, 3, 3), (3, 2, 4), (4, 2, 3), (5, 2, 3)]
-    {
+    let sizes = [(3, 2, 4), (1, 3, 3), (3, 3, 3), (4, 2, 3), (5, 2, 3), (2, 3, 3)];
+    for (servers, longest, highest) in scale::sample(sizes) {
         // Later leaders append nothing.
         let terms = (1..=highest + 3).map(|term| (term, if term <= highest { longest } else { 0 }));
         let reached = reachable(vec![Vec::new(); servers], terms, &[]);
@@ -160,7 +159,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
     let with_down =
         [1, 2, 4, 5].map(|it| ((3, 2, 4), it)).into_iter().chain([1, 8].map(|it| ((4, 2, 3), it)));
     for ((servers, longest, highest), down) in
-        sizes.into_iter().chain(with_down).chain([((5, 2, 3), 4)])
+        scale::sample(sizes.into_iter().chain(with_down).chain([((5, 2, 3), 4)]))
     {
         let is_down = |place: usize| down >> place & 1 == 1;
         let up = |table: &Table| {
@@ -231,7 +230,7 @@ fn reachable_with_commits(
 }
 
 /// Counts an answer as possible, impossible or unknown, unless brute force disagrees.
-fn count(counts: &mut [usize; 3], timeline: &Timeline, is_reached: bool) {
+fn count(counts: &mut [u64; 3], timeline: &Timeline, is_reached: bool) {
     let answer = Question::of(timeline).expect("a table").occurrence();
     let (place, is_right) = match answer {
         Occurrence::Possible(_) => (0, is_reached),
@@ -246,7 +245,7 @@ fn count(counts: &mut [usize; 3], timeline: &Timeline, is_reached: bool) {
 #[test]
 fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
     let mut counts = [0; 3];
-    for (servers, longest, highest) in [(3, 3, 3), (3, 2, 4), (4, 2, 3), (5, 2, 3)] {
+    for (servers, longest, highest) in scale::sample([(3, 2, 4), (3, 3, 3), (4, 2, 3), (5, 2, 3)]) {
         let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
         let reached = reachable_with_commits(servers, terms);
         for table in
@@ -267,13 +266,16 @@ fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(500 < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0], "{counts:?}");
+    assert!(
+        scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
+        "{counts:?}"
+    );
 }
 
 #[test]
 fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
     let mut counts = [0; 3];
-    for (servers, longest, highest) in [(3, 2, 4), (4, 2, 3)] {
+    for (servers, longest, highest) in scale::sample([(3, 2, 4), (4, 2, 3)]) {
         let reached = reachable_with_commits(
             servers,
             (1..=highest + 2).map(|term| (term, longest + 1)).take(5),
@@ -298,13 +300,16 @@ fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(100 < counts[0].min(counts[1]) && counts[2] * 20 <= counts[0], "{counts:?}");
+    assert!(
+        scale::count(100) < counts[0].min(counts[1]) && counts[2] * 20 <= counts[0],
+        "{counts:?}"
+    );
 }
 
 #[test]
 fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
     let mut counts = [0; 3];
-    for (servers, longest, term) in [(3, 2, 3), (3, 2, 4), (4, 2, 3)] {
+    for (servers, longest, term) in scale::sample([(3, 2, 3), (3, 2, 4), (4, 2, 3)]) {
         let before = reachable(vec![Vec::new(); servers], (1..term).map(|it| (it, longest)), &[]);
         // S1 leads this term, and then perhaps others lead the next one without it.
         let mut led = BTreeSet::new();
@@ -326,13 +331,16 @@ fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(500 < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0], "{counts:?}");
+    assert!(
+        scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
+        "{counts:?}"
+    );
 }
 
 #[test]
 fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
     let (mut asked, mut lost) = (0, 0);
-    for seed in 0..150 {
+    for seed in 0..scale::count(150) {
         let (dice, servers) = (&mut Dice(seed), [3, 4, 5, 7][seed as usize % 4]);
         let settings = Settings { servers, leader_noop: seed % 3 != 0, ..Settings::default() };
         let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
@@ -367,7 +375,8 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             asked += 1;
         }
     }
-    assert!(3_000 < asked && 300 < lost, "{asked} tables, {lost} entries lost");
+    assert!(scale::count(3_000) < asked, "{asked} tables");
+    assert!(scale::count(300) < lost, "{lost} entries lost");
 }
 
 #[test]
@@ -398,7 +407,7 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
         let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
         // The tables that only their stated terms can rule out.
         let all = reachable(vec![Vec::new(); servers], terms.clone(), &[]);
-        for _ in 0..rounds {
+        for _ in 0..scale::count(rounds) {
             let limits: Vec<u64> = (0..servers).map(|_| 1 + dice.below(highest + 2)).collect();
             let reached = reachable(vec![Vec::new(); servers], terms.clone(), &limits);
             let fits =
@@ -427,7 +436,7 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(1_000 < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
+    assert!(scale::count(1_000) < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
 }
 
 #[test]

@@ -14,7 +14,9 @@ fn files(folder: &str) -> Vec<(String, String)> {
     let read = |it: fs::DirEntry| {
         (it.file_name().into_string().unwrap(), fs::read_to_string(it.path()).unwrap())
     };
-    entries.flatten().map(read).collect()
+    let mut files: Vec<_> = entries.flatten().map(read).collect();
+    files.sort();
+    files
 }
 
 fn run(lines: &str) -> Scenario {
@@ -49,17 +51,17 @@ fn correct_servers_pass_every_test_without_blame() {
     assert_eq!((servers.len(), runs.len()), (35, 5));
     let exercises = COURSE.iter().flat_map(|it| it.files.tests).copied();
     for text in runs.iter().map(|it| it.1.as_str()).chain(exercises) {
-        for (name, code) in &servers {
+        for (name, code) in scale::sample(&servers) {
             assert!(passes(code, &scenario::parse(text).unwrap()), "{name}\n{text}");
         }
     }
 }
 
-/// `RECORDS=1000000` searches longer.
 #[test]
 fn the_search_accuses_no_correct_server() {
-    let records = std::env::var("RECORDS").map_or(10_000, |it| it.parse().unwrap());
-    for (name, code) in files("servers") {
+    // A small scale takes fewer servers, because a shorter search would try too few clusters.
+    let records = scale::count(10_000).max(10_000);
+    for (name, code) in scale::sample(files("servers")) {
         let session = Session::new(&code).unwrap();
         let settings = session.script(&Script::default()).settings;
         let wanted =

@@ -22,11 +22,10 @@ fn busy(seed: u64, own: Own) -> Script {
     script
 }
 
-/// `STORMS=10000` plays as many runs.
 #[test]
 fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
     let own = own(SERVER);
-    let storms = std::env::var("STORMS").ok().and_then(|it| it.parse().ok()).unwrap_or(150);
+    let storms = scale::count(150);
     let (mut events, mut slow) = (0, 0);
     for seed in 0..storms {
         let script = busy(seed, own);

@@ -10,7 +10,7 @@ use sim::{
     ServerAct, Settings, Span, SpanRange, Time, TimedAction, World,
 };
 
-/// The number of worlds among the tests. `STORMS=100000` runs more by hand, best with `--release`.
+/// The number of worlds among the tests.
 const SEEDS: u64 = 300;
 const STORM: Time = Time::ms(4_000);
 
@@ -182,9 +182,8 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
 
 #[test]
 fn after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees() {
-    let asked = std::env::var("STORMS").ok().and_then(|count| count.parse().ok());
     let (mut operations, mut leaders) = (0, 0);
-    for seed in 1..=asked.unwrap_or(SEEDS) {
+    for seed in 1..=scale::count(SEEDS) {
         let (committed, took_over) = storm(seed, &[]).unwrap_or_else(|why| panic!("{why}"));
         operations += committed;
         leaders += took_over;

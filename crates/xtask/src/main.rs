@@ -25,6 +25,7 @@ mod split;
 mod styles;
 mod test;
 mod tree;
+mod workspace;
 
 use command::Command;
 use std::process::ExitCode;
@@ -56,7 +57,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
     match command {
         Command::Help => print!("{}", command::help()),
         Command::Setup => setup::everything()?,
-        Command::Build => page::build(page::Size::Smallest)?,
+        Command::Build => page::build(page::Profile::Release)?,
         Command::Package => package::build()?,
         Command::Styles => styles::write()?,
         Command::Offline => {
@@ -72,11 +73,11 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         }
         Command::Install => package::install()?,
         Command::Sites => test::sites()?,
-        Command::Screenshots => screenshots::write()?,
+        Command::Screenshots(purpose) => screenshots::run(purpose)?,
         Command::Cycles => cycles::check()?,
         Command::Words => report::note(command::WORDS_REMOVED),
-        Command::Serve { port } => serve::serve(port)?,
-        Command::Test { steps, is_strict } => return Ok(test::test(&steps, is_strict)),
+        Command::Serve { port, profile } => serve::serve(port, profile)?,
+        Command::Test(request) => return test::test(request),
         Command::Measure(parts) => measure::measure(&parts)?,
     }
     Ok(ExitCode::SUCCESS)

@@ -1,6 +1,6 @@
 //! `cargo xtask measure`: prints the numbers that the design bounds. It judges none of them.
 
-use crate::page::{self, Size};
+use crate::page::{self, Profile};
 use crate::run::{self, cargo};
 use crate::{Outcome, project, report, setup};
 use std::ffi::OsStr;
@@ -14,6 +14,8 @@ pub(crate) enum Part {
     Sizes,
     /// Measurements by the page itself, in a browser.
     Page,
+    /// The development page beside the release page.
+    Development,
     /// The cost of figures in a page, beside Mermaid's.
     Embeds,
     /// The benchmarks of the crates.
@@ -24,12 +26,13 @@ pub(crate) enum Part {
 
 impl Part {
     pub(crate) const ALL: &[Part] =
-        &[Part::Sizes, Part::Page, Part::Embeds, Part::Benches, Part::Peers];
+        &[Part::Sizes, Part::Page, Part::Development, Part::Embeds, Part::Benches, Part::Peers];
 
     pub(crate) fn name(self) -> &'static str {
         match self {
             Part::Sizes => "sizes",
             Part::Page => "page",
+            Part::Development => "development",
             Part::Embeds => "embeds",
             Part::Benches => "benches",
             Part::Peers => "peers",
@@ -40,6 +43,7 @@ impl Part {
         match self {
             Part::Sizes => "bytes of dist/: raw, gzip, brotli",
             Part::Page => "web/tests/measure.mjs in Chromium",
+            Part::Development => "frames and searches of `serve` beside the release page",
             Part::Embeds => "1 and 10 figures beside Mermaid, on a slow connection",
             Part::Benches => "cargo bench of every crate that has one",
             Part::Peers => "the same work in other people's Raft",
@@ -50,6 +54,7 @@ impl Part {
         match self {
             Part::Sizes => sizes(),
             Part::Page => in_page(),
+            Part::Development => development(),
             Part::Embeds => embeds(),
             Part::Benches => benches(),
             Part::Peers => peers(),
@@ -60,9 +65,9 @@ impl Part {
 /// Takes these measurements; one that fails does not keep the others from being taken.
 pub(crate) fn measure(parts: &[Part]) -> Outcome {
     let mut failures = Vec::new();
-    if parts.iter().any(|part| matches!(part, Part::Sizes | Part::Page | Part::Embeds)) {
+    if parts.iter().any(|part| !matches!(part, Part::Benches | Part::Peers)) {
         report::heading("build");
-        page::build(Size::Smallest)?;
+        page::build(Profile::Release)?;
     }
     for part in parts {
         report::heading(&format!("{}: {}", part.name(), part.about()));
@@ -85,19 +90,25 @@ fn sizes() -> Outcome {
 fn in_page() -> Outcome {
     page::build_engine()?;
     run::succeed(&mut cargo(&["build", "--release", "--package", "parity"]))?;
-    in_chromium("measure.mjs")
+    in_chromium("measure.mjs", &[])
+}
+
+fn development() -> Outcome {
+    page::build(Profile::Development)?;
+    let folders = [Profile::Release, Profile::Development].map(Profile::folder);
+    in_chromium("measure-development.mjs", &folders)
 }
 
 fn embeds() -> Outcome {
     run::succeed(&mut cargo(&["build", "--release", "--package", "raft-lab"]))?;
-    in_chromium("measure-embeds.mjs")
+    in_chromium("measure-embeds.mjs", &[])
 }
 
-fn in_chromium(script: &str) -> Outcome {
+fn in_chromium(script: &str, arguments: &[PathBuf]) -> Outcome {
     let script = project::browser_tests().join(script);
     setup::node()?;
     setup::test_packages()?;
-    run::succeed(run::program("node").arg(script).env("CHROME", setup::chromium()?))
+    run::succeed(run::program("node").arg(script).args(arguments).env("CHROME", setup::chromium()?))
 }
 
 /// Every `crates/*/benches/*.rs` is a benchmark.
@@ -133,9 +144,5 @@ fn name_of_source(file: &Path) -> Option<&OsStr> {
 }
 
 fn peers() -> Outcome {
-    if !project::has_peers() {
-        report::note("crates/peers is not there yet");
-        return Ok(());
-    }
     run::succeed(&mut cargo(&["bench", "--package", "peers"]))
 }

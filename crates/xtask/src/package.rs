@@ -1,11 +1,11 @@
 //! The packages in `target/package`: the engine and the player for npm, and the archives of the page and
 //! of `raft-lab`.
 
-use crate::page::{self, Size};
+use crate::page::{self, Profile};
 use crate::{Outcome, notices, project, report, run, setup};
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, thread};
 
 /// The name of the bindings, which the package's files use.
 const ENGINE: &str = "engine";
@@ -19,7 +19,7 @@ pub(crate) fn folder() -> PathBuf {
 
 /// Builds the page and all packages.
 pub(crate) fn build() -> Outcome {
-    page::build(Size::Smallest)?;
+    page::build(Profile::Release)?;
     from_dist()
 }
 
@@ -28,9 +28,14 @@ pub(crate) fn from_dist() -> Outcome {
     if !project::dist().join("index.html").is_file() {
         return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
     }
-    engine()?;
-    player()?;
-    lab()
+    let mut build = run::cargo(&["build", "--release", "--lib", "--target", setup::wasm_target()?]);
+    run::succeed(build.args(["--package", "playground", "--package", "figure"]))?;
+    // `wasm-opt` and the linking of `raft-lab` each use one processor for a minute.
+    thread::scope(|scope| {
+        let for_npm = scope.spawn(|| engine().and_then(|()| player()));
+        lab()?;
+        for_npm.join().map_err(|_| "the build of the npm packages panicked")?
+    })
 }
 
 /// Installs `raft-lab` as `cargo install` does, and the page where it looks for it.
@@ -39,7 +44,7 @@ pub(crate) fn install() -> Outcome {
     let root = named.map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
     let root = root.and_then(|it| std::path::absolute(it).ok());
     let root = root.ok_or("expected a folder in CARGO_INSTALL_ROOT, CARGO_HOME or HOME")?;
-    page::build(Size::Smallest)?;
+    page::build(Profile::Release)?;
     let mut install = run::cargo(&["install", "--locked", "--force", "--path", "crates/lab"]);
     run::succeed(install.arg("--root").arg(&root))?;
     let page = root.join(LAB_PAGE);
@@ -116,12 +121,10 @@ fn engine() -> Outcome {
     written_files("crates/playground/package", &folder)
 }
 
-/// Builds a crate as WebAssembly into a folder, with its JavaScript bindings and its licences.
+/// Writes the WebAssembly of a built crate into a folder, with its JavaScript bindings and its licences.
 fn bindings(package: &str, folder: &Path) -> Outcome {
     let target = setup::wasm_target()?;
     let (bindgen, opt) = (setup::wasm_bindgen()?, setup::wasm_opt()?);
-    let mut build = run::cargo(&["build", "--release", "--package", package, "--lib"]);
-    run::succeed(build.args(["--target", target]))?;
     let module =
         project::root().join("target").join(target).join(format!("release/{package}.wasm"));
     empty(folder)?;

@@ -1,22 +1,49 @@
 //! Building the page with Trunk.
 
-use crate::{Outcome, offline, project, run, setup, split};
-use std::env;
+use crate::{Outcome, offline, project, report, run, setup, split};
 use std::ffi::OsString;
-use std::path::PathBuf;
+use std::fs::{self, File, TryLockError};
+use std::path::{Path, PathBuf};
+use std::{env, thread};
 
-/// The effort for a small page.
+/// A way to build the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Size {
-    /// The size for publication: split into downloads, each optimized by `wasm-opt`.
-    Smallest,
-    /// The size that comes soonest: `wasm-opt` takes longer than all else in a later build.
-    Any,
+pub(crate) enum Profile {
+    /// The published page: split into downloads, each optimized by `wasm-opt`.
+    Release,
+    /// One large program that is compiled incrementally, so that an edit shows within seconds.
+    Development,
 }
 
-/// Sets up what is missing and builds the page into `dist/`.
-pub(crate) fn build(size: Size) -> Outcome {
-    Builder::new(size)?.build()
+impl Profile {
+    /// Cargo's name for it.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Profile::Release => "release",
+            Profile::Development => "page",
+        }
+    }
+
+    /// The folder of this build for everything but `serve`, which has its own.
+    pub(crate) fn folder(self) -> PathBuf {
+        match self {
+            Profile::Release => project::dist(),
+            Profile::Development => project::root().join("target/test-page"),
+        }
+    }
+
+    /// The options for the features of the page, which Cargo and Trunk spell alike.
+    fn features(self) -> &'static [&'static str] {
+        match self {
+            Profile::Release => &["--features", "split"],
+            Profile::Development => &[],
+        }
+    }
+}
+
+/// Sets up what is missing, and builds the page into the profile's folder.
+pub(crate) fn build(profile: Profile) -> Outcome {
+    Builder::new(profile)?.build(&profile.folder())
 }
 
 /// Builds the engine alone as a wasm module, in debug and in release.
@@ -31,18 +58,31 @@ pub(crate) fn build_engine() -> Outcome {
 
 /// The tools that build the page.
 pub(crate) struct Builder {
+    profile: Profile,
     trunk: PathBuf,
     path: OsString,
-    /// The folder with the real `wasm-opt`, if the program is split and optimized.
-    wasm_opt: Option<PathBuf>,
 }
 
 impl Builder {
-    pub(crate) fn new(size: Size) -> Outcome<Builder> {
-        setup::wasm_target()?;
-        let trunk = setup::trunk()?;
-        let wasm_opt = (size == Size::Smallest).then(setup::wasm_opt).transpose()?;
-        let mut folders = vec![setup::wasm_bindgen()?, setup::stand_in::folder()?];
+    /// Sets up the tools, and meanwhile compiles the page's crates, which need none of them.
+    pub(crate) fn new(profile: Profile) -> Outcome<Builder> {
+        let mut compile = run::cargo(&["build", "--package", "web", "--profile", profile.name()]);
+        compile.args(["--target", setup::wasm_target()?]).args(profile.features());
+        thread::scope(|scope| {
+            let builder = scope.spawn(|| Builder::set_up(profile));
+            run::succeed(&mut compile)?;
+            builder.join().map_err(|_| "the set-up of the page's tools panicked")?
+        })
+    }
+
+    fn set_up(profile: Profile) -> Outcome<Builder> {
+        let mut folders = vec![setup::wasm_bindgen()?];
+        let trunk = setup::trunk()?.join("trunk");
+        setup::editor::packages()?;
+        setup::quickjs::folder()?;
+        if profile == Profile::Release {
+            folders.push(setup::stand_in::folder()?);
+        }
         let inherited = env::var_os("PATH").unwrap_or_default();
         let inherited: Vec<PathBuf> = env::split_paths(&inherited).collect();
         // Programs from PATH are found there again. Before the others, their folder could hide one
@@ -50,25 +90,45 @@ impl Builder {
         folders.retain(|folder| !inherited.contains(folder));
         folders.extend(inherited);
         let path = env::join_paths(folders).map_err(|why| format!("PATH: {why}"))?;
-        Ok(Builder { trunk: trunk.join("trunk"), path, wasm_opt })
+        Ok(Builder { profile, trunk, path })
     }
 
-    /// Builds the page into `dist/`.
-    pub(crate) fn build(&self) -> Outcome {
+    /// Builds the page into this folder.
+    pub(crate) fn build(&self, folder: &Path) -> Outcome {
         let index = project::root().join("index.html");
         if !index.is_file() {
             return Err(format!("there is no page to build: {} is missing", index.display()));
         }
         let mut trunk = run::program(&self.trunk);
-        trunk.args(["build", "--release", "--skip-version-check"]).env("PATH", &self.path);
+        trunk.args(["build", "--skip-version-check", "--dist"]).arg(folder);
+        trunk.args(self.profile.features()).env("PATH", &self.path);
         if env::var_os("NO_COLOR").is_some() {
             // Trunk reads this as a yes or no and stops at any other value, such as the usual 1.
             trunk.env("NO_COLOR", "true");
         }
-        match &self.wasm_opt {
-            Some(folder) => trunk.args(["--features", "split"]).env(split::WASM_OPT, folder),
-            None => trunk.env(offline::WORKED_ON, "1"),
+        match self.profile {
+            Profile::Release => trunk.arg("--release").env(split::WASM_OPT, setup::wasm_opt()?),
+            Profile::Development => {
+                trunk.args(["--cargo-profile", self.profile.name()]).env(offline::WORKED_ON, "1")
+            }
         };
+        let _lock = lock().map_err(|why| format!("target/page.lock: {why}"))?;
         run::succeed(&mut trunk)
     }
+}
+
+/// Waits for any other build of the page in this checkout, because all share intermediate files.
+fn lock() -> std::io::Result<File> {
+    let target = project::root().join("target");
+    fs::create_dir_all(&target)?;
+    let file = File::create(target.join("page.lock"))?;
+    match file.try_lock() {
+        Ok(()) => {}
+        Err(TryLockError::WouldBlock) => {
+            report::note("waiting for another build of the page");
+            file.lock()?;
+        }
+        Err(TryLockError::Error(why)) => return Err(why),
+    }
+    Ok(file)
 }

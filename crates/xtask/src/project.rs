@@ -18,7 +18,7 @@ pub(crate) fn offline() -> bool {
     env::var_os("RAFT_PLAYGROUND_OFFLINE").is_some_and(|value| value != "0" && !value.is_empty())
 }
 
-/// The folder of the built page.
+/// The folder of the published page.
 pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
@@ -26,11 +26,6 @@ pub(crate) fn dist() -> PathBuf {
 /// The folder of the browser tests and their packages.
 pub(crate) fn browser_tests() -> PathBuf {
     root().join("web/tests")
-}
-
-/// True if the comparison with other people's Raft is present. It is built only on request.
-pub(crate) fn has_peers() -> bool {
-    root().join("crates/peers/Cargo.toml").is_file()
 }
 
 /// The version of `package` in `Cargo.lock`.

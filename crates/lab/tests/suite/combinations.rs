@@ -239,6 +239,9 @@ fn every_command_answers_rightly_or_names_the_mode_that_it_refuses() {
     let singles = MODES.iter().map(|it| vec![it]);
     let pairs =
         (1..).zip(MODES).flat_map(|(next, one)| MODES[next..].iter().map(move |it| vec![one, it]));
+    let is_update = std::env::var_os("UPDATE").is_some();
+    let is_whole = is_update || scale::is_full();
+    let pairs = if is_whole { pairs.collect() } else { scale::sample(pairs) };
     let (folder, mut table, mut wrong) = (folder("combinations"), String::new(), Vec::new());
     for (number, modes) in [Vec::new()].into_iter().chain(singles).chain(pairs).enumerate() {
         let (refusals, failures) =
@@ -247,9 +250,16 @@ fn every_command_answers_rightly_or_names_the_mode_that_it_refuses() {
         wrong.extend(failures);
     }
     let snapshot = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/combinations.txt");
-    if std::env::var_os("UPDATE").is_some() {
+    if is_update {
         fs::write(snapshot, &table).expect("written");
     }
     assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
-    snapbox::assert_data_eq!(table, fs::read_to_string(snapshot).expect("the snapshot"));
+    let expected = fs::read_to_string(snapshot).expect("the snapshot");
+    if is_whole {
+        snapbox::assert_data_eq!(table, expected);
+    } else {
+        for row in table.lines() {
+            assert!(expected.lines().any(|it| it == row), "not in {snapshot}: {row}");
+        }
+    }
 }

@@ -158,9 +158,10 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
     for part in ["lessons", "corpus"] {
         runs_in(&folder.join(part), &mut runs);
     }
+    runs.sort();
     let runs = runs.iter().map(|run| std::fs::read_to_string(run).unwrap());
     let (mut broken, mut leaders) = (0, 0);
-    for run in runs.chain((1..30).map(storm)) {
+    for run in scale::sample(runs.chain((1..30).map(storm))) {
         let log = log_of(&run);
         let told = |trace: &Trace| -> Vec<Property> {
             let all = || trace.broken().iter().map(|broken| broken.violation.property);
@@ -192,5 +193,8 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
             assert_eq!(read.leaders().len(), log.leaders().len(), "{about}");
         }
     }
-    assert!(2 < broken && 200 < leaders, "{broken} {leaders}");
+    assert!(scale::count(200) < leaders as u64, "{leaders} leaders");
+    if scale::is_full() {
+        assert!(2 < broken, "{broken} runs with a violation");
+    }
 }

@@ -52,8 +52,9 @@ fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() 
     for folder in ["../scenario/lessons", "../scenario/corpus"] {
         runs_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut runs);
     }
+    runs.sort();
     let mut broken = 0;
-    for run in runs {
+    for run in scale::sample(runs) {
         let run = run.to_str().unwrap();
         let (_, trace, errors) = lab(&["trace", "--json", run], "");
         assert_eq!(errors, "", "{run}");
@@ -75,7 +76,7 @@ fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() 
         assert_eq!(found, own, "{run}");
         broken += usize::from(!own.is_empty());
     }
-    assert!(5 < broken, "only {broken} runs break");
+    assert!(scale::count(5) < broken as u64, "only {broken} runs break");
 }
 
 const LOG: &str = r#"test started

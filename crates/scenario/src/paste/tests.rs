@@ -332,7 +332,7 @@ fn no_text_panics() {
         "<-",
         "99999999999999999999",
     ];
-    for mut rng in 0..30_000_usize {
+    for mut rng in 0..scale::count(30_000) as usize {
         let mut part = |_| {
             rng = rng.wrapping_mul(1_103_515_245).wrapping_add(12_345);
             parts[(rng >> 16) % parts.len()]

@@ -1,8 +1,7 @@
 //! Links, texts and addresses from whoever knows where: millions of them, made of good ones by damage, and
 //! none makes a reader panic, or read what it cannot write.
 //!
-//! `HOSTILE=10000000 cargo test --release -p scenario --test suite hostile -- --nocapture` takes as long as it
-//! takes; without a number it is a short one. It prints how many could be read, and the slowest.
+//! With `--nocapture`, each test prints how many inputs could be read, and the slowest.
 
 use crate::common::Chance;
 use raft::Rule;
@@ -12,8 +11,8 @@ use sim::{Run, Script, Time};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
-/// The number of runs of each kind in a short test.
-const FEW: u64 = 5_000;
+/// The number of runs of each kind at full scale.
+const ROUNDS: u64 = 5_000;
 /// One in so many that can be read is also played.
 const PLAYED: u64 = 50;
 
@@ -40,10 +39,6 @@ impl Tally {
     }
 }
 
-fn count() -> u64 {
-    std::env::var("HOSTILE").ok().and_then(|count| count.parse().ok()).unwrap_or(FEW)
-}
-
 /// Reads each of these; a panic is told with what caused it.
 fn each(
     kind: &str,
@@ -53,7 +48,7 @@ fn each(
 ) {
     let mut chance = Chance(seed);
     let mut tally = Tally::default();
-    for number in 0..count() {
+    for number in 0..scale::count(ROUNDS) {
         let hostile = make(&mut chance);
         let start = Instant::now();
         let script = catch_unwind(AssertUnwindSafe(|| read(&hostile)));

@@ -168,12 +168,12 @@ impl Seen {
 }
 
 #[test]
-fn two_hundred_thousand_hostile_texts_give_links_or_errors() {
+fn hostile_texts_give_links_or_errors() {
     let mut chance = Chance(7);
     let mut seen = Seen::default();
     let good: Vec<_> = (0..64).map(|seed| link_of(crate::common::scenario(seed).script)).collect();
     let good: Vec<_> = good.iter().map(|link| opened(&link::encode(link).unwrap())).collect();
-    for round in 0..200_000 {
+    for round in 0..scale::count(200_000) {
         let mut bytes = match round % 4 {
             0 => (0..chance.below(80)).map(|_| chance.next() as u8).collect(),
             _ => chance.of(&good),
@@ -226,7 +226,10 @@ fn two_hundred_thousand_hostile_texts_give_links_or_errors() {
         bad,
         out_of_bounds,
     ];
-    assert!(all.iter().all(|count| 0 < *count), "{all:?}");
+    assert!(0 < link && 0 < typo, "{all:?}");
+    if scale::is_full() {
+        assert!(all.iter().all(|count| 0 < *count), "{all:?}");
+    }
 }
 
 #[test]

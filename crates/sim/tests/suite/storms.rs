@@ -12,8 +12,7 @@ use sim::{Clock, ClockAct, DiskAct, DiskState, Span, SpanRange, Time, TroubleAct
 use std::collections::BTreeSet;
 use std::ops::AddAssign;
 
-/// The number of storms among the tests. `STORMS=1000000` runs a million by hand, best with
-/// `--release --nocapture`: a quarter of an hour.
+/// The number of storms at full scale.
 const SEEDS: u64 = 1_000;
 const STORM: Time = Time::ms(6_000);
 /// DESIGN §9: a healed cluster converges within 20 election timeouts.
@@ -21,8 +20,8 @@ const TIMEOUTS_TO_CONVERGE: u64 = 20;
 
 #[test]
 fn after_any_storm_every_property_held_and_a_healed_cluster_converges() {
-    let asked = std::env::var("STORMS").ok().and_then(|count| count.parse().ok());
-    let all = storms(1..=asked.unwrap_or(SEEDS));
+    let seeds = scale::count(SEEDS);
+    let all = storms(1..=seeds);
     // Rules of the paper, and those of mechanisms that are switched on now and then.
     let paper = Rule::ALL.iter().copied().filter(|rule| *rule <= Rule::Applies);
     let mechanisms = [
@@ -58,17 +57,19 @@ fn after_any_storm_every_property_held_and_a_healed_cluster_converges() {
     ];
     let missing: Vec<_> =
         paper.chain(mechanisms).filter(|rule| !all.rules.contains(rule)).collect();
-    assert!(missing.is_empty(), "never fired: {missing:?}");
-    assert!(2 * SEEDS < all.leaders, "{} leaders", all.leaders);
-    assert!(20 * SEEDS < all.committed, "{} entries committed", all.committed);
-    assert!(SEEDS / 10 < all.overwritten, "{} entries overwritten", all.overwritten);
-    assert!(SEEDS / 2 < all.tails_lost, "{} unsynced tails lost", all.tails_lost);
-    assert!(SEEDS / 2 < all.split_votes, "{} split votes", all.split_votes);
-    assert!(10 * SEEDS < all.acknowledged, "{} requests acknowledged", all.acknowledged);
-    assert!(SEEDS / 5 < all.read, "{} reads answered", all.read);
-    assert!(SEEDS / 5 < all.told, "{} changes told", all.told);
-    assert!(SEEDS / 2 < all.failed, "{} requests failed", all.failed);
-    assert!(SEEDS / 2 < all.unknown, "{} requests without an answer", all.unknown);
+    if scale::is_full() {
+        assert!(missing.is_empty(), "never fired: {missing:?}");
+    }
+    assert!(2 * seeds < all.leaders, "{} leaders", all.leaders);
+    assert!(20 * seeds < all.committed, "{} entries committed", all.committed);
+    assert!(seeds / 10 < all.overwritten, "{} entries overwritten", all.overwritten);
+    assert!(seeds / 2 < all.tails_lost, "{} unsynced tails lost", all.tails_lost);
+    assert!(seeds / 2 < all.split_votes, "{} split votes", all.split_votes);
+    assert!(10 * seeds < all.acknowledged, "{} requests acknowledged", all.acknowledged);
+    assert!(seeds / 5 < all.read, "{} reads answered", all.read);
+    assert!(seeds / 5 < all.told, "{} changes told", all.told);
+    assert!(seeds / 2 < all.failed, "{} requests failed", all.failed);
+    assert!(seeds / 2 < all.unknown, "{} requests without an answer", all.unknown);
 }
 
 fn storms(seeds: impl Iterator<Item = u64>) -> Tally {

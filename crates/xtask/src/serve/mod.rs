@@ -1,33 +1,40 @@
 //! `cargo xtask serve`: the page at an address, built again whenever a source changes.
 //!
-//! The files of `dist/` are served as any static host would. Trunk's own server adds a script, a
+//! The files are served as any static host would. Trunk's own server adds a script, a
 //! policy and a fall-back page, so what a contributor saw would not be what is published.
 
 mod sources;
 
-use crate::page::{Builder, Size};
+use crate::page::{Builder, Profile};
 use crate::{Outcome, project, report};
 use sources::Sources;
 use std::thread;
 use std::time::{Duration, Instant};
 
 /// The interval at which the sources are checked.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+const LOOK_EVERY: Duration = Duration::from_millis(250);
 
 /// Builds and serves the page until the program is ended.
-pub(crate) fn serve(wanted: u16) -> Outcome {
+pub(crate) fn serve(wanted: u16, profile: Profile) -> Outcome {
     report::heading("build");
-    let builder = Builder::new(Size::Any)?;
+    // A folder of its own, so that a saved file never replaces a page under test.
+    let folder = project::root().join("target/serve").join(profile.name());
     let mut sources = Sources::look();
-    builder.build()?;
+    let builder = Builder::new(profile)?;
+    builder.build(&folder)?;
     let (listener, port) = static_host::listen(wanted)?;
     report::heading("serve");
     if port != wanted {
         report::note(&format!("port {wanted} is taken, so the next free one is used"));
     }
     println!("\n   http://127.0.0.1:{port}/\n");
+    if profile == Profile::Development {
+        report::note("this is the development build, which is larger and slower;");
+        report::note("`cargo xtask serve --release` serves the published page");
+    }
     report::note("the page is built again when a source changes; Ctrl-C ends this");
-    thread::spawn(move || static_host::serve(&listener, &project::dist()));
+    let served = folder.clone();
+    thread::spawn(move || static_host::serve(&listener, &served));
     loop {
         thread::sleep(LOOK_EVERY);
         let now = Sources::look();
@@ -35,7 +42,7 @@ pub(crate) fn serve(wanted: u16) -> Outcome {
         report::heading(&format!("{} changed", changed.display()));
         sources = now;
         let start = Instant::now();
-        match builder.build() {
+        match builder.build(&folder) {
             Ok(()) => report::note(&format!("built in {}", report::duration(start.elapsed()))),
             Err(why) => report::note(&format!("{why}; the page from before is still served")),
         }

@@ -1,6 +1,6 @@
 //! Tools written in Rust: prebuilt if possible, otherwise built from source.
 
-use super::{cache, may_fetch, path, rust};
+use super::{cache, may_fetch, path};
 use crate::{Outcome, project, report, run};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
@@ -22,7 +22,7 @@ const QUICK_BUILD: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
     ("CARGO_PROFILE_RELEASE_DEBUG", "0"),
 ];
-/// The folder in which an archive is unpacked.
+/// The folder in which an archive is unpacked, or a tool of ours is built.
 const DOWNLOAD: &str = "download";
 /// The programs that install packages of conda-forge, the fastest first.
 const CONDA: [&str; 3] = ["micromamba", "mamba", "conda"];
@@ -35,10 +35,9 @@ pub(crate) fn trunk() -> Outcome<PathBuf> {
     });
     CargoTool {
         program: "trunk",
-        package: "trunk",
         version: TRUNK.into(),
         says: format!("trunk {TRUNK}"),
-        options: &["--locked"],
+        source: Source::Registry { options: &[] },
         archive,
         conda: Some("trunk"),
     }
@@ -50,10 +49,9 @@ pub(crate) fn mdbook() -> Outcome<PathBuf> {
     let archive = platform().map(|(arch, portable, _)| mdbook_archive(arch, portable));
     CargoTool {
         program: "mdbook",
-        package: "mdbook",
         version: MDBOOK.into(),
         says: format!("mdbook v{MDBOOK}"),
-        options: &["--locked", "--no-default-features"],
+        source: Source::Registry { options: &["--no-default-features"] },
         archive,
         conda: None,
     }
@@ -73,12 +71,15 @@ pub(crate) fn wasm_bindgen() -> Outcome<PathBuf> {
         let base = "https://github.com/wasm-bindgen/wasm-bindgen/releases/download";
         format!("{base}/{version}/wasm-bindgen-{version}-{arch}-{portable}.tar.gz")
     });
-    // The lock file of that program names a crate version that a registry may not have yet: it is
-    // not locked.
-    let options = &[];
-    let says = format!("wasm-bindgen {version}");
-    let (program, package) = ("wasm-bindgen", "wasm-bindgen-cli");
-    CargoTool { program, package, version, says, options, archive, conda: None }.ensure()
+    CargoTool {
+        program: "wasm-bindgen",
+        says: format!("wasm-bindgen {version}"),
+        version,
+        source: Source::Workspace { package: "bindgen" },
+        archive,
+        conda: None,
+    }
+    .ensure()
 }
 
 /// The names of this machine in release archives: the processor, the most portable system name, and
@@ -92,14 +93,20 @@ fn platform() -> Option<(&'static str, &'static str, &'static str)> {
     }
 }
 
+/// The sources of a tool, for a machine without a prebuilt one. Their dependencies are locked.
+enum Source {
+    /// The package of the program's name on crates.io, with these options for `cargo install`.
+    Registry { options: &'static [&'static str] },
+    /// A package of ours, with a program of its name.
+    Workspace { package: &'static str },
+}
+
 struct CargoTool {
     program: &'static str,
-    package: &'static str,
     version: String,
     /// The version as the program prints it.
     says: String,
-    /// The options for building it from source.
-    options: &'static [&'static str],
+    source: Source,
     /// The address of the published archive for this machine, if there is one.
     archive: Option<String>,
     /// The name of its package in conda-forge, if that has this version.
@@ -123,7 +130,7 @@ impl CargoTool {
                     report::note(&format!("none from conda-forge either ({why})"));
                 }
                 if conda.is_none_or(|outcome| outcome.is_err()) {
-                    report::note("building it from source, which takes some minutes");
+                    report::note(&format!("building {text} from source, which takes a while"));
                     self.build(part)?;
                 }
             }
@@ -181,17 +188,23 @@ impl CargoTool {
         if path::answers(&binary, text) { Ok(()) } else { Err("it does not run here".into()) }
     }
 
-    /// Builds it, and the page's crates meanwhile, which need none of the tools.
+    /// Builds the program into `part`.
     fn build(&self, part: &Path) -> Outcome {
-        let page = rust::compile_page();
-        let mut cargo = run::cargo(&["install", self.package, "--version", &self.version]);
-        cargo.args(self.options).envs(QUICK_BUILD);
-        let built = run::succeed(cargo.arg("--force").arg("--root").arg(part));
-        // Errors of the page are ignored here: its own build reports them.
-        if let Ok(mut page) = page {
-            let _ = page.wait();
+        match self.source {
+            Source::Registry { options } => {
+                let mut install = run::cargo(&["install", "--locked", "--force", self.program]);
+                install.args(["--version", &self.version]).args(options).envs(QUICK_BUILD);
+                run::succeed(install.arg("--root").arg(part))
+            }
+            Source::Workspace { package } => {
+                // In a folder of its own, it does not wait for the lock of another build.
+                let folder = part.join(DOWNLOAD).join("target");
+                let mut build = run::cargo(&["build", "--locked", "--profile", "tool"]);
+                run::succeed(build.args(["--package", package, "--target-dir"]).arg(&folder))?;
+                let built = folder.join("tool").join(format!("{package}{EXE_SUFFIX}"));
+                self.take(&built, part, &self.says)
+            }
         }
-        built
     }
 }
 

@@ -38,7 +38,7 @@ pub(crate) fn everything() -> Outcome {
     for_tests().and(for_release())
 }
 
-/// Sets up what the steps before a commit need. A tool that cannot be installed does not stop the
+/// Sets up what the quick tier needs. A tool that cannot be installed does not stop the
 /// others.
 pub(crate) fn for_tests() -> Outcome {
     let failures: Vec<&str> = [
@@ -48,7 +48,6 @@ pub(crate) fn for_tests() -> Outcome {
         ("wasm-bindgen", wasm_bindgen().map(shown)),
         ("trunk", trunk().map(shown)),
         ("node", node().map(|version| format!("version {version}"))),
-        ("wasm-opt", wasm_opt().map(shown)),
         ("quickjs", quickjs::folder().map(shown)),
         ("editor", editor::packages().map(shown)),
         ("packages", test_packages().map(shown)),
@@ -64,9 +63,10 @@ pub(crate) fn for_tests() -> Outcome {
     }
 }
 
-/// Sets up what else the steps before a release need. What cannot be had is said, and the tests that
+/// Sets up what else the release tier needs. What cannot be had is said, and the tests that
 /// need it are skipped, and counted so.
 pub(crate) fn for_release() -> Outcome {
+    had("wasm-opt", wasm_opt().map(shown));
     had("bare target", bare_target().map(str::to_string));
     had("chromium", chromium().map(shown));
     had("firefox", firefox().map(shown));

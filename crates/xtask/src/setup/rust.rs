@@ -3,7 +3,6 @@
 use super::may_fetch;
 use crate::{Outcome, run};
 use std::path::Path;
-use std::process::{Child, Stdio};
 
 /// The target of the page.
 const PAGE_TARGET: &str = "wasm32-unknown-unknown";
@@ -36,13 +35,6 @@ pub(crate) fn crates() -> Outcome {
     let host = version.lines().find_map(|line| line.strip_prefix("host: "));
     let host = host.ok_or("rustc does not name its host")?;
     run::succeed(&mut run::cargo(&["fetch", "--quiet", "--target", host, "--target", PAGE_TARGET]))
-}
-
-/// Begins to compile the page, with the flags by which Trunk finds it compiled.
-pub(super) fn compile_page() -> Outcome<Child> {
-    let mut build = run::cargo(&["build", "--quiet", "--release", "--package", "web"]);
-    build.args(["--target", wasm_target()?]).stdout(Stdio::null()).stderr(Stdio::null());
-    build.spawn().map_err(|why| format!("cargo: {why}"))
 }
 
 fn target(name: &'static str) -> Outcome<&'static str> {

@@ -1,7 +1,7 @@
-//! A stand-in for `wasm-opt` while the page is worked on: this program under that name.
+//! A stand-in for Trunk's `wasm-opt`: this program under that name.
 //!
-//! Trunk runs `wasm-opt` in every release build, and downloads one if there is none. The stand-in
-//! writes what it reads, so the page is whole but larger, and is there at once.
+//! Trunk runs `wasm-opt` in every release build, and downloads one if there is none. `split.rs` replaces
+//! Trunk's result, so the stand-in only writes what it reads.
 
 use super::cache;
 use crate::Outcome;

@@ -1,7 +1,8 @@
 //! The tests in browsers.
 
 use super::Counts;
-use crate::{Outcome, package, project, run, setup};
+use crate::page::{self, Profile};
+use crate::{Outcome, package, project, run, setup, workspace};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,10 +11,58 @@ use std::process::Command;
 /// others.
 const LIMIT: &str = "--test-timeout=900000";
 
-/// Runs the tests of the page in Chromium.
-pub(super) fn page(counts: &mut Counts) -> Outcome {
-    let mut node = node(&project::browser_tests(), setup::headless()?)?;
-    run::read(&mut node, |line| counts.read_node(line))
+/// The end of the name of a file with tests.
+const SUFFIX: &str = ".test.mjs";
+/// The files about what only the release page has: downloads, a service worker's list and a size.
+const OF_RELEASE_PAGE: [&str; 3] = ["downloads", "offline", "size"];
+
+/// Runs these files in Chromium. The release page has been built by its own step.
+pub(super) fn page(files: &[PathBuf], profile: Profile, counts: &mut Counts) -> Outcome {
+    let mut node = prepare(files, profile)?;
+    run::read(node.args(files), |line| counts.read_node(line))
+}
+
+/// Builds what these files need, and returns the command that runs them once they are added to it.
+pub(super) fn prepare(files: &[PathBuf], profile: Profile) -> Outcome<Command> {
+    if profile == Profile::Development {
+        page::build(profile)?;
+    }
+    let runs_cli = |file| fs::read_to_string(file).is_ok_and(|it| it.contains("debug/raft-lab"));
+    if files.iter().any(runs_cli) {
+        workspace::build_program("raft-lab")?;
+    }
+    node(profile, setup::headless()?)
+}
+
+/// The files of `web/tests` that these words name, as `drawer` or by their paths; all if there is no word.
+pub(super) fn files_named(words: &[String]) -> Outcome<Vec<PathBuf>> {
+    let all = test_files(&project::browser_tests())?;
+    if words.is_empty() {
+        return Ok(all);
+    }
+    let mut files = Vec::new();
+    for word in words {
+        let Some(file) = all.iter().find(|file| name_of(file) == name_of(Path::new(word))) else {
+            let names: Vec<&str> = all.iter().map(|file| name_of(file)).collect();
+            let names = names.join(", ");
+            return Err(format!(
+                "expected a step or a file of web/tests ({names}), found {word:?}"
+            ));
+        };
+        files.push(file.clone());
+    }
+    Ok(files)
+}
+
+/// True if one of these files cannot run on the development page.
+pub(super) fn need_release_page(files: &[PathBuf]) -> bool {
+    files.iter().any(|file| OF_RELEASE_PAGE.contains(&name_of(file)))
+}
+
+/// `drawer` of `web/tests/drawer.test.mjs`.
+fn name_of(file: &Path) -> &str {
+    let name = file.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+    name.trim_end_matches(SUFFIX)
 }
 
 /// Runs the tests of what is published besides the page, and of the page in other browsers.
@@ -22,8 +71,9 @@ pub(super) fn published(counts: &mut Counts) -> Outcome {
         let first = "run `cargo xtask package` first";
         return Err(format!("expected a package in target/package/engine, found none: {first}"));
     }
-    run::succeed(&mut run::cargo(&["build", "--package", "mdbook-raft"]))?;
-    let mut node = node(&project::browser_tests().join("release"), setup::chromium()?)?;
+    workspace::build_program("mdbook-raft")?;
+    let mut node = node(Profile::Release, setup::chromium()?)?;
+    node.args(test_files(&project::browser_tests().join("release"))?);
     // Without these the tests that need them are skipped, and counted so.
     if let Ok(folder) = setup::mdbook() {
         node.env("MDBOOK", folder.join("mdbook"));
@@ -50,16 +100,16 @@ pub(crate) fn sites() -> Outcome {
     run::succeed(node.env("SITES", "mkdocs,sphinx,vitepress,docusaurus,hugo,revealjs"))
 }
 
-/// Node with the tests of this folder, for this Chromium.
-fn node(folder: &Path, chromium: PathBuf) -> Outcome<Command> {
+/// Node's test runner, for this build of the page and this Chromium.
+fn node(profile: Profile, chromium: PathBuf) -> Outcome<Command> {
     setup::node()?;
     setup::test_packages()?;
-    if !project::dist().join("index.html").is_file() {
+    if !profile.folder().join("index.html").is_file() {
         return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
     }
     let mut node = run::program("node");
     node.args(["--test", "--test-reporter=spec", LIMIT, &concurrency()]);
-    node.args(test_files(folder)?).env("CHROME", chromium);
+    node.env("CHROME", chromium).env("PAGE", profile.folder());
     Ok(node)
 }
 
@@ -75,7 +125,7 @@ fn test_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
     let entries = fs::read_dir(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
     let files = entries.flatten().map(|entry| entry.path());
     let mut files: Vec<PathBuf> =
-        files.filter(|file| file.to_string_lossy().ends_with(".test.mjs")).collect();
+        files.filter(|file| file.to_string_lossy().ends_with(SUFFIX)).collect();
     files.sort();
     if files.is_empty() { Err(format!("no tests in {}", folder.display())) } else { Ok(files) }
 }

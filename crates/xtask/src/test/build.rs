@@ -1,25 +1,35 @@
 //! The steps that build or read the sources, and run no test.
 
 use super::verdict::Verdict;
+use crate::page::Profile;
 use crate::run::cargo;
-use crate::{Outcome, project, report, run, setup};
+use crate::{Outcome, project, report, run, setup, workspace};
 
 pub(super) fn format() -> Outcome {
     setup::components()?;
     run::succeed(&mut cargo(&["fmt", "--all", "--check"]))
 }
 
-/// The page is looked at for its own target alone: its libraries are large.
+const NO_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
+
+/// Checks the native crates, and the page for its own target alone, because its libraries are large.
 pub(super) fn clippy() -> Outcome {
     setup::components()?;
-    let target = setup::wasm_target()?;
-    let strict = ["--", "-D", "warnings"];
-    let mut native = cargo(&["clippy", "--all-targets"]);
-    native.args(whole_workspace());
-    let mut wasm =
-        cargo(&["clippy", "--package", "web", "--package", "playground", "--target", target]);
-    let native = run::succeed(native.args(strict));
-    native.and(run::succeed(wasm.args(strict)))
+    let mut native = workspace::cargo("clippy", &[]);
+    let native = run::succeed(native.arg("--all-targets").args(NO_WARNINGS));
+    // In the development page's profile, it shares that build's macros.
+    let mut wasm = cargo(&["clippy", "--package", "web", "--package", "playground"]);
+    wasm.args(["--target", setup::wasm_target()?, "--profile", Profile::Development.name()]);
+    native.and(run::succeed(wasm.args(NO_WARNINGS)))
+}
+
+pub(super) fn clippy_of_tools() -> Outcome {
+    setup::components()?;
+    let mut clippy = cargo(&["clippy"]);
+    for package in workspace::BUILD_TOOLS {
+        clippy.args(["--package", package]);
+    }
+    run::succeed(clippy.args(NO_WARNINGS))
 }
 
 pub(super) fn lint() -> Outcome {
@@ -86,14 +96,4 @@ pub(super) fn deny() -> Outcome<Verdict> {
     }
     let mut deny = cargo(&["deny", "--offline", "check", "licenses", "bans", "sources"]);
     run::succeed(&mut deny).map(|()| Verdict::Passed)
-}
-
-/// Every crate but the page, which is empty where no browser is, and the comparison with other people's
-/// Raft, which is built only when asked for. Both have large libraries.
-pub(super) fn whole_workspace() -> &'static [&'static str] {
-    if project::has_peers() {
-        &["--workspace", "--exclude", "web", "--exclude", "peers", "--features", "raft-core/serde"]
-    } else {
-        &["--workspace", "--exclude", "web", "--features", "raft-core/serde"]
-    }
 }

@@ -6,17 +6,23 @@ mod browser;
 mod build;
 mod count;
 mod native;
+mod plan;
 mod planted;
 mod released;
+mod request;
+mod smoke;
 mod step;
 mod verdict;
 
 pub(crate) use browser::sites;
 pub(crate) use count::Counts;
+pub(crate) use request::Request;
 pub(crate) use step::Step;
 
+use crate::page::{self, Profile};
 use crate::reproducible::SecondBuild;
-use crate::{Outcome, report};
+use crate::{Outcome, cycles, package, report, setup};
+use plan::Plan;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use verdict::Verdict;
@@ -29,15 +35,16 @@ struct Report {
     took: Duration,
 }
 
-/// Runs these steps, and says as the last line how many tests passed; fails if anything did.
-pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
+/// Runs the checks, and says as the last line how many tests passed; fails if anything did.
+pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
+    let plan = Plan::of(request)?;
     let mut reports: Vec<Report> = Vec::new();
     let mut second_build = None;
-    for &step in steps {
+    for &step in &plan.steps {
         report::heading(&format!("{}: {}", step.name(), step.about()));
         let failed = |needed| reports.iter().any(|r| r.step == needed && r.result.is_err());
         let start = Instant::now();
-        if step == Step::Page && steps.contains(&Step::Reproducible) {
+        if step == Step::Page && plan.steps.contains(&Step::Reproducible) {
             // Both builds use one processor for much of their time. What fails here is said at its turn.
             second_build = SecondBuild::begin().ok();
         }
@@ -45,9 +52,12 @@ pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
         let mut counts = Counts::default();
         let result = match step.needs().filter(|&needed| failed(needed)) {
             Some(needed) => Ok(Verdict::NotRun(format!("{} failed", needed.name()))),
-            None => step.run(&mut counts, begun),
+            None => run(step, &plan, &mut counts, begun),
         };
-        let result = result.and_then(|it| if is_strict { strictly(it, &counts) } else { Ok(it) });
+        let result = match result {
+            Ok(verdict) if plan.is_strict => strictly(verdict, &counts),
+            Ok(_) | Err(_) => result,
+        };
         let report = Report { step, result, counts, took: start.elapsed() };
         match &report.result {
             Err(why) => report::failure(why),
@@ -58,13 +68,48 @@ pub(crate) fn test(steps: &[Step], is_strict: bool) -> ExitCode {
         reports.push(report);
     }
     summary(&reports);
+    for line in plan.left_out() {
+        report::note(&format!("left out: {line}"));
+    }
     let total = total(&reports);
     let not_run = reports.iter().filter(|it| matches!(it.result, Ok(Verdict::NotRun(_))));
     match not_run.map(|it| it.step.name()).collect::<Vec<_>>().join(", ").as_str() {
         "" => println!("\n{total}"),
         names => println!("\n{total} (not run: {names})"),
     }
-    if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn run(
+    step: Step,
+    plan: &Plan,
+    counts: &mut Counts,
+    second_build: Option<SecondBuild>,
+) -> Outcome<Verdict> {
+    match step {
+        Step::Setup => setup::for_tests()?,
+        Step::Format => build::format()?,
+        Step::Cycles => cycles::check()?,
+        Step::Native => native::native(&plan.packages, plan.scale, counts)?,
+        Step::Lint => build::lint()?,
+        Step::Clippy => build::clippy()?,
+        Step::Smoke => smoke::run(counts)?,
+        Step::Tools => setup::for_release()?,
+        Step::ToolLints => build::clippy_of_tools()?,
+        Step::Released => return released::check(),
+        Step::Deny => return build::deny(),
+        Step::NoStd => build::no_std()?,
+        Step::Parity => native::parity(counts)?,
+        Step::Others => native::others(counts)?,
+        Step::Peers => native::peers(counts)?,
+        Step::Planted => planted::find(counts)?,
+        Step::Page => page::build(Profile::Release)?,
+        Step::Browser => browser::page(&plan.files, plan.profile(), counts)?,
+        Step::Package => package::from_dist()?,
+        Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
+        Step::Browsers => browser::published(counts)?,
+    }
+    Ok(Verdict::Passed)
 }
 
 /// Fails a step that did not run, or in which a test lacked a program. Ignored tests do not count: another step runs

@@ -1,32 +1,32 @@
 //! The tests that need no browser.
 
 use super::Counts;
-use super::build::whole_workspace;
 use crate::run::cargo;
-use crate::{Outcome, page, project, run, setup};
+use crate::{Outcome, page, run, setup, workspace};
 
-/// Runs every test that needs nothing but the sources.
-pub(super) fn native(counts: &mut Counts) -> Outcome {
-    let mut test = cargo(&["test", "--no-fail-fast"]);
-    test.args(whole_workspace());
+/// Runs the tests that need nothing but the sources: of these packages, or of all.
+pub(super) fn native(packages: &[String], percent: u64, counts: &mut Counts) -> Outcome {
+    let packages: Vec<&str> = packages.iter().map(String::as_str).collect();
+    let mut test = workspace::cargo("test", &packages);
+    test.arg("--no-fail-fast").env(scale::VARIABLE, percent.to_string());
     run::read(&mut test, |line| counts.read_cargo(line))
 }
 
 /// Runs the tests that are ignored elsewhere: they start clusters of other programs, or read another
 /// implementation's tables. Those whose programs cannot be had are left out, with a word.
 pub(super) fn others(counts: &mut Counts) -> Outcome {
-    let mut clusters = cargo(&["test", "--package", "raft-lab", "--test", "real"]);
+    let mut clusters = workspace::cargo("test", &["raft-lab"]);
     for (variable, place) in setup::clusters() {
         if let Ok(place) = place {
             clusters.env(variable, place);
         }
     }
-    let clusters = clusters.args(["--", "--ignored", "--nocapture"]);
+    let clusters = clusters.args(["--test", "real", "--", "--ignored", "--nocapture"]);
     let of_clusters = run::read(clusters, |line| counts.read_cargo(line));
     let of_tables = match setup::tables() {
         Ok(tables) => {
-            let mut test = cargo(&["test", "--package", "raft-core", "--test", "paper"]);
-            test.env("TABLES_OF_ETCD", tables).args(["--", "--ignored"]);
+            let mut test = workspace::cargo("test", &["raft-core"]);
+            test.env("TABLES_OF_ETCD", tables).args(["--test", "paper", "--", "--ignored"]);
             run::read(&mut test, |line| counts.read_cargo(line))
         }
         Err(why) => {
@@ -45,9 +45,6 @@ pub(super) fn parity(counts: &mut Counts) -> Outcome {
 }
 
 pub(super) fn peers(counts: &mut Counts) -> Outcome {
-    if !project::has_peers() {
-        return Ok(());
-    }
-    let mut test = cargo(&["test", "--package", "peers", "--test", "*"]);
-    run::read(&mut test, |line| counts.read_cargo(line))
+    let mut test = workspace::cargo("test", &["peers"]);
+    run::read(test.args(["--test", "*"]), |line| counts.read_cargo(line))
 }

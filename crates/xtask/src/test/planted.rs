@@ -127,27 +127,45 @@ pub(crate) mod planted {
 }
 "#;
 
-/// The length of a search that finds nothing. Each of these ends long before.
-const MAX_RECORDS: &str = "30000000";
+/// The scale of the search for a fault, in percent. Each of these is found long before its end.
+const LONG_SEARCH: u64 = 3_000;
+
+/// A test in the copy that looks for faults.
+struct Test {
+    package: &'static str,
+    file: &'static str,
+    name: &'static str,
+}
 
 /// The test that plays clusters with all rules on.
-const TEST: &str = "with_all_rules_on_nothing_fails";
+const SEARCH: Test =
+    Test { package: "explore", file: "search", name: "with_all_rules_on_nothing_fails" };
 
 /// The test that plays clusters with elections as in Paxos.
-const STORMS: &str = "after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees";
+const STORMS: Test = Test {
+    package: "sim",
+    file: "paxos",
+    name: "after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees",
+};
 
 /// Builds the copy, and searches it once for each fault.
 pub(crate) fn find(counts: &mut Counts) -> Outcome {
     let copy = project::root().join("target/planted");
     plant(&copy)?;
-    search(&copy, None).map_err(|found| format!("without a fault something fails: {found}"))?;
+    for test in [&SEARCH, &STORMS] {
+        if fails(&copy, test, None, scale::FULL)? {
+            return Err(format!("{} fails without a fault", test.name));
+        }
+    }
     for (number, fault) in all() {
-        match search(&copy, Some(number)) {
-            Err(_) => counts.passed += 1,
-            Ok(()) => {
-                counts.failed += 1;
-                report::failure(&format!("not found: a server {}", fault.what));
-            }
+        let is_of_paxos = FAULTS.len() <= number;
+        let (test, percent) =
+            if is_of_paxos { (&STORMS, scale::FULL) } else { (&SEARCH, LONG_SEARCH) };
+        if fails(&copy, test, Some(number), percent)? {
+            counts.passed += 1;
+        } else {
+            counts.failed += 1;
+            report::failure(&format!("not found: a server {}", fault.what));
         }
     }
     let all = format!("{} of {} faults were found", counts.passed, all().count());
@@ -163,8 +181,8 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
 fn plant(copy: &Path) -> Outcome {
     let mut tree = Tree::read(&project::root())?;
     tree.keep(|place| {
-        place == Path::new("Cargo.toml")
-            || ["raft", "sim", "explore"].iter().any(|it| place.starts_with(format!("crates/{it}")))
+        let crates = ["crates/raft", "crates/sim", "crates/explore", "crates/scale"];
+        ["Cargo.toml", "Cargo.lock"].iter().chain(&crates).any(|it| place.starts_with(it))
     });
     tree.edit("Cargo.toml", |manifest| Ok(alone(manifest)))?;
     for (number, fault) in all() {
@@ -175,7 +193,7 @@ fn plant(copy: &Path) -> Outcome {
     tree.write(copy)
 }
 
-/// The manifest of the workspace, with these three crates and a profile that is built soon.
+/// The manifest of the workspace, with only these crates and a profile that is built soon.
 fn alone(manifest: &str) -> String {
     let lines = manifest.lines().take_while(|line| *line != "[profile.dev]");
     let lines = lines.filter(|line| !line.starts_with("default-members"));
@@ -196,22 +214,44 @@ fn with_fault(source: &str, number: usize, fault: &Fault) -> Outcome<String> {
     Ok(source.replace(right, &either))
 }
 
-/// Plays clusters with this fault. An error says what failed.
-fn search(copy: &Path, fault: Option<usize>) -> Outcome {
-    let of_paxos = fault.is_some_and(|number| FAULTS.len() <= number);
-    let (package, name, plays) =
-        if of_paxos { ("sim", "paxos", STORMS) } else { ("explore", "search", TEST) };
-    let mut test = run::cargo(&["test", "--quiet", "--package", package, "--test", name]);
-    test.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
+/// True if the test fails with this fault. A test that did not run is an error.
+fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcome<bool> {
+    // Both packages are selected, so that both tests share one build of the algorithm.
+    let mut cargo = run::cargo(&["test", "--package", SEARCH.package, "--package", STORMS.package]);
+    cargo.args(["--test", test.file, "--", "--exact", test.name]);
+    cargo.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
+    cargo.env(scale::VARIABLE, percent.to_string()).env_remove("PLANTED");
     if let Some(number) = fault {
-        test.env("PLANTED", number.to_string()).env("RECORDS", MAX_RECORDS);
+        cargo.env("PLANTED", number.to_string());
     }
-    run::answer(test.args(["--", "--exact", plays])).map(drop)
+    let output = cargo.output().map_err(|why| format!("cargo could not be run: {why}"))?;
+    has_failed(&String::from_utf8_lossy(&output.stdout)).ok_or_else(|| {
+        format!("{} did not run:\n{}", test.name, String::from_utf8_lossy(&output.stderr))
+    })
+}
+
+/// The result of the one test in this output of Cargo; none if it did not compile, or is not there.
+fn has_failed(output: &str) -> Option<bool> {
+    let mut counts = Counts::default();
+    output.lines().for_each(|line| counts.read_cargo(line));
+    match (counts.passed, counts.failed) {
+        (1, 0) => Some(false),
+        (0, 1) => Some(true),
+        _ => None,
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_test_that_ran_and_failed_has_found_a_fault() {
+        assert_eq!(has_failed("test result: FAILED. 0 passed; 1 failed; 0 ignored"), Some(true));
+        assert_eq!(has_failed("test result: ok. 1 passed; 0 failed; 0 ignored"), Some(false));
+        assert_eq!(has_failed("test result: ok. 0 passed; 0 failed; 9 filtered out"), None);
+        assert_eq!(has_failed(""), None, "a compile error prints no result");
+    }
 
     #[test]
     fn an_expression_is_wrong_only_if_its_fault_is_chosen() {

@@ -5,7 +5,7 @@
 
 use super::verdict::Verdict;
 use crate::tree::Tree;
-use crate::{Outcome, project, run};
+use crate::{Outcome, project, run, workspace};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -14,7 +14,7 @@ use std::process::Command;
 const COMMIT: &str = include_str!("../../released.txt");
 
 /// The crates that no program of others is written against.
-const OWN: [&str; 6] = ["api", "peers", "xtask", "later", "splitter", "web"];
+const OWN: [&str; 8] = ["api", "bindgen", "features", "peers", "scale", "splitter", "web", "xtask"];
 
 /// Compares today's crates with the last release, if the clone has it.
 pub(super) fn check() -> Outcome<Verdict> {
@@ -31,7 +31,8 @@ pub(super) fn check() -> Outcome<Verdict> {
         document(&before, &folder, &released)?;
     }
     document(&today, &folder, &current)?;
-    let mut compare = run::cargo(&["run", "--quiet", "--package", "api", "--"]);
+    workspace::build_program("api")?;
+    let mut compare = run::program(project::root().join("target/debug/api"));
     run::succeed(compare.args([released, current]).arg("crates/api/public"))?;
     compile(before, today, &folder)?;
     Ok(Verdict::Passed)
@@ -91,6 +92,8 @@ fn cargo_in_copy(sources: &Tree, folder: &Path, arguments: &[&str]) -> Outcome<C
     sources.write(&copy)?;
     let mut cargo = run::cargo(arguments);
     cargo.args(["--quiet", "--workspace"]).args(OWN.iter().flat_map(|name| ["--exclude", name]));
+    // Nothing is run here, and optimizing QuickJS takes longer than checking all our crates.
+    cargo.args(["--config", "profile.dev.package.rquickjs-sys.opt-level=0"]);
     // In the common target folder cargo would take the copy's crates for those of the project, and build
     // none of them again when the project changes.
     cargo.current_dir(copy).env("CARGO_TARGET_DIR", folder.join("built"));

@@ -1,14 +1,8 @@
 //! The steps of `cargo xtask test`.
 
-use super::verdict::Verdict;
-use super::{Counts, browser, build, native, planted, released};
-use crate::page::{self, Size};
-use crate::reproducible::SecondBuild;
-use crate::{Outcome, cycles, package, setup};
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// Tools for the steps before a commit are fetched, so that each takes its own time only.
+    /// Tools for the quick tier are fetched, so that each takes its own time only.
     Setup,
     /// The sources are formatted.
     Format,
@@ -20,14 +14,18 @@ pub(crate) enum Step {
     Lint,
     /// Neither the native nor the wasm build has a warning.
     Clippy,
+    /// One browser test for each feature, on the development page.
+    Smoke,
     /// Programs written against the last release still compile.
     Released,
     /// The page is built for publication.
     Page,
-    /// The tests of the page in `dist/`, in a browser.
+    /// The tests of the page, in a browser.
     Browser,
-    /// Tools for the steps before a release are fetched.
+    /// Tools for the release tier are fetched.
     Tools,
+    /// The programs that build the page have no warning.
+    ToolLints,
     /// Licences and sources of the dependencies are among those allowed.
     Deny,
     /// The engine builds for a target that has no std.
@@ -49,28 +47,30 @@ pub(crate) enum Step {
 }
 
 impl Step {
-    /// Steps before a commit, in an order in which a mistake shows early.
-    pub(crate) const BEFORE_COMMIT: &[Step] = &[
+    /// The quick tier, in an order in which a mistake shows early.
+    pub(crate) const QUICK: &[Step] = &[
         Step::Setup,
         Step::Format,
         Step::Cycles,
         Step::Native,
         Step::Lint,
         Step::Clippy,
-        Step::Released,
-        Step::Page,
-        Step::Browser,
+        Step::Smoke,
     ];
 
-    /// Steps that run besides before a release.
-    pub(crate) const BEFORE_RELEASE: &[Step] = &[
+    /// The release tier: all other steps.
+    pub(crate) const RELEASE: &[Step] = &[
         Step::Tools,
+        Step::ToolLints,
+        Step::Released,
         Step::Deny,
         Step::NoStd,
         Step::Parity,
         Step::Others,
         Step::Peers,
         Step::Planted,
+        Step::Page,
+        Step::Browser,
         Step::Package,
         Step::Reproducible,
         Step::Browsers,
@@ -78,7 +78,12 @@ impl Step {
 
     /// All steps, in the order in which they run.
     pub(crate) fn all() -> Vec<Step> {
-        [Self::BEFORE_COMMIT, Self::BEFORE_RELEASE].concat()
+        [Self::QUICK, Self::RELEASE].concat()
+    }
+
+    /// These steps, once each, in the order in which they run.
+    pub(super) fn in_order(steps: &[Step]) -> Vec<Step> {
+        Self::all().into_iter().filter(|step| steps.contains(step)).collect()
     }
 
     pub(crate) fn name(self) -> &'static str {
@@ -89,6 +94,8 @@ impl Step {
             Step::Native => "native",
             Step::Lint => "lint",
             Step::Clippy => "clippy",
+            Step::Smoke => "smoke",
+            Step::ToolLints => "tool-lints",
             Step::Page => "page",
             Step::Browser => "browser",
             Step::Tools => "tools",
@@ -113,8 +120,10 @@ impl Step {
             Step::Native => "the tests that need no browser",
             Step::Lint => "no warning in new JavaScript and CSS",
             Step::Clippy => "no warning, natively and for the page",
-            Step::Page => "builds the page into dist/",
-            Step::Browser => "the tests of dist/ in Chromium, as it is",
+            Step::Smoke => "each feature once, in Chromium, on the development page",
+            Step::ToolLints => "no warning in the programs that build the page",
+            Step::Page => "builds the release page into dist/",
+            Step::Browser => "the tests of the page in Chromium",
             Step::Tools => "fetches what the steps after it need",
             Step::Released => "programs written against the last release compile",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
@@ -124,7 +133,7 @@ impl Step {
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
             Step::Package => "builds the npm packages and the archives",
-            Step::Reproducible => "a second build, in another folder, makes the same bytes",
+            Step::Reproducible => "a build elsewhere makes the same bytes (only with --strict)",
             Step::Browsers => "packages, books, sites, digests in wasm; Firefox and WebKit",
         }
     }
@@ -137,36 +146,7 @@ impl Step {
             Step::Setup | Step::Format | Step::Cycles | Step::Native => None,
             Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,
-            Step::Planted => None,
+            Step::Planted | Step::Smoke | Step::ToolLints => None,
         }
-    }
-
-    pub(super) fn run(
-        self,
-        counts: &mut Counts,
-        second_build: Option<SecondBuild>,
-    ) -> Outcome<Verdict> {
-        match self {
-            Step::Setup => setup::for_tests(),
-            Step::Format => build::format(),
-            Step::Cycles => cycles::check(),
-            Step::Native => native::native(counts),
-            Step::Lint => build::lint(),
-            Step::Clippy => build::clippy(),
-            Step::Page => page::build(Size::Smallest),
-            Step::Browser => browser::page(counts),
-            Step::Tools => setup::for_release(),
-            Step::Released => return released::check(),
-            Step::Deny => return build::deny(),
-            Step::NoStd => build::no_std(),
-            Step::Parity => native::parity(counts),
-            Step::Others => native::others(counts),
-            Step::Peers => native::peers(counts),
-            Step::Planted => planted::find(counts),
-            Step::Package => package::from_dist(),
-            Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare(),
-            Step::Browsers => browser::published(counts),
-        }
-        .map(|()| Verdict::Passed)
     }
 }

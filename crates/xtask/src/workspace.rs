@@ -1,0 +1,106 @@
+//! The one selection of packages and features for native builds.
+//!
+//! Invariant: all commands from here compile a crate with the same features, so they share its artefacts.
+
+use crate::{Outcome, project, run};
+use serde_json::Value;
+use std::process::Command;
+
+/// The programs that only the build of the page runs. They have no tests.
+pub(crate) const BUILD_TOOLS: [&str; 2] = ["bindgen", "splitter"];
+/// The page, which is empty natively, and the comparison with other implementations. Like the build
+/// tools, they have large dependencies of their own.
+const APART: [&str; 2] = ["web", "peers"];
+/// The package that gives a smaller selection the features of the whole one.
+const FEATURES: &str = "features";
+
+/// A Cargo command for these packages, or for all if there is none.
+pub(crate) fn cargo(subcommand: &str, packages: &[&str]) -> Command {
+    let mut cargo = run::cargo(&[subcommand]);
+    if packages.is_empty() {
+        cargo.arg("--workspace");
+        for package in APART.iter().chain(&BUILD_TOOLS) {
+            cargo.args(["--exclude", package]);
+        }
+    } else {
+        for package in packages.iter().chain(&[FEATURES]) {
+            cargo.args(["--package", package]);
+        }
+    }
+    cargo
+}
+
+/// Builds the program of the package with this name into `target/debug`.
+pub(crate) fn build_program(name: &str) -> Outcome {
+    run::succeed(cargo("build", &[name]).args(["--bin", name]))
+}
+
+/// The package that a contributor means: by its name, its folder's name, or its folder.
+pub(crate) fn package_named(word: &str) -> Outcome<String> {
+    let wanted = word.trim_end_matches('/').trim_start_matches("crates/");
+    let crates = tested_crates()?;
+    if let Some(found) = crates.iter().find(|it| it.folder == wanted || it.package == wanted) {
+        return Ok(found.package.clone());
+    }
+    let folders: Vec<&str> = crates.iter().map(|it| it.folder.as_str()).collect();
+    Err(format!("expected a step or a crate ({}), found {word:?}", folders.join(", ")))
+}
+
+/// A member of the workspace.
+struct Crate {
+    package: String,
+    /// The name of its folder in `crates`.
+    folder: String,
+}
+
+/// The crates whose tests the step `native` runs.
+fn tested_crates() -> Outcome<Vec<Crate>> {
+    let metadata = run::answer(&mut run::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
+    let metadata: Value =
+        serde_json::from_str(&metadata).map_err(|why| format!("cargo metadata: {why}"))?;
+    let mut crates = Vec::new();
+    for member in metadata["packages"].as_array().into_iter().flatten() {
+        let package = member["name"].as_str().unwrap_or_default();
+        if APART.contains(&package) || BUILD_TOOLS.contains(&package) || package == FEATURES {
+            continue;
+        }
+        let manifest = project::root().join(member["manifest_path"].as_str().unwrap_or_default());
+        let folder = manifest.parent().and_then(|it| it.file_name()).unwrap_or_default();
+        crates.push(Crate { package: package.into(), folder: folder.to_string_lossy().into() });
+    }
+    crates.sort_by(|one, other| one.folder.cmp(&other.folder));
+    Ok(crates)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    /// The crates of a selection with their features, as lines such as `serde v1.0.0 derive,std`.
+    fn features(packages: &[&str]) -> BTreeSet<String> {
+        let mut tree = cargo("tree", packages);
+        tree.args(["--offline", "--prefix=none", "--format={p} {f}"]);
+        let tree = run::answer(&mut tree).unwrap();
+        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+    }
+
+    #[test]
+    fn every_crate_is_built_with_the_features_of_the_workspace() {
+        let whole = features(&[]);
+        let mut different = BTreeSet::new();
+        for Crate { package, .. } in tested_crates().unwrap() {
+            different.extend(features(&[&package]).difference(&whole).cloned());
+        }
+        assert!(different.is_empty(), "add what these lack to crates/features: {different:#?}");
+    }
+
+    #[test]
+    fn a_crate_is_named_by_its_package_or_its_folder() {
+        for word in ["raft", "raft-core", "crates/raft/"] {
+            assert_eq!(package_named(word), Ok("raft-core".into()));
+        }
+        let why = package_named("veiw").unwrap_err();
+        assert!(why.contains(" view, ") && why.ends_with("found \"veiw\""), "{why}");
+    }
+}
