@@ -6,18 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, together } from './support/browser.mjs';
 import { CODES } from './support/languages.mjs';
 
 const here = together();
-
-test('the script is at most six kilobytes as it is sent', async (t) => {
-  const script = await readFile(join(DIST, 'embed.js'));
-  const sent = { raw: script.length, gzip: gzipSync(script).length, brotli: brotliCompressSync(script).length };
-  t.diagnostic(`embed.js ${JSON.stringify(sent)}`);
-  assert.ok(sent.gzip <= 6_000, JSON.stringify(sent));
-});
 
 /** What a careful host allows: its own files, and the playground's script and frame. */
 const strict = (playground) => ({

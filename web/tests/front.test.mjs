@@ -171,6 +171,8 @@ test('no sentence and no question moves the picture, at any width', async (t) =>
     const texts = readFileSync(`${LANGUAGES}/${locale}/scene.txt`, 'utf8').replace(/^scene\./gm, '').replace(/\{(server|gone|other).*?\}/g, 'S4').replace(/\{.*?\}/g, '3');
     const rows = [...texts.slice(texts.indexOf('\ncalm:')).matchAll(/^([\w-]+): (.*?) \| (.*?)(?: \| .*)?$/gm)].map((row) => row.slice(1));
     const { page } = await front(t, { locale, reducedMotion: 'reduce' });
+    // A question plays even with reduced motion, which only costs time here.
+    await page.evaluate(() => { window.requestAnimationFrame = () => 0; });
     const tops = new Map();
     for (const [number, keys] of [/^\w+$/, /^write-/, /^two-/, /^four-/, /^(break-.*|\w+)$/].entries()) {
       if (number) await page.locator('.door').nth(number - 1).click();

@@ -23,8 +23,8 @@ at 900ms heal
 `;
 
 /** The lab, paused after its first election. */
-async function open(t) {
-  const watched = await openPage(here.browser, here.dist.url + ELECTED, { width: 1366, height: 650, ready: '.stage .is-leader' });
+async function open(t, fragment = ELECTED) {
+  const watched = await openPage(here.browser, here.dist.url + fragment, { width: 1366, height: 650, ready: '.stage .is-leader' });
   t.after(() => watched.close());
   return watched;
 }
@@ -81,7 +81,8 @@ test('a server saves a snapshot when asked, by menu and by key, once', async (t)
 });
 
 test('leadership is handed over by menu and by key, and that can be seen', async (t) => {
-  const watched = await open(t);
+  // TimeoutNow is sent at once only to a follower that has the whole log.
+  const watched = await open(t, '#servers=5&seed=7&at=400ms');
   const { page } = watched;
   const leader = await page.locator('.stage .is-leader').getAttribute('data-name');
   const target = leader === 'server-S3' ? 'server-S2' : 'server-S3';

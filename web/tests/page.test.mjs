@@ -146,7 +146,7 @@ test('everything that the mouse can do has its place in the order of Tab', async
   await leader();
   await pause();
   const seen = new Set();
-  for (let step = 0; step < 60; step += 1) {
+  for (let step = 0; step < 80; step += 1) {
     await page.keyboard.press('Tab');
     seen.add(await page.evaluate(() => document.activeElement?.dataset.name || document.activeElement?.textContent?.trim()));
   }

@@ -31,3 +31,8 @@ test('each route is within its size budget, and each file belongs to one', (t) =
   const counted = Object.keys(BUDGET).flatMap(filesOf);
   assert.deepEqual(readdirSync(DIST).filter((name) => !counted.includes(name)), []);
 });
+
+test('the embed script is at most six kilobytes as it is sent', () => {
+  const bytes = gzipSync(readFileSync(join(DIST, 'embed.js'))).length;
+  assert.ok(bytes <= 6_000, `${bytes} bytes`);
+});

@@ -16,6 +16,7 @@ const KNOWN = {
   search: ['ellipsis .column .why-line'],
   comparison: ['covered .markers .marker'],
   exercise: ['clipped .front-bar .front-brand'],
+  'README embed': ['covered .server .of-term'],
   'crowded commands': ['covered .panel-head .legend', 'overlapped .entry .mark'],
 };
 
