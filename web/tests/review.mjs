@@ -25,7 +25,7 @@ async function capture() {
   for (const stale of [part, CURRENT, SHEET]) rmSync(stale, { recursive: true, force: true });
   mkdirSync(part, { recursive: true });
   // A tile that is repainted in part has other pixels at its edges.
-  const here = { browser: await launch({ args: ['--disable-partial-raster'] }), dist: await serveDist() };
+  const here = { browser: await launch(/** @type {object} */ ({ args: ['--disable-partial-raster'] })), dist: await serveDist() };
   // The address is part of some views, and its port changes.
   const address = 'dialog input, dialog textarea';
   try {
