@@ -3,7 +3,7 @@
 use crate::cluster::check::{Checks, Suspect};
 use crate::cluster::doubt::{Doubts, Naming};
 use crate::cluster::event::Event;
-use crate::cluster::findings::{Quote, Scope, Statement, end_failures};
+use crate::cluster::findings::{Quote, Scope, Statement, end_failures, end_requests};
 use crate::cluster::leaders::Leaders;
 use crate::cluster::log::KnownLog;
 use crate::cluster::outage::{Current, Outages};
@@ -155,6 +155,9 @@ impl Builder {
             }
             if let Some((follower, leader)) = reporter.zip(followed) {
                 end_failures(findings, follower, Some(leader));
+            }
+            if let (Some(RoleKind::Leader), Some(winner)) = (report.standing, server) {
+                end_requests(findings, winner);
             }
             statement.iter().for_each(|it| it.add_to(findings, scope));
         }

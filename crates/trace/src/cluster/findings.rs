@@ -143,6 +143,11 @@ pub(super) fn end_failures(findings: &mut [Finding], peer: &str, reporter: Optio
     }
 }
 
+/// Drops the unanswered vote requests of a server that has won. A leader does not log the answers that come later.
+pub(super) fn end_requests(findings: &mut Vec<Finding>, winner: NodeId) {
+    findings.retain(|it| it.symptom != Symptom::Asked || it.server != Some(winner));
+}
+
 impl Statement<'_> {
     /// Adds the line to the finding of the same symptom and servers, and ends the findings that it refutes.
     pub(crate) fn add_to(&self, findings: &mut Vec<Finding>, scope: Scope) {

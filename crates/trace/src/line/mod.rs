@@ -101,6 +101,12 @@ struct Line<'a> {
     above: &'a str,
 }
 
+/// The bytes of the file that a value in this line takes.
+fn place_in(line: Line<'_>, value: Value<'_>) -> core::ops::Range<u32> {
+    let from = line.begins + (value.0.as_ptr() as usize - line.text.as_ptr() as usize);
+    from as u32..(from + value.0.len()) as u32
+}
+
 impl Reader {
     pub(crate) fn of(patterns: &[Pattern]) -> Self {
         Self { own: Formats::of(patterns.iter().cloned()), ..Self::default() }
@@ -350,10 +356,6 @@ impl Reader {
             return Err(Unread::NoServer);
         }
         let numbered = |field| Number::of(values.get(field).and_then(Value::number));
-        let place = |value: Value<'_>| {
-            let from = line.begins + (value.0.as_ptr() as usize - line.text.as_ptr() as usize);
-            from as u32..(from + value.0.len()) as u32
-        };
         let stamp = match values.get(Field::Time) {
             Some(value) => Written::read(value.text()).map(|time| time.counted_in(values.of_time)),
             None => Date::of_line(line.text),
@@ -373,6 +375,7 @@ impl Reader {
         let writer = writer
             .or(self.parts.writer())
             .filter(|_| server.is_none() || is_word || basis != Basis::State);
+        let (term, term_of) = above.term_of(numbered(Field::Term), server);
         let report = Report {
             line: line.number,
             source: self.parts.source(),
@@ -383,14 +386,14 @@ impl Reader {
             is_loose: values.is_loose,
             writer,
             standing: standing(values),
-            term: numbered(Field::Term).or(above.term),
+            term,
             vote,
             commit: numbered(Field::Commit),
             applied: numbered(Field::Applied),
             log: values
                 .get(Field::Log)
                 .filter(|value| value.0.starts_with('[') || value.number().is_some())
-                .map(place),
+                .map(|value| place_in(line, value)),
             from: numbered(Field::From),
             starts: values.get(Field::Start).is_some_and(Value::is_true),
             leader,
@@ -401,7 +404,7 @@ impl Reader {
             peer,
             follows_reset: false,
         };
-        self.parts.current().above = Some(Above { stamp, group, term: report.term });
+        self.parts.current().above = Some(Above { stamp, group, term, server: term_of });
         let named = report.server.or(report.writer);
         let has_information =
             self.take_messages(values, named, report.term.term()) || report.has_information();

@@ -44,6 +44,21 @@ pub(crate) struct Above {
     pub(crate) stamp: Option<Written>,
     pub(crate) group: Option<Slot>,
     pub(crate) term: Number,
+    /// The server whose term that is.
+    pub(crate) server: Option<Slot>,
+}
+
+impl Above {
+    /// The term of an indented line, and the server whose term it is. A log with a column for each server is
+    /// indented too, so a line that names a server never takes the term of a line that names one.
+    pub(crate) fn term_of(&self, stated: Number, server: Option<Slot>) -> (Number, Option<Slot>) {
+        let is_own_line = server.is_some() && self.server.is_some();
+        if stated.term().is_some() || is_own_line {
+            (stated, server)
+        } else {
+            (stated.or(self.term), self.server)
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default)]
