@@ -156,6 +156,10 @@ impl Comparison<'_> {
             return None;
         }
         if !is_follower {
+            // A server that raises its own term has seen no higher one.
+            if self.message()?.term <= before {
+                return None;
+            }
             return Some(self.forbidden(Part::Role, Rule::RevertsToFollower));
         }
         let vote = self.report.voted_for;
