@@ -35,7 +35,8 @@ export function render(site, playground) {
   for (const path of paths) {
     const html = readFileSync(join(root, path));
     try {
-      const [rendered, count] = renderPage(html, root, path, playground);
+      const [rendered, count, warnings] = renderPage(html, root, path, playground);
+      for (const warning of warnings) console.error(warning);
       figures += count;
       if (!html.equals(rendered)) changed.push([join(root, path), rendered]);
     } catch (error) {

@@ -220,6 +220,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
             reported.push(kept[place].request);
         }
     }
+    reported.retain(|request| *request != NO_REQUEST);
     reported.reverse();
     reported
 }
@@ -232,7 +233,44 @@ fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
             keys.entry(key, Vec::new).push(operation);
         }
     }
-    Ok(keys.values().map(|operations| merged(operations)).collect())
+    let history = |(key, operations): (&String, &Vec<Operation>)| {
+        [initial_writes(world, key), merged(operations)].concat()
+    };
+    Ok(keys.iter().map(history).collect())
+}
+
+/// The number of no request, for the writes in the initial logs.
+const NO_REQUEST: u64 = 0;
+
+/// The writes to this key in the initial logs. The last that was committed at the start has ended before any
+/// request; the later ones are writes without an answer.
+fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
+    let settings = world.settings();
+    let rows = settings.start.rows(settings.servers);
+    let committed_at_start = rows.iter().map(|it| u64::from(it.commit_index)).max().unwrap_or(0);
+    let mut commands = sim::internal::initial_commands(settings);
+    commands.sort_by_key(|(position, _)| position.index);
+    let mut writes = Vec::new();
+    for (position, command) in commands {
+        let Command::Put { key: written, value } = command else { continue };
+        let is_committed = sim::internal::is_committed(world, position);
+        if written != key || !is_committed {
+            continue;
+        }
+        let has_ended = position.index.0 <= committed_at_start;
+        if has_ended {
+            writes.clear();
+        }
+        writes.push(Operation {
+            request: NO_REQUEST,
+            begin: Time::ZERO,
+            end: has_ended.then_some(Time::ZERO),
+            effect: Effect::Put(value),
+            answer: None,
+            place: Some(2 * position.index.0),
+        });
+    }
+    writes
 }
 
 /// The request is about several keys at once, and one key's history does not tell.

@@ -1,9 +1,9 @@
 //! The goal of a question, as a condition on the records of a random run.
 
 use crate::exhaustive::goal::Goal;
-use raft::{Entry, Log, LogPosition, NodeSet, StableHash, Term};
+use raft::{Body, Entry, Index, Log, LogPosition, Message, NodeSet, StableHash, Term};
 use sim::internal::stay_down;
-use sim::{RoleKind, Violation, World};
+use sim::{RoleKind, Server, Violation, World};
 
 /// A goal, with the facts of the moment at which it was asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +23,29 @@ fn operation(entry: &Entry) -> u64 {
     Entry { term: Term(0), ..entry.clone() }
         .words(&mut |word| hash = hash.wrapping_mul(0x100_0000_01b3) ^ word);
     hash
+}
+
+/// True if the receiver may accept this message, and it may hold the entry at this position.
+pub(crate) fn restores(
+    world: &World,
+    message: &Message,
+    position: LogPosition,
+    is_entry: &dyn Fn(Index, &Entry) -> bool,
+) -> bool {
+    let Some(receiver) = world.server(message.to) else { return false };
+    if message.term < receiver.disk().durable().current_term {
+        return false;
+    }
+    if let Body::AppendEntriesRequest { previous, entries, .. } = &message.body {
+        return entries.after(previous.index).any(|(index, entry)| is_entry(index, entry));
+    }
+    if let Body::PaxosVoteResponse { entries, .. } = &message.body {
+        return entries.as_slice().iter().any(|entry| is_entry(position.index, entry));
+    }
+    if let Body::InstallSnapshotRequest { about, .. } = &message.body {
+        return position.index <= about.last.index;
+    }
+    false
 }
 
 impl Target {
@@ -60,6 +83,19 @@ impl Target {
         world.record().followed.violations.iter().find(counts).copied()
     }
 
+    /// True if a message can still bring the entry back: one in flight, or one that waits at a frozen server.
+    fn may_return(&self, world: &World, position: LogPosition) -> bool {
+        let is_entry = |index: Index, entry: &Entry| {
+            let is_same = match self.operation {
+                Some(wanted) => operation(entry) == wanted,
+                None => entry.term == position.term,
+            };
+            index == position.index && is_same
+        };
+        world.servers().iter().any(Server::is_frozen)
+            || world.messages().any(|it| restores(world, &it.message, position, &is_entry))
+    }
+
     /// True if the last record reaches the goal.
     pub(crate) fn is_reached(&self, world: &World) -> bool {
         let record = world.record();
@@ -75,6 +111,7 @@ impl Target {
                     let mut up =
                         world.servers().iter().filter(|it| !self.down.contains(it.node().id()));
                     !up.any(|it| has(it.node().log()) || has(&it.disk().durable().log))
+                        && !self.may_return(world, LogPosition { index, term })
                 }
                 Goal::Election(id) => {
                     let won = record

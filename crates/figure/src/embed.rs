@@ -50,12 +50,28 @@ pub struct Figure {
     pub link: Option<String>,
     /// The picture, as SVG on one line.
     pub picture: String,
+    /// The doubts about its scenario.
+    pub warnings: Vec<Error>,
 }
 
 /// True if a `src` names a scenario file.
 pub(crate) fn is_file(src: &str) -> bool {
     let path = src.split('?').next().unwrap_or(src);
     !src.contains('#') && !src.starts_with("scenario/") && path.to_lowercase().ends_with(".raft")
+}
+
+/// The doubts about the scenario in a block, or in the file `src`.
+fn warnings(text: &str, src: &str) -> Vec<Error> {
+    let mut all = Vec::new();
+    for (line, why) in scenario::internal::all_warnings(text, Language::ENGLISH) {
+        let warning = Error { line: line as usize, column: 1, message: format!("warning: {why}") };
+        if src.is_empty() {
+            all.push(warning);
+        } else {
+            all.extend(Error::of_block(warning.located(src, 0)));
+        }
+    }
+    all
 }
 
 impl Figure {
@@ -75,12 +91,14 @@ impl Figure {
             title: String::new(),
             link: None,
             picture: String::new(),
+            warnings: Vec::new(),
         };
         let text = match figure.scenario(source.text, context.read)? {
             None if is_file(&figure.src) => return Ok(figure),
             text => text,
         };
         if let Some(text) = &text {
+            figure.warnings = warnings(text, &figure.src);
             figure.src = format!("scenario/{}", percent_encode(text));
         }
         let (home, run) = figure.src.split_once('#').unwrap_or(("", &figure.src));
@@ -106,7 +124,7 @@ impl Figure {
     /// The valid scenario in the block or in its file, if there is one.
     fn scenario(&self, text: &str, read: ReadFile) -> Result<Option<String>, Vec<Error>> {
         let check = |text: &str| -> Result<Option<String>, Vec<Error>> {
-            match scenario::parse_all(text) {
+            match scenario::internal::parse_built_in(text) {
                 Ok(_) => Ok(Some(format!("{}\n", text.trim_end()))),
                 Err(errors) => Err(errors.iter().map(Error::from).collect()),
             }

@@ -39,7 +39,7 @@ pub fn render_block(
     Ok(Array::of2(&figure.picture.as_str().into(), &attributes))
 }
 
-/// Renders a page of a built site, and returns it with the number of its embeds.
+/// Renders a page of a built site, and returns it with the number of its embeds and their warnings.
 #[wasm_bindgen(js_name = renderPage)]
 pub fn render_page(
     html: &[u8],
@@ -51,5 +51,6 @@ pub fn render_page(
     let read = |path: &str| call(read, path);
     let page = crate::page::render_page(html, (site, path), playground.as_deref(), &read)
         .map_err(|errors| JsError::new(&errors.join("\n")))?;
-    Ok(Array::of2(&Uint8Array::from(&page.html[..]), &page.figures.into()))
+    let warnings: Array = page.warnings.iter().map(JsValue::from).collect();
+    Ok(Array::of3(&Uint8Array::from(&page.html[..]), &page.figures.into(), &warnings))
 }

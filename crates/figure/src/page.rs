@@ -12,6 +12,8 @@ pub struct Rendered {
     pub html: Vec<u8>,
     /// The number of its embeds.
     pub figures: usize,
+    /// The doubts about its scenarios, each as `file:line:column: warning: message`.
+    pub warnings: Vec<String>,
 }
 
 /// A function from a path in the site, with `/` between its parts, to the file's bytes.
@@ -33,7 +35,7 @@ pub fn render_page(
     // The gallery belongs to a copy of the player, and shows its elements as they are.
     let folder = path.strip_suffix("gallery.html");
     if folder.is_some_and(|it| read(&format!("{it}embed.d.ts")).is_some()) {
-        return Ok(Rendered { html: html.to_vec(), figures: 0 });
+        return Ok(Rendered { html: html.to_vec(), figures: 0, warnings: Vec::new() });
     }
     let page = scan(html);
     let given = playground.map(|url| from_page(url, path));
@@ -47,16 +49,20 @@ pub fn render_page(
     let playground = given.as_deref().or(own.map(|it| if it.is_empty() { "./" } else { it }));
     let context = Context { playground, language: &page.language, read: &read };
 
-    let (mut edits, mut errors) = (Vec::new(), Vec::new());
+    let (mut edits, mut errors, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     let line = |offset: usize| html[..offset].iter().filter(|it| **it == b'\n').count();
     for found in &page.embeds {
+        let locate = |error: &Error| {
+            let start =
+                if error.line == 0 { line(found.start) + 1 } else { line(found.text_start) };
+            error.located(&name(path), start)
+        };
         match render(found, &page, context) {
-            Ok(edit) => edits.extend(edit),
-            Err(all) => errors.extend(all.iter().map(|error| {
-                let start =
-                    if error.line == 0 { line(found.start) + 1 } else { line(found.text_start) };
-                error.located(&name(path), start)
-            })),
+            Ok((edit, doubts)) => {
+                edits.extend(edit);
+                warnings.extend(doubts.iter().map(locate));
+            }
+            Err(all) => errors.extend(all.iter().map(locate)),
         }
     }
     if !errors.is_empty() {
@@ -70,11 +76,15 @@ pub fn render_page(
             edits.insert(0, (at..at, format!("<script defer src=\"{src}\"></script>")));
         }
     }
-    Ok(Rendered { html: apply(html, &edits), figures: page.embeds.len() })
+    Ok(Rendered { html: apply(html, &edits), figures: page.embeds.len(), warnings })
 }
 
-/// The change to a code block or an element, if it needs one.
-fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, Vec<Error>> {
+/// The change to a code block or an element, if it needs one, and its warnings.
+fn render(
+    found: &Found,
+    page: &Page,
+    context: Context,
+) -> Result<(Option<Edit>, Vec<Error>), Vec<Error>> {
     let Some(end_tag) = found.end_tag.clone() else {
         return Err(Error::of_block("expected an end tag, found the end of the page".to_owned()));
     };
@@ -92,7 +102,7 @@ fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, 
         // A scenario file can change after its page was rendered.
         let outdated = found.figure.clone().filter(|_| is_file(src));
         let place = outdated.or((!found.has_picture).then_some(end_tag.start..end_tag.start));
-        return Ok(place.map(|it| (it, figure.picture)));
+        return Ok((place.map(|it| (it, figure.picture)), figure.warnings));
     }
     if figure.options.get("src").is_some_and(is_file) {
         figure.title.clear();
@@ -106,7 +116,7 @@ fn render(found: &Found, page: &Page, context: Context) -> Result<Option<Edit>, 
     }
     let src = figure.options.get("src").filter(|it| is_file(it)).unwrap_or(&figure.src);
     let element = format!("{}{}</raft-playground>", figure.start_tag(src), figure.picture);
-    Ok(Some((found.start..end_tag.end, element)))
+    Ok((Some((found.start..end_tag.end, element)), figure.warnings))
 }
 
 /// True if a line starts as only a scenario's would. `embed.js` refuses such a text if it is incomplete.

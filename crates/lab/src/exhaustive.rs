@@ -15,7 +15,7 @@ pub(crate) const DEFAULT_MB: u16 = 1_024;
 #[derive(Debug, Serialize)]
 pub(crate) struct Summary {
     found: bool,
-    /// `found`, `none` or `not finished`.
+    /// `found`, `none`, `not known` or `not finished`.
     answer: &'static str,
     /// The bounds to which the answer applies, and the states within them.
     bounds: Option<BTreeMap<&'static str, u8>>,
@@ -48,6 +48,9 @@ impl Summary {
         let (answer, within) = match result.answer {
             Answer::Found(_) => {
                 ("found", Some((result.bounds, result.states)).filter(|_| !result.is_random))
+            }
+            Answer::NoneWithin(bounds, states) if sim::internal::has_unknown_logs(world) => {
+                ("not known", Some((bounds, states)))
             }
             Answer::NoneWithin(bounds, states) => ("none", Some((bounds, states))),
             Answer::NotFinished => ("not finished", None),

@@ -51,6 +51,13 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
             "expected initial logs that can occur, since any violation may follow from these. {flaw}"
         ));
     }
+    if sim::internal::table::needs_unknown_logs(&wanted.settings) {
+        return Err(scenario::say!(Language::ENGLISH, "unsupported-unknown").to_owned());
+    }
+    // A search from a moment must continue the run as it is; any other makes new runs.
+    if asked.at.is_none() {
+        wanted.settings = sim::internal::revised(wanted.settings);
+    }
     wanted.settings.own = session.as_ref().map(|it| it.program());
     script.iter_mut().for_each(|it| it.settings.own = wanted.settings.own);
     let campaign = Campaign {

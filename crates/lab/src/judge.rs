@@ -49,6 +49,17 @@ impl Failed {
     }
 }
 
+/// The warnings about the lines of a text. A link has those of its own text, without their numbers.
+fn line_warnings(source: &Source, scenario: &Scenario, language: Language) -> Vec<String> {
+    let text = scenario::decode(&source.bytes).unwrap_or_default();
+    if scenario::parse(&text).is_ok() {
+        let all = scenario::internal::line_warnings(&text, language);
+        return all.into_iter().map(|(line, why)| format!("line {line}: {why}")).collect();
+    }
+    let all = scenario::internal::line_warnings(&scenario::print(scenario), language);
+    all.into_iter().map(|(_, why)| why).collect()
+}
+
 /// The warnings about the actions, a line each. They are no failure.
 fn warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let describe = |it: Warning| {
@@ -132,6 +143,7 @@ pub(crate) fn examine(
         None => own::play(server.as_ref(), &scenario, |it| warnings(it, language))?,
         Some(_) => Vec::new(),
     };
+    remarks.extend(line_warnings(source, &scenario, language));
     if let Some((logs, flaw)) = sim::internal::table::impossible_start(&scenario.script.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, language);
         let start = playback::internal::table::unsupported(
@@ -139,6 +151,9 @@ pub(crate) fn examine(
             language,
         );
         remarks.push(format!("{start} {flaw}"));
+    }
+    if sim::internal::table::needs_unknown_logs(&scenario.script.settings) {
+        remarks.push(scenario::say!(language, "start-needs-unknown").to_owned());
     }
     remarks.extend(playback::internal::table::unknown_logs(&scenario.script.settings, language));
     let raft = played.world.settings().raft;

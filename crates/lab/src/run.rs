@@ -107,7 +107,10 @@ fn clients(world: &World, language: Language) -> String {
             let cause = scenario::say!(language, "recovery-cause", server = server, time = time);
             format!("{text}\n{:<14} {cause}", "")
         }
-        Verdict::Undecided => "history was not checked: the search limit was reached".to_owned(),
+        Verdict::Undecided => {
+            "history was not checked: it reads a prefix of keys, or exceeds the search limit"
+                .to_owned()
+        }
     }
 }
 

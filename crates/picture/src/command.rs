@@ -156,7 +156,7 @@ fn is_file_name(word: &str) -> bool {
 
 fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     let bytes = run(name)?;
-    scenario::open(&bytes).map_err(|error| {
+    scenario::internal::open_built_in(&bytes).map_err(|error| {
         if name.as_bytes() != bytes {
             let lines = error.say_all(language);
             lines.iter().map(|text| format!("{name}: {text}")).collect::<Vec<_>>().join("\n")

@@ -287,7 +287,8 @@ pub fn open(
     at: Option<sim::Time>,
     language: Language,
 ) -> Result<Store, String> {
-    let opened = scenario::open(run.as_ref()).map_err(|error| error.say(language))?;
+    let opened =
+        scenario::internal::open_built_in(run.as_ref()).map_err(|error| error.say(language))?;
     show(opened, at, language)
 }
 

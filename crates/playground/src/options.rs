@@ -62,7 +62,7 @@ impl Options {
             return Err(format!("expected one of scenario, link and lesson, or {fields}"));
         }
         if let Some(link) = &self.link {
-            let opened = scenario::open(link.as_bytes());
+            let opened = scenario::internal::open_built_in(link.as_bytes());
             return Ok(match opened.map_err(|error| error.say(Language::ENGLISH))?.run {
                 Run::Greeting => return Err(format!("expected a link, found \"{link}\"")),
                 Run::Lesson(lesson) => written(lesson.text)?,
@@ -107,6 +107,6 @@ impl Options {
 
 /// A scenario's text, at its beginning.
 fn written(text: &str) -> Result<Beginning, String> {
-    let scenario = scenario::parse(text).map_err(|error| error.to_string())?;
+    let scenario = scenario::internal::parse_built_in(text).map_err(|it| it.first.to_string())?;
     Ok(Beginning::Scenario(Box::new(scenario)))
 }

@@ -30,6 +30,15 @@ pub fn start_as_leader(
     node.start_leading(|id| next_index(id).map_or(end, |it| it.clamp(Index(1), end)), out);
 }
 
+/// Makes a leader that has just started probe the followers whose `nextIndex` is 1. Their first acknowledgement
+/// is for index 0, which otherwise changes nothing, so that no entries would follow it.
+pub fn probe_from_start(node: &mut Node) {
+    let Role::Leader(leader) = &mut node.role else { return };
+    for peer in &mut leader.peers {
+        peer.probing = peer.next_index == Index(1);
+    }
+}
+
 /// The persistent state as the server has it in memory.
 #[must_use]
 pub const fn persistent(node: &Node) -> &Persistent {

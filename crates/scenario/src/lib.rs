@@ -70,13 +70,13 @@ pub use syntax::verb::{act, written};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::explain::recovery::{
-        explain_cost, explain_violation_after, explain_violation_in,
-    };
+    pub use crate::explain::cause::{Circumstances, explain_violation_in};
+    pub use crate::explain::recovery::explain_cost;
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::explain_named;
     pub use crate::format::outline::Outline;
-    pub use crate::format::parse::{outline, requirements};
+    pub use crate::format::parse::{outline, parse_built_in, requirements};
+    pub use crate::judge::text_warnings::{LineWarning, all_warnings, line_warnings};
     pub use crate::judge::warnings::{Warning, warnings};
     pub use crate::language::typography;
     #[cfg(feature = "fetched-texts")]
@@ -84,6 +84,7 @@ pub mod internal {
     #[cfg(feature = "fetched-texts")]
     pub use crate::library::fetched::{has_lessons, install_lessons};
     pub use crate::model::require::{HANDLERS, Requirement};
+    pub use crate::open::open_built_in;
     pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
 
     /// The heading under which the course lists a lesson.

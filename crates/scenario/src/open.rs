@@ -5,7 +5,7 @@
 //! or a full stop, and break lines. What can still have only one meaning is read as that.
 
 use crate::format::parameters::{Fresh, ParameterError, parameters, unescaped};
-use crate::format::parse::{Mistakes, heads, parse_all};
+use crate::format::parse::{Mistakes, heads, parse_all, parse_built_in};
 use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
 use crate::link::{self, LinkError, ShareLink};
@@ -106,15 +106,30 @@ impl From<ParseError> for OpenError {
 /// # Errors
 /// What is wrong with it.
 pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
+    open_with(bytes, parse_all)
+}
+
+/// The same for a player that has only the built-in Raft.
+///
+/// # Errors
+/// Also that the scenario has its own server.
+pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
+    open_with(bytes, parse_built_in)
+}
+
+/// A reader of scenario text.
+type Parser = fn(&str) -> Result<Scenario, Mistakes>;
+
+fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
     let text = decode(bytes)?;
-    let as_scenario = || Ok(OpenedRun { run: scenario(&text)?, shown: Vec::new() });
+    let as_scenario = || Ok(OpenedRun { run: scenario(&text, parse)?, shown: Vec::new() });
     if is_scenario(&text) {
         return as_scenario();
     }
     // Words and lines that are no address get the errors of a scenario, not those of a link.
     let has_words = text.lines().any(|line| 1 < line.split_whitespace().count());
     let is_text = has_words && !text.contains("://");
-    address(&text).or_else(|error| match error {
+    address(&text, parse).or_else(|error| match error {
         OpenError::Link(_) if is_text => as_scenario(),
         OpenError::Parameter(_) if is_text && text.trim().contains('\n') => as_scenario(),
         OpenError::Link(_)
@@ -125,7 +140,7 @@ pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
 }
 
 /// Opens a fragment, or an address with one.
-fn address(text: &str) -> Result<OpenedRun, OpenError> {
+fn address(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
     let fragment = fragment(text.trim());
     // The browser's own part, which names a passage of a page.
     let fragment = plain(fragment.split(":~:").next().unwrap_or_default());
@@ -138,7 +153,7 @@ fn address(text: &str) -> Result<OpenedRun, OpenError> {
         // One that was encoded as a whole has its spaces already.
         let is_plain = text.contains(char::is_whitespace) && !text.contains("%20");
         let text = if is_plain { text.replace("%25", "%") } else { unescaped(text) };
-        return Ok(OpenedRun { run: scenario(&text)?, shown });
+        return Ok(OpenedRun { run: scenario(&text, parse)?, shown });
     }
     let fragment = fragment.replace("&amp;", "&");
     let (run, shown) = fragment.split_once(';').unwrap_or((&fragment, ""));
@@ -176,8 +191,8 @@ fn is_scenario(text: &str) -> bool {
     lines().any(|line| begins(line, "raft-scenario")) || course.next().is_some_and(is_line)
 }
 
-fn scenario(text: &str) -> Result<Run, OpenError> {
-    match parse_all(text) {
+fn scenario(text: &str, parse: Parser) -> Result<Run, OpenError> {
+    match parse(text) {
         Ok(scenario) => Ok(Run::Scenario(Box::new(scenario))),
         Err(mistakes) => Err(OpenError::Scenario(Box::new(mistakes))),
     }

@@ -4,8 +4,10 @@ pub use crate::act::setting::set;
 pub use crate::check::properties::SentVote;
 pub use crate::check::properties::monitor::Monitor;
 pub use crate::cluster::console::Stamped;
+pub use crate::cluster::initial::{missing_revision, revised};
 pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
+pub use crate::play::departures::PastDepartures;
 pub use crate::play::recovery_cost::{AffectedWrite, NoCost, RecoveryCost};
 pub use crate::records::mark::is_routine;
 pub use crate::server::state::Summary;
@@ -15,7 +17,7 @@ pub use crate::settings::initial::InitialRow;
 pub mod table {
     pub use crate::table::logs::{Flaw, Key, Logs, Vote, common, key, row};
     pub use crate::table::past::Leadership;
-    pub use crate::table::start::{History, Table, impossible_start};
+    pub use crate::table::start::{History, Table, impossible_start, needs_unknown_logs};
 }
 
 use crate::NotActed;
@@ -32,6 +34,7 @@ use crate::server::role_kind::RoleChange;
 use crate::server::state::Server;
 use crate::settings::setting::Amount;
 use crate::time::Time;
+use alloc::vec::Vec;
 
 /// The recent console output of user servers, oldest first.
 #[must_use]
@@ -72,10 +75,39 @@ pub fn stay_down(world: &World) -> raft::NodeSet {
     world.settings().start.down().iter().filter(is_down).collect()
 }
 
+/// True if a server that does not stay down has an unknown initial log. A search tries only an empty one.
+#[must_use]
+pub fn has_unknown_logs(world: &World) -> bool {
+    !world.settings().start.unknown().and(world.all()).without(stay_down(world)).is_empty()
+}
+
+/// The variants and the disk faults of a run so far, also those that have ended.
+#[must_use]
+pub fn past_departures(world: &World) -> PastDepartures {
+    world.departures.with_present(&world.cluster)
+}
+
 /// The forced recoveries so far, in order.
 #[must_use]
 pub fn recoveries(world: &World) -> &[PastRecovery] {
     &world.cluster.recoveries
+}
+
+/// The commands in the initial logs, each once, with its position.
+#[must_use]
+pub fn initial_commands(settings: &crate::Settings) -> Vec<(raft::LogPosition, crate::Command)> {
+    let mut all = Vec::new();
+    for id in settings.all().iter() {
+        for (index, term) in (1..).zip(settings.start.log(id)) {
+            let Some(command) = settings.start.command(id, index) else { continue };
+            let (term, index) = (raft::Term((*term).into()), raft::Index(index as u64));
+            let entry = (raft::LogPosition { term, index }, command);
+            if !all.contains(&entry) {
+                all.push(entry);
+            }
+        }
+    }
+    all
 }
 
 /// The time from which no message sent so far delays later ones.

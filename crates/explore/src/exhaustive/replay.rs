@@ -5,7 +5,9 @@ use crate::exhaustive::model::replica::{Event, command};
 use crate::exhaustive::model::{Model, Step};
 use crate::exhaustive::start::Start;
 use crate::table::witness::{Driver, is_disk_blocked};
-use raft::{Message, NodeId, NodeSet};
+use crate::target::restores;
+use alloc::vec::Vec;
+use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet};
 use sim::internal::Monitor;
 use sim::{
     Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, RoleKind, Run,
@@ -38,6 +40,9 @@ pub(super) fn replay(
                 take(&mut driver, model, *step)?;
             }
         }
+        if let Goal::Loss(entry) = goal {
+            drop_copies(&mut driver, entry)?;
+        }
         reached(start, goal, &driver.world).map(|_| driver.witness)
     };
     let (mut stalled, mut recovery) = (start.stalled, start.recovery.clone());
@@ -59,6 +64,15 @@ pub(super) fn replay(
     let (mut run, end) = (Run::new(&witness.script), witness.script.acts.last()?.at);
     while run.step(&witness.script, end).is_some() {}
     Some(Example { violation: reached(start, goal, run.world())?, script: witness.script, end })
+}
+
+/// Drops the messages in flight that would bring a lost entry back.
+fn drop_copies(driver: &mut Driver, lost: LogPosition) -> Option<()> {
+    let is_entry = |index: Index, entry: &Entry| index == lost.index && entry.term == lost.term;
+    let world = &driver.world;
+    let copies = world.messages().filter(|it| restores(world, &it.message, lost, &is_entry));
+    let ids: Vec<MessageId> = copies.map(|it| it.id).collect();
+    ids.into_iter().try_for_each(|id| driver.step(MessageAct::Drop(id)))
 }
 
 fn take(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {

@@ -7,7 +7,7 @@ use crate::table::answers::{Question, Unsupported};
 use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
-use sim::internal::table::impossible_start;
+use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{Monitor, monitor, stay_down};
 use sim::{Act, DiskState, Property, Settings, Timeline};
 
@@ -41,6 +41,8 @@ pub enum Obstacle {
     Violated(Property),
     /// The initial logs cannot occur, so any violation may follow from them.
     ImpossibleStart,
+    /// An unknown initial log cannot be empty, but runs so, so no answer would be about the table.
+    UnknownLogs,
     /// The run has no room for more actions.
     TooLong,
 }
@@ -125,15 +127,21 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
 /// The reason why the exhaustive search for this goal cannot start at the current moment.
 #[must_use]
 pub fn obstacle(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
-    let Goal::Violation(wanted) = goal else { return missing_feature(timeline) };
+    let Goal::Violation(wanted) = goal else {
+        return missing_feature(timeline).or_else(|| moot(timeline, goal));
+    };
     let unchecked = wanted.filter(|it| !Monitor::PROPERTIES.contains(it)).map(Obstacle::Property);
     missing_feature(timeline).or(unchecked).or_else(|| moot(timeline, goal))
 }
 
-/// The reason why a search for a violation would show nothing.
+/// The reason why a search would show nothing.
 pub(crate) fn moot(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
+    let settings = &timeline.branch().script().settings;
+    if needs_unknown_logs(settings) {
+        return Some(Obstacle::UnknownLogs);
+    }
     let Goal::Violation(wanted) = goal else { return None };
-    let impossible = impossible_start(&timeline.branch().script().settings);
+    let impossible = impossible_start(settings);
     let mut violated = timeline.world().broken().iter().map(|(_, it)| it.property);
     let counts = |it: &Property| wanted.map_or(!it.is_of_time(), |wanted| wanted == *it);
     impossible.map(|_| Obstacle::ImpossibleStart).or(violated.find(counts).map(Obstacle::Violated))

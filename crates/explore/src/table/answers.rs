@@ -6,7 +6,9 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, LogPosition, NodeId, NodeSet};
-use sim::internal::table::{Flaw, History, Leadership, Logs, Table, common, impossible_start, row};
+use sim::internal::table::{
+    Flaw, History, Leadership, Logs, Table, common, impossible_start, needs_unknown_logs, row,
+};
 use sim::internal::{acts_done, committed_term, is_committed, stay_down};
 use sim::{
     Act, Amount, DiskAct, Mark, MessageAct, RoleKind, Server, ServerAct, SettingAct, Settings,
@@ -281,18 +283,15 @@ impl<'a> Question<'a> {
         let Some(prefix) = self.logs.of(id).get(..index).filter(|_| 0 < index) else {
             return Fate::Unknown;
         };
-        if self.safe_lengths().is_some_and(|all| index <= all[row(id)]) {
-            let uncommitted = if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
-            return if index <= committed(self.timeline.world(), prefix) {
-                Fate::Committed
-            } else {
-                uncommitted
-            };
-        }
         let is_kept =
             |logs: &Logs| self.up.iter().any(|it| logs.of(it).get(index - 1) == prefix.last());
+        let is_committed = index <= committed(self.timeline.world(), prefix);
         if !is_kept(&self.logs) && self.is_at_rest() && self.unknown().and(self.up).is_empty() {
             return Fate::OnlyDown;
+        }
+        if self.safe_lengths().is_some_and(|all| index <= all[row(id)]) {
+            let uncommitted = if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
+            return if is_committed { Fate::Committed } else { uncommitted };
         }
         let attempt = |skips_noop: bool| {
             let mut driver = self.driver()?;
@@ -328,14 +327,11 @@ fn doubt(timeline: &Timeline) -> Option<Unsupported> {
             let is_damage = matches!(act, Act::Server(ServerAct::Wipe(_)) | Act::Disk(DiskAct::Corrupt(..)));
             is_off.then_some(Unsupported::RuleOff).or(is_damage.then_some(Unsupported::DamagedDisk))
         });
-    let start = impossible_start(settings).map(|_| {
-        let table = Table::initial(settings).with_unknown(settings.start.unknown());
-        if table.history().is_ok() {
-            Unsupported::UnknownLogs
-        } else {
-            Unsupported::ImpossibleStart
-        }
-    });
+    let start = if needs_unknown_logs(settings) {
+        Some(Unsupported::UnknownLogs)
+    } else {
+        impossible_start(settings).map(|_| Unsupported::ImpossibleStart)
+    };
     start
         .or((!settings.raft.off.is_empty()).then_some(Unsupported::RuleOff))
         .or_else(|| doubts.next())

@@ -19,7 +19,8 @@ pub(super) fn read(
     let (name, Some(text)) = (&source.name, text) else { return Ok(None) };
     let rows = match read_table(&text) {
         Pasted::Certain(rows) => rows,
-        Pasted::Refused(NoTable::Empty) => return Ok(None),
+        // Without a separator of cells, it is more likely a damaged link or a scenario.
+        Pasted::Refused(NoTable::Empty) if !text.contains([',', '\t', '|']) => return Ok(None),
         Pasted::Refused(why) => return Err(format!("{name}: {}", paste::error(&why, language))),
         Pasted::Uncertain(all) => {
             let show = |(number, it): (usize, &TableReading)| {
@@ -38,5 +39,5 @@ pub(super) fn read(
     let start = InitialLogs::from_rows(&rows).unwrap_or_default();
     let settings =
         Settings { start, servers: rows.len() as u8, manual: true, ..Settings::default() };
-    Ok(Some(Script { settings, ..Script::default() }))
+    Ok(Some(Script { settings: sim::internal::revised(settings), ..Script::default() }))
 }

@@ -50,14 +50,11 @@ impl Finding {
     fn unexplained(found: Found) -> Self {
         let (kind, says) = match &found.failure {
             Failure::Broken(it) => {
-                // A search that continues a run inherits its forced recoveries.
+                // A search that continues a run inherits its forced recoveries and variants.
                 let mut run = sim::Run::new(&found.script);
                 while run.step(&found.script, found.at).is_some() {}
-                let recoveries = sim::internal::recoveries(run.world());
-                (
-                    it.property.id(),
-                    scenario::internal::explain_violation_after(recoveries, it, Language::ENGLISH),
-                )
+                let circumstances = scenario::internal::Circumstances::of(run.world(), u64::MAX);
+                (it.property.id(), circumstances.explain(it, Language::ENGLISH))
             }
             Failure::Stuck => (
                 "agreement",

@@ -1,11 +1,7 @@
 //! Answers that must stay true where features meet.
 
 use crate::command::lab;
-
-fn on(words: &[&str], lines: &str) -> (i32, String) {
-    let (code, out, errors) = lab(words, &format!("raft-scenario 1\n{lines}\n"));
-    (code, errors + &out)
-}
+use crate::verdicts::on;
 
 fn find(lines: &str, more: &[&str]) -> (i32, String) {
     on(&[&["find", "-", "--records", "250000", "-j", "1"], more].concat(), lines)

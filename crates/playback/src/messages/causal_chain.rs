@@ -6,7 +6,7 @@ use crate::clock;
 use crate::playback::Playback;
 use raft::{Index, NodeId};
 use scenario::{Language, say};
-use sim::internal::table::impossible_start;
+use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::{CausalChain, Step};
 
 impl BrokenView {
@@ -39,6 +39,9 @@ impl BrokenView {
                 say!(language, "table-start-cause"),
                 table::flaw(&logs, flaw, language)
             );
+        }
+        if needs_unknown_logs(world.settings()) {
+            says = format!("{says} {}", say!(language, "start-needs-unknown"));
         }
         Some(Self {
             title: say!(language, "broke-at", property = name, time = time),

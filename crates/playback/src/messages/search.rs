@@ -119,6 +119,7 @@ pub fn obstacle(obstacle: Obstacle, language: Language) -> (String, bool) {
         Obstacle::ImpossibleStart => {
             return (say!(language, "unsupported-start").to_owned(), false);
         }
+        Obstacle::UnknownLogs => return (say!(language, "unsupported-unknown").to_owned(), false),
         Obstacle::TooLong => return (say!(language, "search-too-long").to_owned(), false),
     };
     (language.say(feature).to_owned(), true)

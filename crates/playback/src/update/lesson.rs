@@ -34,6 +34,20 @@ impl Playback {
         self.start_seek(at)
     }
 
+    /// Shows the last note at or before this time, without moving the run.
+    #[doc(hidden)]
+    pub fn show_note_at(&mut self, time: sim::Time) {
+        let is_left = self.lesson_is_left();
+        let Some(lesson) = &mut self.lesson else { return };
+        let notes = &lesson.scenario.notes;
+        let place = notes.iter().rposition(|note| note.moment.at <= time).unwrap_or(0);
+        let time_of = |place: usize| notes.get(place).map(|note| note.moment.at);
+        let is_shown = time_of(place) == time_of(lesson.place);
+        if !is_shown && !is_left && lesson.passage.is_none() {
+            (lesson.place, lesson.reached) = (place, None);
+        }
+    }
+
     /// Begins to play to the next note. Asked again while playing there, jumps to it.
     pub fn next_note(&mut self) -> Option<Next> {
         let is_left = self.lesson_is_left();

@@ -88,12 +88,15 @@ impl Opening {
     }
 
     /// A scenario of the reader's own at one of its notes; without notes it plays from its beginning.
+    /// One with its own server is not opened, because the built-in Raft would play another run under its notes.
     #[must_use]
     pub fn scenario_at(scenario: Scenario, note: usize) -> Self {
+        if !scenario.program.is_empty() {
+            return Self { remark: Some(Remark::HoldsProgram), ..Self::greeting(GREETING_SEED) };
+        }
         let timeline = Timeline::new(scenario.script.clone());
-        let remark = (!scenario.program.is_empty()).then_some(Remark::HoldsProgram);
         let start = if scenario.notes.is_empty() { StartAt::Plays } else { StartAt::AtNote(note) };
-        Self { lesson: Lesson::of(scenario, 0), remark, ..Self::starting_at(timeline, start) }
+        Self { lesson: Lesson::of(scenario, 0), ..Self::starting_at(timeline, start) }
     }
 
     fn link(link: ShareLink) -> Self {

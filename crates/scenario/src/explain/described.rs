@@ -1,6 +1,6 @@
 //! The plain description of a cluster and its records; see the crate [`report`].
 
-use crate::explain::recovery::explain_violation_in;
+use crate::explain::cause::explain_violation_in;
 use crate::explain::rules::explain_in;
 use crate::explain::sentences::{explain_violation, headline};
 use crate::language::Language;
@@ -13,7 +13,7 @@ use report::{
 };
 use sim::{
     Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
-    Record, RequestLife, RequestStatus, Running, Server, Time, Violation, World,
+    Record, RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World,
 };
 
 /// The number of ended requests that are included, from the newest back.
@@ -284,6 +284,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
 #[must_use]
 pub const fn ended(outcome: &Outcome) -> &'static str {
     match outcome {
+        Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. } => "failed",
         Outcome::Acknowledged { .. } => "acknowledged",
         Outcome::Read { .. } => "read",
         Outcome::Failed { .. } => "failed",

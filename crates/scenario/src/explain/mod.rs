@@ -1,5 +1,6 @@
 //! Runs in words and as plain data.
 
+pub(crate) mod cause;
 pub(crate) mod departure;
 pub mod described;
 pub(crate) mod recovery;

@@ -1,47 +1,13 @@
 //! Sentences about forced recoveries.
 
-use super::sentences::{explain_violation, why_not};
+use super::sentences::why_not;
 use crate::language::Language;
 use crate::language::typography::{comma, join};
 use crate::say;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::internal::{AffectedWrite, NoCost, PastRecovery, RecoveryCost, recoveries};
-use sim::{Violation, World};
-
-/// The sentence about a violation in this record. It names the forced recovery that precedes it, if one does.
-#[must_use]
-pub fn explain_violation_in(
-    world: &World,
-    record: u64,
-    violation: &Violation,
-    language: Language,
-) -> String {
-    let all = recoveries(world);
-    explain_violation_after(
-        &all[..all.partition_point(|it| it.record <= record)],
-        violation,
-        language,
-    )
-}
-
-/// The sentence about a violation that follows these forced recoveries.
-#[must_use]
-pub fn explain_violation_after(
-    earlier: &[PastRecovery],
-    violation: &Violation,
-    language: Language,
-) -> String {
-    let sentence = explain_violation(violation, language);
-    let is_named = |id| violation.server == id || violation.other == Some(id);
-    let Some(past) = earlier.iter().max_by_key(|it| (is_named(it.recovery.server), it.record))
-    else {
-        return sentence;
-    };
-    let cause = say!(language, "recovery-cause", server = past.recovery.server, time = past.time);
-    join([sentence, cause])
-}
+use sim::internal::{AffectedWrite, NoCost, RecoveryCost};
 
 /// The cost of a recovery in one or two sentences, each of which lists at most `max_writes` writes.
 #[must_use]

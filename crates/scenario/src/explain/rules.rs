@@ -8,7 +8,7 @@ use crate::language::Language;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::{Fired, NodeId, Operand, Rule, Sum, Sums};
+use raft::{Body, Fired, NodeId, Operand, Rule, Sum, Sums};
 use sim::{ClientOperation, ReadBy, Record};
 
 /// The reason why a rule fired, and its consequence.
@@ -95,6 +95,7 @@ fn sentence(server: NodeId, (line, values): (&str, Values)) -> String {
 
 /// The line of a rule, and the values that it compared. A rule without a line says the paper's sentence.
 fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'static str, Values) {
+    let fired = &record.map_or(*fired, |it| with_real_term(*fired, it));
     let mut values = Values::default();
     let (mut is_missing, mut numbers) = (false, Vec::new());
     fired.operands(&mut |name, operand| match operand {
@@ -124,6 +125,17 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
     (line.unwrap_or_else(|| fired.rule().sentence()), values)
 }
 
+/// The same rule with the term that the server entered. In Paxos that is its next reserved term, while the rule,
+/// which digests hash, has the next term.
+fn with_real_term(fired: Fired, record: &Record) -> Fired {
+    match (fired, record.followed.change) {
+        (Fired::TimesOutNow { leader, term }, Some(change)) => {
+            Fired::TimesOutNow { leader, term: term.max(change.term) }
+        }
+        _ => fired,
+    }
+}
+
 /// The line that replaces a rule's usual one in this record.
 fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'static str> {
     let (rule, all) = (fired.rule(), &record.followed.rules);
@@ -134,6 +146,16 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         && !all.iter().any(|it| matches!(it, Fired::Commits { index, .. } if removal <= index))
     {
         return Some(crate::say!(language, "steps-down-early"));
+    }
+    if let Fired::HeardFromLeader { leader, .. } = fired {
+        let is_leader = record.followed.server == Some(*leader);
+        let request = record.followed.message.as_ref().map(|it| &it.body);
+        match (is_leader, matches!(request, Some(Body::PreVoteRequest { .. }))) {
+            (true, true) => return Some(crate::say!(language, "sticky-leader-pre-vote")),
+            (true, false) => return Some(crate::say!(language, "sticky-leader")),
+            (false, true) => return Some(crate::say!(language, "sticky-pre-vote")),
+            (false, false) => {}
+        }
     }
     let operation = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
     if rule == Rule::ConfirmsLeadership

@@ -274,8 +274,8 @@ pub fn shown(ways: LinkSelector, language: Language) -> String {
 pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> {
     let refusal = record.refused.as_ref()?;
     // `Refusal` is released and exhaustive, so it has no variant for this.
-    let is_of_user_server =
-        *refusal == Refusal::NotMembers && record.act().and_then(Recovery::of).is_some();
+    let is_recovery = matches!(&record.action, Action::Act(act) if Recovery::of(act).is_some());
+    let is_of_user_server = *refusal == Refusal::NotMembers && is_recovery;
     Some(if is_of_user_server {
         crate::say!(language, "recovery-user-server").into()
     } else {

@@ -40,7 +40,7 @@ pub(crate) const HEADS: [(&str, InitialLine); 7] = [
 const UNKNOWN: &str = "unknown";
 
 /// The lines that were read so far.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct InitialReader {
     rows: [InitialRow; InitialLogs::MAX_SERVERS],
     /// The server and the kind of each line, with an error at its server and one at its value. Later lines decide
@@ -100,12 +100,10 @@ impl InitialReader {
         kind: InitialLine,
         words: &mut Words<'_>,
     ) -> Result<&mut InitialRow, ParseError> {
-        let word = words.item();
+        let word = words.label();
         let servers = NodeSet::first(InitialLogs::MAX_SERVERS as u8);
         let error = words.error(word, verb::a_server(servers));
-        let id = word
-            .and_then(|it| value::server(it.text.trim_end_matches(':')))
-            .filter(|id| servers.contains(*id));
+        let id = word.and_then(|it| value::server(it.text)).filter(|id| servers.contains(*id));
         let id = id.ok_or_else(|| error.clone())?;
         let is_leader = kind == InitialLine::Leader;
         if self.given.iter().any(|it| it.1 == kind && (it.0 == id || is_leader)) {
@@ -117,6 +115,12 @@ impl InitialReader {
         }
         self.given.push((id, kind, [error, words.error(words.peek(), phrase!("wants-log-index"))]));
         Ok(&mut self.rows[usize::from(id.number()) - 1])
+    }
+
+    /// The number of each line of this kind, with the row of its server.
+    pub(crate) fn lines(&self, kind: InitialLine) -> impl Iterator<Item = (u32, &InitialRow)> {
+        let given = self.given.iter().filter(move |it| it.1 == kind);
+        given.map(|(id, _, [error, _])| (error.line, &self.rows[usize::from(id.number()) - 1]))
     }
 
     /// Sets the initial state, and returns the errors of lines that do not fit the others.

@@ -1,7 +1,7 @@
 //! The text format: parsing, printing, formatting and completion.
 
 pub(crate) mod complete;
-mod initial;
+pub(crate) mod initial;
 pub(crate) mod lesson_lines;
 pub(crate) mod outline;
 pub(crate) mod parameters;

@@ -5,7 +5,7 @@ use crate::format::lesson_lines::{self, LessonLine, LessonReader};
 use crate::format::outline::Outline;
 use crate::format::reading::{add_text, language, one_more, twice};
 use crate::language::Language;
-use crate::language::phrase::phrase;
+use crate::language::phrase::{Phrase, phrase};
 use crate::model::expect::{self, Expect, SourceLine};
 use crate::model::moment::Moment;
 use crate::model::require::{self, Requirement};
@@ -14,13 +14,14 @@ use crate::syntax::advice::advise;
 use crate::syntax::error::{Correction, ParseError};
 use crate::syntax::limits::{MAX_ACTS, MAX_BYTES, MAX_EXPECTS, MAX_LINES, MAX_NOTES};
 use crate::syntax::profile::Profile;
-use crate::syntax::rewrite::{Rewrite, rewrites};
+use crate::syntax::rewrite::{Rewrite, has_ambiguous_groups, narrowings, rewrites};
 use crate::syntax::setting;
 use crate::syntax::value;
 use crate::syntax::verb;
-use crate::syntax::words::Words;
+use crate::syntax::words::{Words, half_width};
 use alloc::format;
 use alloc::vec::Vec;
+use core::cell::RefCell;
 use raft::NodeSet;
 use sim::internal::{STEP, switches_manual};
 use sim::{Act, Setting, Settings, Time, TimedAction, Value};
@@ -70,6 +71,36 @@ impl From<ParseError> for Mistakes {
 /// Every mistake, [`Mistakes::MAX`] at most.
 pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
     read(text)?.finish()
+}
+
+/// Reads a scenario for a player that has only the built-in Raft.
+///
+/// # Errors
+/// Every mistake, or else the line from which the scenario has a program: its notes would describe another run.
+pub fn parse_built_in(text: &str) -> Result<Scenario, Mistakes> {
+    let scenario = parse_all(text)?;
+    if scenario.program.is_empty() {
+        return Ok(scenario);
+    }
+    let line = apart(text).0.lines().count() as u32 + 1;
+    let words = Words::new(line, PROGRAM);
+    let error = words.error(words.peek(), phrase!("wants-built-in"));
+    Err(error.with_hint(phrase!("hint-program")).into())
+}
+
+/// A valid scenario, with what only its text shows.
+pub(crate) struct Parsed {
+    pub(crate) scenario: Scenario,
+    /// The lines that were read leniently, each with its reading.
+    pub(crate) readings: Vec<(u32, Phrase)>,
+    pub(crate) initial: InitialReader,
+}
+
+/// Reads a scenario for its warnings; none if it has a mistake.
+pub(crate) fn parse_for_warnings(text: &str) -> Option<Parsed> {
+    let mut reader = read(text).ok()?;
+    let (readings, initial) = (core::mem::take(&mut reader.readings), reader.initial.clone());
+    Some(Parsed { scenario: reader.finish().ok()?, readings, initial })
 }
 
 /// The requirements that the text of a scenario makes of the server under test.
@@ -208,6 +239,8 @@ struct Reader {
     end: Option<(Time, ParseError, u32)>,
     /// The mistakes so far.
     mistakes: Vec<ParseError>,
+    /// The lines that were read leniently, each with its reading.
+    readings: Vec<(u32, Phrase)>,
     progress: Progress,
     outline: Outline,
     /// The number of rewritten lines that may still be tried, which bounds the time for a hostile text.
@@ -241,6 +274,7 @@ impl Default for Reader {
             switched: None,
             end: None,
             mistakes: Vec::new(),
+            readings: Vec::new(),
             progress: Progress::default(),
             outline: Outline::default(),
             rewrites_left: 5 * MAX_LINES as usize,
@@ -254,12 +288,49 @@ impl Reader {
         if Mistakes::MAX <= self.mistakes.len() {
             return;
         }
-        let (before, acts) = (self.progress.clone(), self.scenario.script.acts.len());
-        if let Err(error) = self.line(words.clone()) {
-            let error = self.rewrite(&words, error, before);
-            self.mistakes.extend(error);
-        }
+        let acts = self.scenario.script.acts.len();
+        let error = self.read_in_any_width(&words);
+        self.mistakes.extend(error);
         self.outline.add(&words, self.progress.moment, &self.scenario, acts);
+    }
+
+    /// Reads a line as it stands, or else with ASCII in the place of the full-width characters in as few of its
+    /// first words as possible, so that a key or a value stays as it was typed. Returns its error.
+    fn read_in_any_width(&mut self, words: &Words<'_>) -> Option<ParseError> {
+        let has_full_width = words.text().chars().any(|it| half_width(it) != it);
+        if !has_full_width || self.is_prose(words) {
+            return self.read_leniently(words);
+        }
+        let before = (self.progress.clone(), self.initial.clone());
+        let mut error = self.read_leniently(words)?;
+        for narrowed in narrowings(words.text()) {
+            (self.progress, self.initial) = before.clone();
+            error = self.read_leniently(&Words::new(words.line(), &narrowed))?;
+        }
+        Some(error)
+    }
+
+    /// True if the line holds a text for readers, whose characters must stay.
+    fn is_prose(&self, words: &Words<'_>) -> bool {
+        let head = words.clone().choice(&self.heads, None).ok();
+        matches!(head, Some(Head::Title | Head::Note | Head::Require | Head::Lesson(_)))
+    }
+
+    /// Reads a line or one of its everyday spellings. Returns its error.
+    fn read_leniently(&mut self, words: &Words<'_>) -> Option<ParseError> {
+        let before = self.progress.clone();
+        let error = self.noting_line(words.clone()).err()?;
+        self.rewrite(words, error, before)
+    }
+
+    /// Reads a line, and notes if it takes two numbers for one.
+    fn noting_line(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        let (line, joined) = (words.line(), RefCell::new(None));
+        self.line(words.noting(&joined))?;
+        if let Some(value) = joined.into_inner() {
+            self.readings.push((line, phrase!("warn-joined", value = value)));
+        }
+        Ok(())
     }
 
     /// Tries the everyday spellings of a line that has failed. Returns its error, unless one is certain.
@@ -270,17 +341,18 @@ impl Reader {
         before: Progress,
     ) -> Option<ParseError> {
         let head = words.clone().choice(&self.heads, None).ok();
-        if matches!(
-            head,
-            Some(Head::Title | Head::Note | Head::Initial(_) | Head::Require | Head::Lesson(_))
-        ) {
+        if self.is_prose(words) || matches!(head, Some(Head::Initial(_))) {
             return Some(error);
         }
         let after = self.progress.clone();
         for Rewrite { line, is_certain } in rewrites(words.text()).take(self.rewrites_left) {
             self.rewrites_left -= 1;
             self.progress = before.clone();
-            if line.lines().try_for_each(|it| self.line(Words::new(words.line(), it))).is_ok() {
+            let read = |it| self.noting_line(Words::new(words.line(), it));
+            if line.lines().try_for_each(read).is_ok() {
+                if has_ambiguous_groups(words.text()) {
+                    self.readings.push((words.line(), phrase!("warn-read-as", line = line)));
+                }
                 return (!is_certain).then(|| words.corrected_line(error, &line));
             }
         }

@@ -1,6 +1,6 @@
 //! Checks the expectations of a scenario.
 
-use crate::explain::recovery::explain_violation_in;
+use crate::explain::cause::explain_violation_in;
 use crate::model::expect::{Claim, Expect, Fact, RequestFate, standing};
 use crate::model::scenario::Scenario;
 use crate::play::Play;
@@ -12,7 +12,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, Payload};
-use sim::{Outcome, Property, RequestLife, RequestStatus, Server, Time, World};
+use sim::{Outcome, Property, RequestLife, RequestStatus, Response, Server, Time, World};
 
 /// An expectation that did not come true.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -223,6 +223,10 @@ fn has(server: raft::NodeId, key: &str, value: Option<&str>) -> String {
 fn fate_of(request: &RequestLife) -> RequestFate {
     match &request.life {
         RequestStatus::Pending => RequestFate::Pending,
+        RequestStatus::Settled {
+            outcome: Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. },
+            ..
+        } => RequestFate::Failed,
         RequestStatus::Watching(_)
         | RequestStatus::Settled {
             outcome: Outcome::Acknowledged { .. } | Outcome::Read { .. } | Outcome::Closed(_),

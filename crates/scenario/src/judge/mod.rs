@@ -3,5 +3,6 @@
 pub(crate) mod check;
 pub(crate) mod idle;
 pub(crate) mod progress;
+pub(crate) mod text_warnings;
 pub(crate) mod trace;
 pub(crate) mod warnings;

@@ -1,6 +1,6 @@
 //! A run as text to read and compare: time, server, event, and `reason -> consequence`.
 
-use crate::explain::recovery::explain_violation_in;
+use crate::explain::cause::explain_violation_in;
 use crate::explain::rules::explain_in;
 use crate::language::Language;
 use crate::model::moment::Moment;

@@ -6,6 +6,8 @@ use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::say;
 use crate::syntax::limits::MAX_RECORDS;
+use crate::syntax::words::{half_width, is_unseen};
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Rule;
@@ -61,9 +63,6 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
 
 /// The actual meaning of an action that is easy to misread.
 fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
-    let is_quoted = |text: &str| {
-        2 <= text.len() && ['"', '\''].iter().any(|it| text.starts_with(*it) && text.ends_with(*it))
-    };
     if let Act::Link(LinkAct::Partition(groups)) = act
         && let [group] = groups[..]
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]
@@ -71,13 +70,44 @@ fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
     {
         return Some(say!(language, "warn-pair", one = one, other = other));
     }
-    act.apart().1.into_iter().find_map(|value| match (act, value) {
-        (Act::Clock(ClockAct::Rate(..)), Value::Share(ppm)) if ppm < 300_000 => {
-            Some(say!(language, "warn-clock", rate = ppm / 10_000, faster = 100 + ppm / 10_000))
+    if let Act::Clock(ClockAct::Rate(_, ppm)) = *act
+        && ppm < 300_000
+    {
+        let rate = ppm / 10_000;
+        return Some(say!(language, "warn-clock", rate = rate, faster = 100 + rate));
+    }
+    texts(act.apart().1).iter().find_map(|text| punctuation(text, language))
+}
+
+/// The keys and values among the operands of an action, and of a request in it.
+fn texts(operands: Vec<Value>) -> Vec<String> {
+    let mut all = Vec::new();
+    for operand in operands {
+        if let Value::Text(text) = operand {
+            all.push(text);
+        } else if let Value::Asks(_, inner) = operand {
+            all.extend(texts(inner));
         }
-        (_, Value::Text(text)) if is_quoted(&text) => {
-            Some(say!(language, "warn-quotes", text = text))
-        }
-        _ => None,
-    })
+    }
+    all
+}
+
+/// The reading of a key or a value with a sign that may have been meant to end it or to quote it, or that looks
+/// like another.
+pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
+    const SEPARATORS: [&str; 8] = ["=", ";", ",", "//", "->", "<-", "→", "←"];
+    const ENDINGS: [&str; 3] = [":", ".", "?"];
+    const QUOTES: &str = "\"'`“”‘’「」«»";
+    let is_quote = |it: char| QUOTES.contains(it);
+    if text.starts_with(is_quote) || text.ends_with(is_quote) {
+        return Some(say!(language, "warn-quotes", text = text));
+    }
+    let separator = SEPARATORS.into_iter().find(|it| text.contains(it));
+    let ending = ENDINGS.into_iter().find(|it| text.ends_with(it));
+    let full_width = text.chars().find(|it| half_width(*it) != *it);
+    let unseen = text.chars().find(|it| is_unseen(*it));
+    let sign = (separator.or(ending).map(String::from))
+        .or(full_width.map(String::from))
+        .or(unseen.map(|it| format!("U+{:04X}", u32::from(it))))?;
+    Some(say!(language, "warn-punctuation", text = text, sign = sign))
 }

@@ -35,9 +35,9 @@ pub(super) struct Facts<'a> {
 
 const PREFIXES: &str = "s n p r srv";
 const PLURALS: &str = "servers nodes peers replicas followers";
-const FOLLOWERS: &str = "follower f other 팔로워";
-const FILLERS: &str = "s log logs for of 로그";
-const DOWN: &str = "down crashed dead offline";
+const FOLLOWERS: &str = "follower f other 팔로워 跟随者";
+const FILLERS: &str = "s log logs for of 로그 日志";
+const DOWN: &str = "down crashed dead offline 다운 宕机";
 const NEGATIONS: &str = "not never no former old";
 const LISTS: &str = ", / & + and";
 const RANGES: &str = "- – ~ .. ... … to through";
@@ -67,7 +67,7 @@ impl<'a> Facts<'a> {
             self.ignored.extend([first.text, denied.text]);
             return Some(2);
         }
-        let (is_leader, is_down) = (first.is("leader 리더"), first.is(DOWN));
+        let (is_leader, is_down) = (first.is("leader 리더 领导者"), first.is(DOWN));
         (self.is_leader, self.is_down) = (self.is_leader || is_leader, self.is_down || is_down);
         (is_leader || is_down || first.is(FOLLOWERS) || first.is(FILLERS)).then_some(1)
     }

@@ -105,6 +105,12 @@ impl<'a> Line<'a> {
         line.separator = rest.first().filter(|_| has_separator).map_or("", |it| it.text);
         line.facts.read_label(if is_comment { &[] } else { label });
         line.read_list(text, &rest[usize::from(has_separator)..]);
+        // The first number in `S1 term 1 1 2` may be the server's term or an entry's.
+        let runs_into_log = |it: &[Token<'_>]| {
+            let is_value = it[0].is_variable() && it[1].kind == Kind::Argument;
+            is_value && it[2].kind == Kind::Number && it[2].start == it[1].end() + 1
+        };
+        line.facts.is_guess |= all.windows(3).any(runs_into_log);
         line
     }
 

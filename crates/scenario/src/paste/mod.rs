@@ -19,6 +19,8 @@ mod token;
 
 pub use outcome::{Doubt, NoTable, Pasted, TableReading};
 
+use crate::format::initial::HEADS;
+use crate::syntax::words::{Words, half_width};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -37,7 +39,12 @@ pub fn read(text: &str) -> Pasted {
         return Pasted::Refused(NoTable::TooLarge);
     }
     if let Some(rows) = of_scenario(text) {
-        return fitting(rows).map_or_else(Pasted::Refused, Pasted::Certain);
+        let doubts = unused_lines(text);
+        return match fitting(rows) {
+            Ok(rows) if doubts.is_empty() => Pasted::Certain(rows),
+            Ok(rows) => Pasted::Uncertain(vec![TableReading { rows, doubts }]),
+            Err(why) => Pasted::Refused(why),
+        };
     }
     let mut text: String = text.replace("\r\n", "\n").chars().map(ordinary).collect();
     // JSON on one line has a log in each list.
@@ -55,13 +62,7 @@ pub fn read(text: &str) -> Pasted {
 
 /// The ASCII form of a full-width character, a space or a line end.
 fn ordinary(it: char) -> char {
-    match it {
-        '\r' => '\n',
-        '\u{a0}' | '\u{3000}' => ' ',
-        '、' => ',',
-        '！'..='～' => char::from((u32::from(it) - 0xfee0) as u8),
-        _ => it,
-    }
+    if it == '\r' { '\n' } else { half_width(it) }
 }
 
 /// The different readings that are tables, or else the first one's error.
@@ -79,6 +80,22 @@ fn choose<'a>(readings: impl Iterator<Item = Reading<'a>>) -> Pasted {
         [only] if only.doubts.is_empty() => Pasted::Certain(all.remove(0).rows),
         _ => Pasted::Uncertain(all),
     }
+}
+
+/// The lines of a scenario that are no part of its table. A table always runs in manual mode.
+fn unused_lines(text: &str) -> Vec<Doubt> {
+    let mut doubts = Vec::new();
+    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
+        let mut words = Words::new(0, line);
+        let Some(first) = words.next() else { continue };
+        let first = first.text.trim_end_matches(':');
+        let mut heads = HEADS.iter().map(|it| it.0).chain(["raft-scenario", "servers"]);
+        let is_manual = first.eq_ignore_ascii_case("manual") && words.take("on");
+        if !is_manual && !heads.any(|head| head.eq_ignore_ascii_case(first)) {
+            doubts.push(Doubt::Ignored(number, line.trim().into()));
+        }
+    }
+    doubts
 }
 
 /// The initial logs of a scenario, or of its lines about them alone.

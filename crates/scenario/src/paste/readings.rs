@@ -10,12 +10,20 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
+/// The most lines, and the most that name a server. The work grows with their square, and no table has as many.
+const MAX_LINES: usize = 1_000;
+const MAX_NAMED: usize = 100;
+
 /// The readings of a table without named columns. `skipped` are the lines without contents.
 pub(super) fn unnamed<'a>(
     texts: &[(usize, &'a str)],
     skipped: &[(usize, &str)],
 ) -> Result<Vec<Reading<'a>>, NoTable> {
     let lines: Vec<Line<'_>> = texts.iter().map(|(number, text)| Line::of(*number, text)).collect();
+    let named: usize = lines.iter().map(|it| it.facts.names.len()).sum();
+    if MAX_LINES < lines.len() || MAX_NAMED < named {
+        return Err(NoTable::TooLarge);
+    }
     let heading = lines.first().filter(|it| is_heading(it));
     heading
         .or(lines.iter().find(|it| is_variable(it.label)))
@@ -44,7 +52,9 @@ pub(super) fn unnamed<'a>(
         commas(it.1) == commas(texts[0].1) && !it.1.trim().contains([' ', '[', '(', '{'])
     });
     let with_variants = |it: Reading<'a>| {
-        [it.joined(is_csv), Some(it.clone()), it.numbered(), it.by_digits(), it.indexed()]
+        let [index_first, term_first] = [0, 1].map(|index_at| it.paired(index_at));
+        let (joined, plain) = (it.joined(is_csv), Some(it.clone()));
+        [index_first, term_first, joined, plain, it.numbered(), it.by_digits(), it.indexed()]
     };
     Ok(all.into_iter().flat_map(with_variants).flatten().collect())
 }
@@ -211,6 +221,30 @@ impl Reading<'_> {
             line.cells = pairs.into_iter().map(|it| it.1).collect();
         }
         Some(other)
+    }
+
+    /// The reading in which each entry is a pair, such as `1-2` or `(1,2)`, whose half at `index_at` is its index.
+    fn paired(&self, index_at: usize) -> Option<Self> {
+        let mut other = self.clone().with_doubt(self.lines.first().map(|it| it.number));
+        for line in other.lines.iter_mut().filter(|it| !it.cells.is_empty()) {
+            let pairs = line.cells.len() / 2;
+            let is_joint = |text: &&str| !text.contains(char::is_alphanumeric);
+            let joints = line.facts.ignored.iter().copied().filter(is_joint).count();
+            let brackets = line.gaps.iter().filter(|gap| gap.contains(['(', '[', '{'])).count();
+            if line.cells.len() % 2 == 1 || (joints != pairs && brackets != pairs) {
+                return None;
+            }
+            let half = |at: usize| line.cells.iter().copied().skip(at).step_by(2);
+            if counts_from(half(index_at))? != self.first_index {
+                return None;
+            }
+            line.cells = half(1 - index_at).collect();
+            line.facts.ignored.retain(|text| !is_joint(text));
+            line.gaps.clear();
+        }
+        // A list of two entries in brackets is no evidence of pairs.
+        let has_several_pairs = other.lines.iter().any(|it| 1 < it.cells.len());
+        if has_several_pairs { Some(other) } else { None }
     }
 
     /// The reading with its rows sorted by their numbers, and the one in which a missing server has an empty log.

@@ -211,7 +211,7 @@ fn other_texts_are_errors_with_their_line() {
     assert_eq!(read("1 1\n\n1 x 2"), Pasted::Refused(NoTable::Word(3, "x".into())));
     assert_eq!(read("1 1\n1 - 2"), Pasted::Refused(NoTable::Word(2, "-".into())));
     assert_eq!(read("S1,1,,2\nS2,1"), Pasted::Refused(NoTable::Word(1, String::new())));
-    assert_eq!(read("S1: (1,1) (2,1)"), Pasted::Refused(NoTable::Word(1, "(2,1)".into())));
+    assert_eq!(read("S1: (5,1) (2,1)"), Pasted::Refused(NoTable::Word(1, "(2,1)".into())));
     assert_eq!(read("1 300"), Pasted::Refused(NoTable::Word(1, "300".into())));
     assert_eq!(read(&"1 1\n".repeat(10)), Pasted::Refused(NoTable::TooLarge));
     assert_eq!(read(&"1 ".repeat(33)), Pasted::Refused(NoTable::TooLarge));

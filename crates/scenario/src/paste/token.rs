@@ -27,8 +27,8 @@ pub(super) struct Token<'a> {
 }
 
 /// The words that take a number after a space.
-pub(super) const NOUNS: &str = "server node peer replica 서버 노드";
-pub(super) const TERMS: &str = "term currentterm t 임기";
+pub(super) const NOUNS: &str = "server node peer replica 서버 노드 节点 服务器";
+pub(super) const TERMS: &str = "term currentterm t 임기 任期";
 pub(super) const COMMITS: &str = "commit commitindex committed";
 pub(super) const NEXTS: &str = "next nextindex";
 
@@ -59,21 +59,31 @@ fn is_letter(it: char) -> bool {
     it.is_ascii_alphabetic() || '\u{c0}' <= it && !('\u{2000}'..'\u{3040}').contains(&it)
 }
 
-/// True if a number at this position belongs to the last word.
-fn is_argument(before: &[Token<'_>], start: usize) -> bool {
+/// True if a number at this position belongs to the last word. `after` is the rest of the line behind it.
+fn is_argument(before: &[Token<'_>], start: usize, after: &str) -> bool {
+    let starts_list = after.trim_start_matches(' ').starts_with(|it: char| it.is_ascii_digit());
     match before {
         [.., word] if word.kind == Kind::Word => {
             word.end() == start || word.is(NOUNS) || word.is_variable() && !word.is("t")
         }
         [.., word, mark] if mark.is("=") => word.is_variable(),
-        // A line that starts with `term:` is a row of its own.
-        [_, .., word, mark] => mark.is(":") && word.is_variable(),
+        // A line that starts with `term:` is a row of its own, and `S1 term: 1 1 2` lists a log's terms.
+        [_, .., word, mark] => mark.is(":") && word.is_variable() && !starts_list,
         _ => false,
     }
 }
 
+/// True if this mark opens a word of the line, and later closes one. Those in `2*` and `1*3` mean something else.
+fn encloses(line: &str, mark: char) -> bool {
+    let is_outside = |text: Option<char>| text.is_none_or(|it| !it.is_alphanumeric() && it != mark);
+    let mut places = line.match_indices(mark).map(|(place, _)| place);
+    places.any(|place| is_outside(line[..place].chars().next_back()))
+        && places.any(|place| is_outside(line[place + 1..].chars().next()))
+}
+
 /// The tokens of a line, without decorations.
 pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
+    let decorations: Vec<char> = DECORATIONS.into_iter().filter(|it| encloses(line, *it)).collect();
     let (mut all, mut start) = (Vec::new(), 0);
     while let Some(first) = line[start..].chars().next() {
         let rest = &line[start..];
@@ -92,7 +102,7 @@ pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
                 .then(|| run(digits + 1, &is_command))
                 .filter(|it| digits + 1 < *it);
             match command {
-                _ if is_argument(&all, start) => (Kind::Argument, digits),
+                _ if is_argument(&all, start, &rest[digits..]) => (Kind::Argument, digits),
                 Some(end) => (Kind::Entry, end),
                 None => (Kind::Number, digits),
             }
@@ -105,7 +115,11 @@ pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
             |it: Option<char>| it.is_none_or(|it| it.is_whitespace() || ",;|:".contains(it));
         let stands_alone =
             is_gap(line[..start].chars().next_back()) && is_gap(rest[length..].chars().next());
-        if !matches!(first, ' ' | '\u{feff}') && (stands_alone || !DECORATIONS.contains(&first)) {
+        let is_digit = |it: char| it.is_ascii_digit();
+        let is_between_numbers =
+            line[..start].ends_with(is_digit) && rest[length..].starts_with(is_digit);
+        let is_decoration = decorations.contains(&first) && !stands_alone && !is_between_numbers;
+        if !matches!(first, ' ' | '\u{feff}') && !is_decoration {
             all.push(Token { kind, text: &rest[..length], start });
         }
         start += length;

@@ -4,7 +4,7 @@
 //! accepts a rewritten line that can mean only one thing, and suggests any other.
 
 use crate::syntax::value;
-use crate::syntax::words::comment;
+use crate::syntax::words::{comment, half_width};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -85,6 +85,30 @@ pub(crate) fn rewrites(line: &str) -> impl Iterator<Item = Rewrite> {
         }
         all.get(returned).cloned()
     })
+}
+
+/// The line with ASCII for the full-width characters of its first word that has any, then of its first two such
+/// words, and so on. The signs of a comment stay, because `fmt` would not know it as one, and drop it.
+pub(crate) fn narrowings(line: &str) -> Vec<String> {
+    /// The most spellings. The last one narrows the whole line.
+    const MAX: usize = 6;
+    let narrow = |text: &str| -> String {
+        text.chars().map(|it| if matches!(it, '＃' | '／') { it } else { half_width(it) }).collect()
+    };
+    let mut all = Vec::new();
+    let mut end = 0;
+    for word in line.split_inclusive(char::is_whitespace) {
+        end += word.len();
+        if narrow(word) == word {
+            continue;
+        }
+        if all.len() + 1 == MAX {
+            all.push(narrow(line));
+            break;
+        }
+        all.push(narrow(&line[..end]) + &line[end..]);
+    }
+    all
 }
 
 /// Each line that differs in one place, and true if that change is certain.
@@ -203,6 +227,23 @@ fn groups(words: &[&str]) -> Option<(usize, String)> {
     let named =
         groups.iter().map(|it| it.split_whitespace().map(name).collect::<Vec<_>>().join(" "));
     Some((words.len(), format!("{verb} {}", named.collect::<Vec<_>>().join(" | "))))
+}
+
+/// True if a line has groups in brackets, and a word outside them, which the brackets may be a remark about.
+pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
+    let code = line[..comment(line).unwrap_or(line.len())].to_ascii_lowercase();
+    let Some((_, groups)) = code.split_once("partition") else { return false };
+    let groups = groups.split("//").next().unwrap_or(groups);
+    let mut depth = 0;
+    let mut has_word_outside = false;
+    for letter in groups.chars() {
+        match letter {
+            '(' | '[' | '{' => depth += 1,
+            ')' | ']' | '}' => depth -= 1,
+            _ => has_word_outside |= depth == 0 && letter.is_alphanumeric(),
+        }
+    }
+    has_word_outside && groups.contains(['(', '[', '{'])
 }
 
 /// `set x 1`, unless the key or the value looks like that of a setting.

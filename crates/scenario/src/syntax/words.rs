@@ -10,14 +10,19 @@ use crate::syntax::value;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::cell::RefCell;
 
 /// The words of one line that are still to be read.
 #[derive(Clone, Debug)]
 pub(crate) struct Words<'a> {
     line: u32,
     text: &'a str,
+    /// The number of bytes of `text` before its comment.
+    code: usize,
     /// The number of bytes of `text` that have been read.
     read: usize,
+    /// The place for the last value that was read from two numbers, such as `150300ms` from `150 300ms`.
+    joined: Option<&'a RefCell<Option<String>>>,
 }
 
 /// A word and where it begins.
@@ -49,7 +54,12 @@ pub(crate) fn comment(text: &str) -> Option<usize> {
 
 impl<'a> Words<'a> {
     pub(crate) fn new(line: u32, text: &'a str) -> Self {
-        Self { line, text, read: 0 }
+        Self { line, text, code: comment(text).unwrap_or(text.len()), read: 0, joined: None }
+    }
+
+    /// The same words, which write into `joined` if they read two numbers as one value.
+    pub(crate) const fn noting(self, joined: &'a RefCell<Option<String>>) -> Self {
+        Self { joined: Some(joined), ..self }
     }
 
     /// The same line from its beginning.
@@ -67,9 +77,8 @@ impl<'a> Words<'a> {
     /// The line without its comment, with the first `=` after the words that were read as a space;
     /// nothing if there is none. All other characters keep their places.
     pub(crate) fn without_equals(&self) -> Option<String> {
-        let end = comment(self.text).unwrap_or(self.text.len());
-        let at = self.read + self.text.get(self.read..end)?.find('=')?;
-        Some(format!("{} {}", &self.text[..at], &self.text[at + 1..end]))
+        let at = self.read + self.text.get(self.read..self.code)?.find('=')?;
+        Some(format!("{} {}", &self.text[..at], &self.text[at + 1..self.code]))
     }
 
     /// The line with spaces for control characters, as a text keeps it.
@@ -85,8 +94,11 @@ impl<'a> Words<'a> {
     }
 
     /// The words of `text`, which has the same line in another spelling, from the same place on.
-    pub(crate) fn respelled<'b>(&self, text: &'b str) -> Words<'b> {
-        Words { line: self.line, text, read: self.read }
+    pub(crate) fn respelled<'b>(&self, text: &'b str) -> Words<'b>
+    where
+        'a: 'b,
+    {
+        Words { read: self.read, joined: self.joined, ..Words::new(self.line, text) }
     }
 
     /// Skips the rest of the line.
@@ -95,8 +107,7 @@ impl<'a> Words<'a> {
     }
 
     pub(crate) fn next(&mut self) -> Option<Word<'a>> {
-        let end = comment(self.text).unwrap_or(self.text.len());
-        let rest = self.text.get(self.read..end)?;
+        let rest = self.text.get(self.read..self.code)?;
         let start = self.read + rest.len() - rest.trim_start().len();
         let word = rest.split_whitespace().next()?;
         self.read = start + word.len();
@@ -110,18 +121,24 @@ impl<'a> Words<'a> {
     /// The next item of a list: `|` is one without spaces around it, and a comma separates items as
     /// a space does.
     pub(crate) fn item(&mut self) -> Option<Word<'a>> {
-        loop {
-            let word = self.next()?;
-            let end = match word.text.find([',', '|']) {
-                None => return Some(word),
-                Some(0) => 1,
-                Some(end) => end,
-            };
-            self.read = word.start + end;
-            if !word.text.starts_with(',') {
-                return Some(Word { text: &word.text[..end], ..word });
-            }
-        }
+        let is_separator = |it: char| it.is_whitespace() || it == ',';
+        let rest = self.text.get(self.read..self.code)?.trim_start_matches(is_separator);
+        let start = self.code - rest.len();
+        let length = if rest.starts_with('|') {
+            1
+        } else {
+            rest.find(|it| is_separator(it) || it == '|').unwrap_or(rest.len())
+        };
+        self.read = start + length;
+        if length == 0 { None } else { Some(Word { text: &rest[..length], start }) }
+    }
+
+    /// The next item, up to its first colon: `S1` of `S1:1`.
+    pub(crate) fn label(&mut self) -> Option<Word<'a>> {
+        let word = self.item()?;
+        let Some((label, rest)) = word.text.split_once(':') else { return Some(word) };
+        self.read -= rest.trim_start_matches(':').len();
+        Some(Word { text: label, ..word })
     }
 
     /// Reads the next word if it is `keyword`. True if it was.
@@ -144,10 +161,16 @@ impl<'a> Words<'a> {
             return Ok(value);
         }
         let (mut ahead, mut joined) = (self.clone(), String::from(word.text));
+        let is_digit = |it: char| it.is_ascii_digit();
+        let mut joins_numbers = false;
         for _ in 1..MAX_PIECES {
             let Some(next) = ahead.next() else { break };
+            joins_numbers |= joined.ends_with(is_digit) && next.text.starts_with(is_digit);
             joined.push_str(next.text);
             if let Some(value) = read(&joined) {
+                if joins_numbers && let Some(note) = self.joined {
+                    note.replace(Some(joined));
+                }
                 *self = ahead;
                 return Ok(value);
             }
@@ -209,7 +232,7 @@ impl<'a> Words<'a> {
 
     /// The error that `expected` was not found at `word`; without a word at the end of the line.
     pub(crate) fn error(&self, word: Option<Word<'_>>, expected: Phrase) -> ParseError {
-        let end = self.text[..comment(self.text).unwrap_or(self.text.len())].trim_end().len();
+        let end = self.text[..self.code].trim_end().len();
         let column = self.column(word.map_or(end, |word| word.start));
         let Some(word) = word else {
             return ParseError::new(self.line, column, expected, phrase!("found-end"));
@@ -273,6 +296,21 @@ impl<'a> Words<'a> {
 
     pub(crate) const fn line(&self) -> u32 {
         self.line
+    }
+}
+
+/// The ASCII form of a full-width character, which an input method for Chinese or Korean types. Any other stays.
+pub(crate) fn half_width(letter: char) -> char {
+    match letter {
+        '\u{a0}' | '\u{3000}' => ' ',
+        '、' => ',',
+        '。' => '.',
+        '《' => '<',
+        '》' => '>',
+        '【' => '[',
+        '】' => ']',
+        '！'..='～' => char::from((u32::from(letter) - 0xfee0) as u8),
+        _ => letter,
     }
 }
 

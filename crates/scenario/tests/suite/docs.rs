@@ -200,7 +200,7 @@ fn weights() -> String {
 
 fn rules() -> String {
     let rows = Rule::ALL.iter().map(|rule| {
-        let off = if rule.can_be_off() { "yes" } else { "" };
+        let off = if rule.can_be_off() { Language::ENGLISH.part("off", rule.id(), 0) } else { "" };
         let property = rule.property().map_or("", raft::Guarantee::id);
         vec![
             (*rule as u64).to_string(),
@@ -211,7 +211,7 @@ fn rules() -> String {
             property.to_owned(),
         ]
     });
-    table(&["Number", "Rule", "Section", "Statement", "Can be disabled", "Protects"], rows)
+    table(&["Number", "Rule", "Section", "Statement", "If disabled, a server", "Protects"], rows)
 }
 
 fn words() -> String {

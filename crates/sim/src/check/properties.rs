@@ -155,10 +155,21 @@ struct Stretch {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Committed {
     term: Term,
-    /// The operation. In Paxos, a later leader writes the same one again in its own term.
+    /// The operation, unless a snapshot had replaced it. In Paxos, a later leader writes the same one again in its
+    /// own term.
     operation: Option<Payload>,
     learned_in: Term,
     by: NodeId,
+}
+
+impl Committed {
+    /// True if this log has another operation at the entry's index. Two leaders of one term can write such entries.
+    fn differs_from(&self, log: &Log, index: Index) -> bool {
+        match (log.entry(index), &self.operation) {
+            (Some(entry), Some(operation)) => entry.payload != *operation,
+            (None, _) | (_, None) => false,
+        }
+    }
 }
 
 /// The state of the checks.
@@ -174,6 +185,12 @@ pub(crate) struct Checks {
     committed: Chunked<Committed>,
     /// The last vote of each server, as it was sent to others.
     votes: Sorted<NodeId, (Term, NodeId)>,
+    /// True once two logs or two state machines have disagreed. An entry then no longer speaks for those before
+    /// it, and its term no longer identifies its operation.
+    has_diverged: bool,
+    /// The violations in the current record that only a comparison of every operation shows. Digests do not count
+    /// them, because they are older than that comparison.
+    pub(crate) unhashed: usize,
     /// The check of exactly-once requests.
     pub(crate) once: Once,
 }
@@ -254,7 +271,7 @@ impl Checks {
     pub(crate) fn know(&mut self, log: &Log) {
         for (index, entry) in log.iter_from(Index(1)) {
             let previous = log.term_at(index.previous()).unwrap_or_default();
-            self.matches(entry.term, index, previous, &entry.payload);
+            self.has_diverged |= !self.matches(entry.term, index, previous, &entry.payload);
         }
     }
 
@@ -278,6 +295,7 @@ impl Checks {
         }
     }
 
+    /// True if this log has the committed entry, as far as its term tells; in Paxos, its operation.
     fn has(&self, log: &Log, index: Index, committed: &Committed) -> bool {
         if self.is_paxos {
             log.entry(index).map(|entry| &entry.payload) == committed.operation.as_ref()
@@ -334,6 +352,7 @@ impl Checks {
             let previous = node.log().term_at(index).unwrap_or_default();
             index = index.next();
             if !self.matches(entry.term, index, previous, &entry.payload) {
+                self.has_diverged = true;
                 broken.push(violation(Property::LogMatching, index));
             }
         }
@@ -420,11 +439,13 @@ impl Checks {
             }
             Err(at) => self.leaders.insert(at, (term, leader)),
         }
-        if self.is_paxos {
-            self.check_paxos_leader(leader, term, log, broken);
-            return;
+        let mut missing =
+            if self.is_paxos { self.first_missing(term, log) } else { self.missing(term, log) };
+        if missing.is_none() && self.has_diverged && !self.is_paxos {
+            missing = self.first_missing(term, log);
+            self.unhashed += usize::from(missing.is_some());
         }
-        if let Some((index, by)) = self.missing(term, log) {
+        if let Some((index, by)) = missing {
             let (property, other) = (Property::LeaderCompleteness, Some(by));
             broken.push(Violation { property, server: leader, other, term, index });
         }
@@ -443,21 +464,15 @@ impl Checks {
         None
     }
 
-    /// In Paxos no entry speaks for those before it.
-    fn check_paxos_leader(
-        &self,
-        leader: NodeId,
-        term: Term,
-        log: &Log,
-        broken: &mut Vec<Violation>,
-    ) {
+    /// The same from a comparison of every entry, for Paxos and for logs that have diverged.
+    fn first_missing(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
         for (committed, index) in self.committed.iter_from(0).zip((1..).map(Index)) {
-            if committed.learned_in < term && !self.has(log, index, committed) {
-                let (property, other) = (Property::LeaderCompleteness, Some(committed.by));
-                broken.push(Violation { property, server: leader, other, term, index });
-                return;
+            let is_present = self.has(log, index, committed) && !committed.differs_from(log, index);
+            if committed.learned_in < term && !is_present {
+                return Some((index, committed.by));
             }
         }
+        None
     }
 
     /// The last index up to `last` at which this log has the committed entry. Entries in a snapshot count as committed.
@@ -469,7 +484,8 @@ impl Checks {
         index
     }
 
-    /// A forced recovery applies the entries of `node` up to `last`. Only the first violation is reported.
+    /// A forced recovery applies the entries of `node` up to `last`. Only the first violation of each property is
+    /// reported, and digests count at most one.
     pub(crate) fn on_recovery(
         &mut self,
         node: &Node,
@@ -477,11 +493,26 @@ impl Checks {
         others: &[Server],
         broken: &mut Vec<Violation>,
     ) {
+        let unhashed_before = self.unhashed;
+        let by_terms = self.committed_prefix(node.log(), last);
         let mut violations = Vec::new();
-        for index in self.committed_prefix(node.log(), last).next().0..=last.0 {
+        for index in by_terms.next().0..=last.0 {
             self.on_applied(node, Index(index), others, &mut violations);
         }
-        broken.extend(violations.first());
+        let is_hashed = self.unhashed - unhashed_before < violations.len();
+        if self.has_diverged {
+            for index in 1..=by_terms.0 {
+                self.on_applied(node, Index(index), others, &mut violations);
+            }
+        }
+        let mut firsts: Vec<Violation> = Vec::new();
+        for violation in violations {
+            if firsts.iter().all(|it| it.property != violation.property) {
+                firsts.push(violation);
+            }
+        }
+        self.unhashed = unhashed_before + firsts.len() - usize::from(is_hashed);
+        broken.extend(firsts);
     }
 
     /// `node` learned that its entry at `index` is committed, and applied it.
@@ -496,9 +527,11 @@ impl Checks {
         let log = node.log();
         let Some(term) = log.term_at(index) else { return };
         if let Some(known) = self.committed.get(place(index)) {
-            let is_same =
+            let is_same_entry =
                 if self.is_paxos { self.has(log, index, known) } else { known.term == term };
-            if !is_same {
+            if !is_same_entry || known.differs_from(log, index) {
+                self.unhashed += usize::from(is_same_entry);
+                self.has_diverged = true;
                 let property = Property::StateMachineSafety;
                 // A server that restored this index from a snapshot did not apply the entry in its log.
                 let is_restored = node.snapshot().is_some_and(|it| index <= it.last.index);
@@ -507,15 +540,16 @@ impl Checks {
             }
             return;
         }
-        let operation =
-            log.entry(index).filter(|_| self.is_paxos).map(|entry| entry.payload.clone());
+        let operation = log.entry(index).map(|entry| entry.payload.clone());
         let committed = Committed { term, operation, learned_in, by };
         self.committed.push(committed.clone());
         let later = |other: &&Server| {
             other.standing() == RoleKind::Leader && learned_in < other.node().current_term()
         };
         for leader in others.iter().filter(later) {
-            if !self.has(leader.node().log(), index, &committed) {
+            let has_entry = self.has(leader.node().log(), index, &committed);
+            if !has_entry || committed.differs_from(leader.node().log(), index) {
+                self.unhashed += usize::from(has_entry);
                 broken.push(Violation {
                     property: Property::LeaderCompleteness,
                     server: leader.node().id(),

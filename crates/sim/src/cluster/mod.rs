@@ -6,7 +6,7 @@ pub(crate) mod console;
 mod disks;
 pub(crate) mod effects;
 pub(crate) mod faults;
-mod initial;
+pub(crate) mod initial;
 pub(crate) mod manual;
 pub(crate) mod output;
 pub(crate) mod queue;

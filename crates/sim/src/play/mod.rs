@@ -6,6 +6,7 @@ pub(crate) mod branch;
 pub(crate) mod cause;
 pub(crate) mod comparison;
 pub(crate) mod cost;
+pub(crate) mod departures;
 pub(crate) mod divergence;
 pub(crate) mod figures;
 pub(crate) mod recovery_cost;

@@ -13,6 +13,7 @@ use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::message::{Fate, InFlight};
+use crate::play::departures::PastDepartures;
 use crate::records::digest::Digest;
 use crate::records::record::Record;
 use crate::server::state::Server;
@@ -31,6 +32,7 @@ pub struct World {
     record: Record,
     /// Every violation so far, with the number of its record.
     broken: Vec<(u64, Violation)>,
+    pub(crate) departures: PastDepartures,
     /// The counts of each rule, by its number.
     firings: [Firing; Rule::ROOM],
 }
@@ -60,7 +62,14 @@ impl World {
                 .perform(&mut cluster, &mut Default::default());
         }
         let firings = [Firing::default(); Rule::ROOM];
-        Self { cluster, digest: Digest::default(), record, broken: Vec::new(), firings }
+        Self {
+            cluster,
+            digest: Digest::default(),
+            record,
+            broken: Vec::new(),
+            departures: PastDepartures::default(),
+            firings,
+        }
     }
 
     /// Performs `action` now, and returns its record. An impossible action changes nothing but the
@@ -73,9 +82,12 @@ impl World {
         self.record.begin(self.cluster.now, action);
         let Record { number, action, refused, did, followed: consequences, .. } = &mut self.record;
         self.cluster.record_number = *number;
+        self.cluster.checks.unhashed = 0;
         let result = match action {
             Action::Event(event) => event.perform(&mut self.cluster, did, consequences),
             Action::Act(act) => {
+                // Only an action ends a departure, so each is seen here or is still present.
+                self.departures = self.departures.with_present(&self.cluster);
                 let result = act.allows(&self.cluster);
                 let result = result.and_then(|()| act.perform(&mut self.cluster, consequences));
                 self.cluster.leader_watch.restart(self.cluster.now);
@@ -86,7 +98,7 @@ impl World {
         *refused = result.err();
         self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
         self.count_rules();
-        self.digest.record(&self.record);
+        self.digest.record(&self.record, self.cluster.checks.unhashed);
         &self.record
     }
 

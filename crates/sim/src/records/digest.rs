@@ -20,17 +20,18 @@ impl Digest {
     }
 
     /// Adds a record to the digest: its time, its action, the delivered message, the fired rules,
-    /// the fate of sent messages, and the answers to clients.
-    pub(crate) fn record(&mut self, record: &Record) {
+    /// the fate of sent messages, and the answers to clients. `unhashed` of its violations do not count.
+    pub(crate) fn record(&mut self, record: &Record, unhashed: usize) {
         let mut sink = |word| self.word(word);
         let consequences = &record.followed;
         let refused = u64::from(record.refused.is_some());
         sink(record.time.0 << 1 | refused);
+        let violations = consequences.violations.iter().filter(|it| it.property.is_of_digests());
         let counts = [
             consequences.rules.len(),
             consequences.sent.len(),
             consequences.settled.len(),
-            consequences.violations.iter().filter(|one| one.property.is_of_digests()).count(),
+            violations.count() - unhashed,
             usize::from(consequences.message.is_some()),
         ];
         sink(counts.iter().fold(0, |counts, count| counts << 12 ^ *count as u64));

@@ -215,7 +215,7 @@ impl Setting {
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
         37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
-        38 "revision" Mechanisms NewRun Number(0, 1) = 0 => revision;
+        38 "revision" Mechanisms NewRun Number(0, 2) = 0 => revision;
         14 "rules off" Rules Live Rules = RuleSet::NONE => raft.off;
     };
 

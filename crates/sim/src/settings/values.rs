@@ -32,7 +32,8 @@ pub struct Settings {
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub repairs_losses: bool,
     /// The corrections that apply although they change digests. From 1 on, a dropped message delays no
-    /// later one, and a second vote in a term is sent whichever server it is for.
+    /// later one, and a second vote in a term is sent whichever server it is for. From 2 on, an initial leader
+    /// sends entries to a follower whose `nextIndex` starts at 1.
     pub revision: u32,
     /// True if messages and timers wait for an act. Disk writes then complete at once.
     pub manual: bool,

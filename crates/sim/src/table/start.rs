@@ -4,7 +4,7 @@ use super::logs::{Flaw, Logs, row};
 use super::past::{Constraints, Leadership};
 use crate::settings::values::Settings;
 use alloc::vec::Vec;
-use raft::{NodeId, NodeSet};
+use raft::{Index, Log, NodeId, NodeSet};
 
 /// Logs, and everything else that their history must explain. Lists have a value for each server.
 #[derive(Clone, Debug, Default)]
@@ -216,13 +216,46 @@ fn leader_flaw(logs: &Logs, (term, leader): (u64, NodeId)) -> Option<Flaw> {
     logs.servers().iter().find_map(lacks).or((term == 0).then_some(Flaw::NotElected(leader, 0)))
 }
 
-/// The initial logs of a run and their flaw, if they cannot occur. Unknown logs count as empty, because they run so.
+/// The initial logs of a run and their flaw, if they cannot occur, whatever the unknown logs are.
 #[must_use]
 #[inline(never)]
 pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
-    if settings.start.is_empty() || settings.raft.paxos {
+    if settings.start.is_empty() {
         return None;
     }
-    let table = Table::initial(settings);
-    table.history().err().map(|flaw| (table.logs, flaw))
+    let table = Table::initial(settings).with_unknown(settings.start.unknown().and(settings.all()));
+    let flaw = flaw(&table, settings)?;
+    Some((table.logs, flaw))
+}
+
+/// True if the initial state can occur only if an unknown log is not empty. A run starts it empty.
+#[must_use]
+pub fn needs_unknown_logs(settings: &Settings) -> bool {
+    !settings.start.unknown().is_empty()
+        && flaw(&Table::initial(settings), settings).is_some()
+        && impossible_start(settings).is_none()
+}
+
+fn flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
+    if settings.raft.paxos { paxos_flaw(table, settings) } else { table.history().err() }
+}
+
+/// The flaws that hold in Paxos too, whose logs need no common prefixes and whose entries change their terms:
+/// one leader writes one operation at an index, and a committed operation stays on a majority.
+fn paxos_flaw(table: &Table, settings: &Settings) -> Option<Flaw> {
+    if let Some((pair, index)) = table.conflict {
+        return Some(Flaw::Commands(pair, index));
+    }
+    let all = settings.all();
+    let logs: Vec<Log> = all.iter().map(|id| settings.start.disk(id, all).log).collect();
+    for (id, &commit_index) in all.iter().zip(&table.commit_indexes) {
+        for (index, entry) in logs[row(id)].iter_from(Index(1)).take(commit_index) {
+            let has_operation =
+                |log: &&Log| log.entry(index).is_some_and(|it| it.payload == entry.payload);
+            if logs.iter().filter(has_operation).count() + table.unknown.len() < all.majority() {
+                return Some(Flaw::NotCommitted(id, commit_index));
+            }
+        }
+    }
+    None
 }

@@ -5,11 +5,11 @@ use crate::state::console::{ConsoleError, is_get, usages};
 use crate::state::store::Store;
 use crate::text::words::{self, Language};
 use playback::messages::entry::{changed, short};
-use raft::{LogPosition, NodeId, RequestId};
+use raft::{LogPosition, NodeId, Payload, RequestId};
 use scenario::say;
 use sim::{
-    Act, CallerAct, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost, RequestLife,
-    RequestStatus, Response, Span, Target, Told, Watched,
+    Act, Asked, CallerAct, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost,
+    RequestLife, RequestStatus, Response, Server, Span, Target, Told, Watched, World,
 };
 use std::borrow::Cow;
 
@@ -235,6 +235,9 @@ fn ended(store: &Store, request: &RequestLife, outcome: &Outcome) -> (RequestSta
         Outcome::Acknowledged { response: Response::NoSession, .. } => {
             (RequestState::Failed, say!(language, "no-session"))
         }
+        Outcome::Acknowledged { response: Response::TooLong, .. } => {
+            (RequestState::Failed, say!(language, "refused"))
+        }
         Outcome::Read { is_stale: true, .. } => (RequestState::Stale, say!(language, "read-stale")),
         Outcome::Read { .. } if is_local => (RequestState::Stale, say!(language, "read-local")),
         Outcome::Acknowledged { .. } if is_in_one_history(store, request) => {
@@ -262,26 +265,45 @@ fn ended(store: &Store, request: &RequestLife, outcome: &Outcome) -> (RequestSta
     (state, text.to_owned())
 }
 
+/// For each server that has committed the index of this request's entry: the server, and true if the entry is
+/// the request's. Two clusters can share a term, so the command is compared too.
+fn committed_at<'a>(
+    world: &'a World,
+    request: &'a RequestLife,
+) -> impl Iterator<Item = (&'a Server, bool)> {
+    world.servers().iter().filter_map(move |server| {
+        let LogPosition { term, index } = request.entry?;
+        let node = server.node();
+        if node.commit_index() < index {
+            return None;
+        }
+        let has_term = node.log().term_at(index)? == term;
+        let has_command = match (node.log().entry(index), &request.wish) {
+            (Some(entry), ClientOperation::Command(command)) => holds(&entry.payload, command),
+            (None | Some(_), _) => true,
+        };
+        Some((server, has_term && has_command))
+    })
+}
+
+fn holds(payload: &Payload, command: &Command) -> bool {
+    let Payload::Command(bytes) = payload else { return false };
+    Asked::decode(bytes).is_some_and(|asked| asked.command() == Some(command))
+}
+
 /// True if a server has committed another entry in the place of this request's. With a rule off that
 /// happens to writes that were acknowledged.
 fn is_overwritten(store: &Store, request: &RequestLife) -> bool {
-    let Some(LogPosition { term, index }) = request.entry else { return false };
-    store.timeline().world().servers().iter().any(|server| {
-        let node = server.node();
-        let other = node.log().term_at(index).is_some_and(|there| there != term);
-        other && index <= node.commit_index()
-    })
+    committed_at(store.timeline().world(), request).any(|(_, is_same)| !is_same)
 }
 
 /// True if a forced recovery has split the cluster, and running servers of only one side have committed the entry.
 fn is_in_one_history(store: &Store, request: &RequestLife) -> bool {
-    let Some(LogPosition { term, index }) = request.entry else { return false };
     let world = store.timeline().world();
-    let mut running =
-        world.servers().iter().filter(|it| it.running().is_some()).map(|it| it.node());
+    let mut committed = committed_at(world, request);
     !sim::internal::recoveries(world).is_empty()
         && is_overwritten(store, request)
-        && running.any(|it| it.log().term_at(index) == Some(term) && index <= it.commit_index())
+        && committed.any(|(server, is_same)| is_same && server.running().is_some())
 }
 
 /// The precision at which a waiting time is shown, in microseconds.

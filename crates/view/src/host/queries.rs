@@ -111,7 +111,7 @@ impl Asked {
 
     /// The message that opens a run. An invalid one changes nothing.
     fn open(&self, store: &Store) -> Result<Msg, String> {
-        match scenario::open(self.with.as_bytes()) {
+        match scenario::internal::open_built_in(self.with.as_bytes()) {
             Ok(_) => Ok(Msg::Fragment(self.with.clone())),
             Err(error) => Err(error.say(store.language)),
         }

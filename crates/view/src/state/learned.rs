@@ -44,12 +44,11 @@ impl Learned {
         }
     }
 
-    /// Keeps a lesson of the reader's own, in the place of an earlier one with this title.
-    pub(crate) fn keep(&mut self, scenario: &Scenario) {
+    /// Keeps a lesson of the reader's own as it was typed, in the place of an earlier one with this title.
+    pub(crate) fn keep(&mut self, scenario: &Scenario, text: String) {
         if scenario.title.is_empty() || scenario.notes.is_empty() {
             return;
         }
-        let text = scenario::print(scenario);
         let title = |text: &str| scenario::parse(text).map(|it| it.title).unwrap_or_default();
         match self.own.iter().position(|own| title(own) == scenario.title) {
             Some(place) => self.own[place] = text,

@@ -35,6 +35,7 @@ use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, OpenedRun, Run, Scenario};
 use sim::internal::manual_since;
+use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::{Act, MessageId, Script, Settings, Span, Time, Timeline};
 
 /// The part of the laboratory's first run that a page can paint before the program is there.
@@ -149,7 +150,7 @@ impl Store {
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        match scenario::open(run) {
+        match scenario::internal::open_built_in(run) {
             Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
             Err(error) => {
                 let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new() };
@@ -334,7 +335,7 @@ impl Store {
         let mut settings =
             Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
         settings.raft.paxos = false;
-        Some(Script { settings, ..Script::default() })
+        Some(Script { settings: sim::internal::revised(settings), ..Script::default() })
     }
 
     /// That run, with the table's note.
@@ -404,7 +405,8 @@ impl Store {
     }
 }
 
+/// True if the state in which the run starts, with unknown logs as empty ones, cannot occur.
 pub(crate) fn is_start_impossible(play: &Playback) -> bool {
     let settings = play.timeline().world().settings();
-    !settings.start.is_empty() && sim::internal::table::impossible_start(settings).is_some()
+    impossible_start(settings).is_some() || needs_unknown_logs(settings)
 }

@@ -87,6 +87,7 @@ impl Store {
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if here != (self.timeline().current(), self.play.now(), self.play.is_manual()) {
             self.window_shows_now();
+            self.follow_notes();
         }
         let current = self.standing_place();
         // An answer holds for one moment.

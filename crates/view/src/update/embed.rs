@@ -67,6 +67,7 @@ impl Store {
         if let Some(at) = embed.at.or(embed.start) {
             let remark = self.play.go(playback::Destination::Time(at));
             self.notices.remark(remark);
+            self.play.show_note_at(at);
         }
         if let Some(place) = embed.speed {
             self.player.set_speed(place);
@@ -81,6 +82,15 @@ impl Store {
         self.note_link();
     }
 
+    /// Lets the note of an embed follow its time, unless the reader has a question or a goal before them.
+    pub(crate) fn follow_notes(&mut self) {
+        let has_goal = self.play.lesson().is_some_and(|lesson| lesson.goal().is_some());
+        let is_asked = has_goal || self.play.open_question().is_some();
+        if self.embedded.is_some() && !is_asked && !self.play.is_on_its_way() {
+            self.play.show_note_at(self.play.now());
+        }
+    }
+
     /// Pauses for a reader who prefers reduced motion. An embed that would show an empty cluster, or that
     /// has no controls to go on with, shows its outcome instead; Play then starts it again.
     #[doc(hidden)]
@@ -93,6 +103,7 @@ impl Store {
         if is_empty || !embed.has_controls {
             let end = *embed.end.get_or_insert(end);
             self.seek(end.max(self.play.now()));
+            self.follow_notes();
             self.window_shows_now();
             self.note_link();
         }
@@ -334,6 +345,17 @@ mod tests {
         store.update(Msg::PlayOrPause);
         assert!(store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(500));
+    }
+
+    #[test]
+    fn the_note_is_that_of_the_moment_at_the_start_and_while_playing() {
+        let run = "raft-scenario 1\nat 400ms\nnote First.\nat 1.5s\nnote Second.\nend 3s";
+        let note = |store: &Store| Frame::of(store).lesson.unwrap().note;
+        assert_eq!(note(&embedded("?embed&panels=lesson&start=1s", run)), "First.");
+        assert_eq!(note(&embedded("?embed&panels=lesson&start=1.5s", run)), "Second.");
+        let mut playing = embedded("?embed&panels=lesson&autoplay&speed=1", run);
+        play(&mut playing, 2_000);
+        assert_eq!(note(&playing), "Second.");
     }
 
     #[test]

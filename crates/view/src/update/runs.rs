@@ -60,7 +60,7 @@ impl Store {
     /// Opens a fragment, an address or a text. If that fails, shows a fresh cluster with the
     /// reason.
     pub(crate) fn open_fragment(&mut self, fragment: &str) {
-        match scenario::open(fragment.as_bytes()) {
+        match scenario::internal::open_built_in(fragment.as_bytes()) {
             Ok(OpenedRun { run, shown }) => {
                 self.open_run(run);
                 self.show_words(&shown);

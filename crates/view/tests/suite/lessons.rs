@@ -214,3 +214,38 @@ fn a_link_keeps_questions_and_goals_of_the_readers_own_lesson() {
     let opened = open(&link);
     assert_eq!(lesson(&opened).goal.expect("the goal is in the link").text, "Stop S4.");
 }
+
+fn copied_text(store: &mut Store) -> String {
+    let requests = store.update(Msg::Drawer(DrawerMsg::Copy(view::msg::Copied::Text)));
+    let copied = |it| if let Request::Copy(text) = it { Some(text) } else { None };
+    requests.into_iter().find_map(copied).expect("a text is copied")
+}
+
+#[test]
+fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
+    let typed = format!("{OWN}# To do: a question.\n");
+    let mut store = open("");
+    for draft in [format!("{typed}at noon"), typed.clone()] {
+        store.update(Msg::Drawer(DrawerMsg::Write(draft.clone(), String::new())));
+        assert_eq!(copied_text(&mut store), draft);
+    }
+    let requests = store.update(Msg::Drawer(DrawerMsg::Run));
+    let kept = |it| if let Request::Keep(learned) = it { Some(learned) } else { None };
+    let mut later = open("").with_learned(requests.into_iter().find_map(kept).unwrap());
+    later.update(Msg::Lesson(LessonAsk::OpenOwn(0)));
+    assert_eq!(copied_text(&mut later), typed);
+}
+
+#[test]
+fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
+    let text = format!("{OWN}program\nserver({{}})\n");
+    let mut store = open("");
+    store.update(Msg::Drawer(DrawerMsg::Write(text.clone(), String::new())));
+    store.update(Msg::Drawer(DrawerMsg::Run));
+    assert_eq!(copied_text(&mut store), text);
+    for store in [store, open(&text)] {
+        let frame = Frame::of(&store);
+        assert!(frame.lesson.is_none(), "its notes would describe another run");
+        assert!(format!("{:?}", frame.notice).contains("raft-lab run"), "{:?}", frame.notice);
+    }
+}

@@ -64,3 +64,16 @@ fn a_write_is_lost_only_if_no_running_server_has_committed_it() {
     assert_eq!(outcome(1_400), "acknowledged, then lost");
     assert_eq!(outcome(2_900), "acknowledged in one history");
 }
+
+#[test]
+fn two_writes_at_one_index_and_term_are_each_in_one_history() {
+    let text = "raft-scenario 1\nservers 3\nseed 7\nat 400ms put x 1\nat 500ms crash S1\nat 500ms crash S2\n\
+        at 550ms crash S3\nat 600ms force-recovery S3 etcd\nat 1s put y 2\nat 1.1s restart S1\n\
+        at 1.1s restart S2\nat 1.5s crash S3\nat 1.6s put y 3\nat 1.7s restart S3\nend 2.2s";
+    let mut store = Store::open("https://a.example/", text, Language::ENGLISH, Theme::System);
+    store.update(Msg::Seek(sim::Time::ms(2_100)));
+    let requests = Frame::of(&store).client.requests;
+    let outcome = |text| &requests.iter().find(|it| it.text == text).expect("the write").outcome;
+    assert_eq!(outcome("put x 1"), "acknowledged");
+    assert_eq!([outcome("put y 2"), outcome("put y 3")], ["acknowledged in one history"; 2]);
+}

@@ -13,9 +13,10 @@ impl Store {
     }
 
     pub(super) fn open_own(&mut self, place: usize) {
-        let text = self.learned.own.get(place);
-        if let Some(scenario) = text.and_then(|text| scenario::parse(text).ok()) {
+        let Some(text) = self.learned.own.get(place).cloned() else { return };
+        if let Ok(scenario) = scenario::parse(&text) {
             self.open_chosen(Opening::scenario(scenario));
+            self.scenario.written = Some(text);
         }
     }
 

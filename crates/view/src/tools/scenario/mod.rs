@@ -37,10 +37,7 @@ impl Handler for Scenario {
             DrawerMsg::NewLesson => store.write(scenario::template(store.language), String::new()),
             DrawerMsg::Reread => store.scenario.draft = None,
             DrawerMsg::Save => return Some(store.saved()),
-            DrawerMsg::Copy(Copied::Text) => {
-                let scenario = store.with_code(store.play.judged_scenario());
-                return Some(Request::Copy(store.text_of(&scenario)));
-            }
+            DrawerMsg::Copy(Copied::Text) => return Some(Request::Copy(store.editor_text())),
             _ => {}
         }
         None

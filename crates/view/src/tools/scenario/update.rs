@@ -6,7 +6,7 @@ use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use crate::text::file_name;
 use playback::Opening;
-use scenario::internal::{outline, warnings};
+use scenario::internal::{all_warnings, outline};
 use scenario::{Scenario, Verdict, say};
 
 impl Store {
@@ -54,8 +54,13 @@ impl Store {
                 let why = say!(self.language, "table-needs-core").to_owned();
                 return self.notices.show(crate::state::notice::Notice::Refused(why));
             }
-            self.learned.keep(&scenario);
-            self.open_run(Opening::scenario(self.with_engine(scenario)));
+            let runnable = self.with_engine(scenario.clone());
+            if !runnable.program.is_empty() {
+                let why = say!(self.language, "holds-program").to_owned();
+                return self.notices.show(crate::state::notice::Notice::Refused(why));
+            }
+            self.learned.keep(&scenario, text.clone());
+            self.open_run(Opening::scenario(runnable));
             self.scenario.written = Some(text);
         }
     }
@@ -95,11 +100,17 @@ impl Store {
         }
     }
 
+    /// The text in the editor: the draft as it was typed, even with a mistake, or else that of the run.
+    pub(super) fn editor_text(&self) -> String {
+        match &self.scenario.draft {
+            Some(draft) => draft.text.clone(),
+            None => self.text_of(&self.with_code(self.play.judged_scenario())),
+        }
+    }
+
     /// The scenario as a file with its title as the name.
     pub(super) fn saved(&self) -> Request {
-        let text = self.scenario.draft.as_ref().map(|draft| draft.text.clone());
-        let text =
-            text.unwrap_or_else(|| self.text_of(&self.with_code(self.play.judged_scenario())));
+        let text = self.editor_text();
         let scenario = scenario::parse(&text).unwrap_or_default();
         Request::Save(format!("{}.raft", file_name(&scenario, self.language)), text)
     }
@@ -134,22 +145,17 @@ impl Store {
         }
     }
 
-    /// The doubts about the actions of the current run's text, and its failed expectations, by line.
+    /// The doubts about the current run's text, and its failed expectations, by line.
     fn warnings(&self, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String)> {
         let Some(scenario) = scenario::parse(text).ok().filter(|_| self.code().is_none()) else {
             return Vec::new();
         };
-        let (language, lines) = (self.language, outline(text).acts);
-        let doubts = warnings(&scenario, language).into_iter().filter_map(|it| {
-            let text =
-                if it.is_idle { say!(language, "editor-no-effect", why = it.why) } else { it.why };
-            Some((*lines.get(it.position)?, text))
-        });
+        let language = self.language;
         let failures = scenario.expects.iter().zip(verdicts).filter_map(|(expect, verdict)| {
             let found = verdict.found.as_ref()?;
             Some((expect.line.0, say!(language, "verdict-failed", at = verdict.at, found = found)))
         });
-        doubts.chain(failures).collect()
+        all_warnings(text, language).into_iter().chain(failures).collect()
     }
 
     /// Shows the latest kept draft. The one in the editor becomes the oldest, so repeated clicks cycle through all.

@@ -2,9 +2,9 @@
 
 use playback::internal::table::narrated;
 use raft::{Fired, NodeId, Rule};
-use scenario::internal::did_in;
+use scenario::internal::{Circumstances, did_in};
 use scenario::{Claim, Expect, Language, Scenario, SourceLine};
-use sim::internal::{PastRecovery, acts_done, recoveries, switches_manual};
+use sim::internal::{acts_done, switches_manual};
 use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
 
 /// A run that continues a moment.
@@ -19,8 +19,8 @@ pub(crate) struct Story {
     turns: Vec<(Time, Turn)>,
     /// The first violation in the new steps.
     pub(crate) violation: Option<(Time, Violation)>,
-    /// The forced recoveries before the new steps. A search adds none.
-    pub(crate) recoveries: Vec<PastRecovery>,
+    /// The things outside Raft before the new steps. A search adds none.
+    pub(crate) circumstances: Circumstances,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -78,8 +78,8 @@ impl Story {
             }
         }
         let steps = script.acts.iter().skip(known).filter(|it| switches_manual(&it.act).is_none());
-        let recoveries = recoveries(timeline.world()).to_vec();
-        Self { steps: steps.count(), script, begins, end, turns, violation, recoveries }
+        let circumstances = Circumstances::of(timeline.world(), u64::MAX);
+        Self { steps: steps.count(), script, begins, end, turns, violation, circumstances }
     }
 
     /// The last steps that matter.

@@ -6,8 +6,7 @@ use explore::internal::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 use playback::internal::{search, table};
 use scenario::internal::typography::join;
 use scenario::{Language, Scenario, key, say};
-use sim::internal::stay_down;
-use sim::{Timeline, World};
+use sim::Timeline;
 
 /// The most steps that are listed.
 const MAX_STEPS: usize = 5;
@@ -59,9 +58,7 @@ pub(crate) fn texts(
     match goal {
         Goal::Violation(_) => {
             let violation = story.violation.map(|(_, it)| it);
-            let last = violation.map(|it| {
-                scenario::internal::explain_violation_after(&story.recoveries, &it, language)
-            });
+            let last = violation.map(|it| story.circumstances.explain(&it, language));
             [
                 crate::tools::find::found::failure(violation.map(|it| it.property), language),
                 first,
@@ -93,11 +90,6 @@ fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> St
         say!(language, "search-violates", property = language.part("property", it.id(), 0))
     });
     join(violates.into_iter().chain([steps]))
-}
-
-/// True if a server that takes part has an unknown initial log.
-fn has_unknown_logs(world: &World) -> bool {
-    !world.settings().start.unknown().and(world.all()).without(stay_down(world)).is_empty()
 }
 
 /// The description of Figure 8 (c), or of (e) if true.
@@ -202,7 +194,7 @@ impl SearchView {
             // Larger bounds or a random run may still say Yes.
             Answer::NoneWithin(..) | Answer::NotFinished if is_running => view.details.clear(),
             // The searches tried only empty logs in their place.
-            Answer::NoneWithin(..) if has_unknown_logs(timeline.world()) => {
+            Answer::NoneWithin(..) if sim::internal::has_unknown_logs(timeline.world()) => {
                 view.verdict = Some((
                     say!(language, "search-not-known").to_owned(),
                     say!(language, "search-none-unknown").to_owned(),

@@ -1,0 +1,116 @@
+//! The sentence about a violation, with what the run shows about its cause.
+//!
+//! Raft guarantees its safety properties. So a forced recovery is named as the cause only if nothing else in the
+//! run is outside Raft; otherwise all such things are listed, and none is blamed.
+
+use super::departure::departures;
+use super::sentences::explain_violation;
+use crate::language::Language;
+use crate::language::typography::{comma, join};
+use crate::say;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use raft::internal::Variants;
+use raft::{NodeSet, Rule};
+use sim::internal::table::{impossible_start, needs_unknown_logs};
+use sim::internal::{PastDepartures, PastRecovery, past_departures, recoveries};
+use sim::{Property, Settings, Violation, World};
+
+/// The things in a run that are outside Raft's guarantees.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Circumstances {
+    recoveries: Vec<PastRecovery>,
+    /// The harmful variants that are or were on, in the words of a scenario.
+    variants: Vec<String>,
+    /// The rules that are off, or were skipped while they were.
+    disabled_rules: Vec<Rule>,
+    /// The servers whose disks were wiped or corrupted.
+    damaged_disks: NodeSet,
+    /// True if the start cannot occur, which has a remark of its own.
+    is_start_impossible: bool,
+    /// True if reads rely on clocks.
+    has_leases: bool,
+}
+
+impl Circumstances {
+    /// Those of a run so far. Only the forced recoveries up to this record count.
+    #[must_use]
+    pub fn of(world: &World, record: u64) -> Self {
+        let settings = world.settings();
+        let PastDepartures { variants, damaged_disks } = past_departures(world);
+        let Variants { early_step_down, ignore_stale, early_vote } = variants;
+        let with_variants =
+            Settings { early_step_down, ignore_stale, early_vote, ..Settings::default() };
+        let variants = departures(&with_variants).into_iter();
+        let was_off =
+            |rule: &Rule| settings.raft.off.contains(*rule) || 0 < world.firing(*rule).missed;
+        let recoveries: Vec<PastRecovery> =
+            recoveries(world).iter().filter(|it| it.record <= record).copied().collect();
+        // Only a recovery's sentence needs this, and it takes a search.
+        let is_start_impossible = !recoveries.is_empty()
+            && (impossible_start(settings).is_some() || needs_unknown_logs(settings));
+        Self {
+            recoveries,
+            variants: variants.map(|it| it.what).collect(),
+            disabled_rules: Rule::ALL.iter().copied().filter(was_off).collect(),
+            damaged_disks,
+            is_start_impossible,
+            has_leases: settings.raft.lease_reads,
+        }
+    }
+
+    /// The sentence about a violation, and one about its cause if there is something to say.
+    #[must_use]
+    pub fn explain(&self, violation: &Violation, language: Language) -> String {
+        let sentence = explain_violation(violation, language);
+        // The steps that lead to a violation name a disabled rule already.
+        if self.recoveries.is_empty() && self.variants.is_empty() {
+            return sentence;
+        }
+        let cause = match self.only_cause(violation.property) {
+            Some(past) => {
+                say!(language, "recovery-cause", server = past.recovery.server, time = past.time)
+            }
+            None => say!(language, "non-standard", list = self.list(language)),
+        };
+        join([sentence, cause])
+    }
+
+    /// The forced recovery without which this property would hold, if the run shows that.
+    fn only_cause(&self, property: Property) -> Option<&PastRecovery> {
+        let depends_on_clocks = property == Property::ReadsAreCurrent && self.has_leases;
+        let is_guaranteed = !property.is_of_time() && !depends_on_clocks;
+        let is_otherwise_standard = self.variants.is_empty()
+            && self.disabled_rules.is_empty()
+            && self.damaged_disks.is_empty()
+            && !self.is_start_impossible;
+        match &self.recoveries[..] {
+            [only] if is_guaranteed && is_otherwise_standard => Some(only),
+            _ => None,
+        }
+    }
+
+    fn list(&self, language: Language) -> String {
+        let recoveries = self.recoveries.iter().map(|past| {
+            say!(language, "non-standard-recovery", server = past.recovery.server, time = past.time)
+        });
+        let rules = self.disabled_rules.iter().map(|rule| format!("{} off", rule.id()));
+        let disks =
+            self.damaged_disks.iter().map(|id| say!(language, "non-standard-disk", server = id));
+        let all: Vec<String> =
+            recoveries.chain(disks).chain(rules).chain(self.variants.clone()).collect();
+        all.join(comma(language))
+    }
+}
+
+/// The sentence about a violation in this record, with what the run shows about its cause.
+#[must_use]
+pub fn explain_violation_in(
+    world: &World,
+    record: u64,
+    violation: &Violation,
+    language: Language,
+) -> String {
+    Circumstances::of(world, record).explain(violation, language)
+}

@@ -1,0 +1,143 @@
+//! Valid lines of a text that probably mean something other than their author thinks.
+
+use super::warnings::{punctuation, warnings};
+use crate::format::initial::{InitialLine, InitialReader};
+use crate::format::parse::{Parsed, outline, parse_for_warnings};
+use crate::language::Language;
+use crate::model::expect::{Claim, Fact};
+use crate::model::scenario::Scenario;
+use crate::say;
+use alloc::collections::BTreeSet;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use sim::internal::{InitialRow, initial_commands, missing_revision};
+use sim::{ClientOperation, Command};
+
+/// A line of a text, from 1, and the doubt about it without a full stop.
+pub type LineWarning = (u32, String);
+
+/// All warnings about a text, in the order of its lines. It plays the run, to find the actions without effect.
+#[must_use]
+pub fn all_warnings(text: &str, language: Language) -> Vec<LineWarning> {
+    let Ok(scenario) = crate::parse(text) else { return Vec::new() };
+    let mut all = line_warnings(text, language);
+    let lines = outline(text).acts;
+    for warning in warnings(&scenario, language) {
+        let Some(&line) = lines.get(warning.position) else { continue };
+        if warning.is_idle {
+            all.push((line, say!(language, "editor-no-effect", why = warning.why)));
+        } else {
+            all.push((line, warning.why));
+        }
+    }
+    sim::ascend(&mut all, |it| it.0);
+    all
+}
+
+/// The warnings that need no run: about the reading of a line, the initial state and the expectations.
+#[must_use]
+pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
+    let Some(Parsed { scenario, readings, initial }) = parse_for_warnings(text) else {
+        return Vec::new();
+    };
+    let mut all: Vec<LineWarning> =
+        readings.iter().map(|(line, reading)| (*line, reading.say(language))).collect();
+    all.extend(about_initial_state(&initial, &scenario, language));
+    all.extend(about_expectations(&scenario, language));
+    sim::ascend(&mut all, |it| it.0);
+    all
+}
+
+fn about_initial_state(
+    initial: &InitialReader,
+    scenario: &Scenario,
+    language: Language,
+) -> Vec<LineWarning> {
+    let mut all = Vec::new();
+    for (line, row) in initial.lines(InitialLine::Log) {
+        let in_commands = || row.entries.iter().find_map(|it| in_command(&it.1, language));
+        let doubt = run_together(row, language).or_else(|| pairs(row, language));
+        all.extend(doubt.or_else(in_commands).map(|why| (line, why)));
+    }
+    if let Some(revision) = missing_revision(&scenario.script.settings)
+        && let Some((line, _)) =
+            initial.lines(InitialLine::Next).find(|it| it.1.next_index == Some(1))
+    {
+        all.push((line, say!(language, "warn-revision", revision = revision)));
+    }
+    all
+}
+
+/// The doubt about a log such as `112` or `1 23`, whose digits could be a log too. A `term` line ends it.
+fn run_together(row: &InitialRow, language: Language) -> Option<String> {
+    let (term, _) = row.entries.iter().find(|it| 10 <= it.0)?;
+    let all_digits: String = row.entries.iter().map(|it| it.0.to_string()).collect();
+    let digits: Vec<String> = all_digits.chars().map(String::from).collect();
+    let has_commands = row.entries.iter().any(|it| !it.1.is_empty());
+    if !digits.is_sorted() || has_commands || row.term.is_some() {
+        return None;
+    }
+    Some(say!(language, "warn-one-entry", term = term, terms = digits.join(" ")))
+}
+
+/// The doubt about a log such as `1:1 2:1 3:2`, whose terms count like indexes.
+fn pairs(row: &InitialRow, language: Language) -> Option<String> {
+    let is_pair =
+        |(index, entry): (u8, &(u8, String))| index == entry.0 && entry.1.parse::<u8>().is_ok();
+    if row.entries.len() < 2 || !(1..).zip(&row.entries).all(is_pair) {
+        return None;
+    }
+    let terms: Vec<&str> = row.entries.iter().map(|it| it.1.as_str()).collect();
+    Some(say!(language, "warn-pairs", terms = terms.join(" ")))
+}
+
+/// The doubt about the command of an initial entry, in which one assignment sign is in its place.
+fn in_command(command: &str, language: Language) -> Option<String> {
+    let pair = ["←", "<-", ":=", "="].iter().find_map(|sign| command.split_once(sign));
+    let (key, value) = pair.unwrap_or((command, ""));
+    punctuation(key, language).or_else(|| punctuation(value, language))
+}
+
+fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarning> {
+    let written = written_keys(scenario);
+    let mut all = Vec::new();
+    for expect in &scenario.expects {
+        let (Claim::At(_, fact) | Claim::Finally(fact)) = &expect.claim else { continue };
+        let (key, value) = match fact {
+            Fact::Has { key, value, .. } => (key, value.as_str()),
+            Fact::HasNo { key, .. } => (key, ""),
+            Fact::Stands { .. }
+            | Fact::Commit { .. }
+            | Fact::LogsEqual
+            | Fact::NoLeader
+            | Fact::Request { .. } => continue,
+        };
+        if let Some(why) = punctuation(key, language).or_else(|| punctuation(value, language)) {
+            all.push((expect.line.0, why));
+        } else if !written.contains(key) {
+            all.push((expect.line.0, say!(language, "warn-unwritten", key = key)));
+        }
+    }
+    all
+}
+
+/// The keys that a request or an initial entry may give a value.
+fn written_keys(scenario: &Scenario) -> BTreeSet<String> {
+    let mut commands: Vec<Command> =
+        initial_commands(&scenario.script.settings).into_iter().map(|it| it.1).collect();
+    for timed in &scenario.script.acts {
+        if let Some(ClientOperation::Command(command)) = timed.act.asks().map(|it| it.1.wish()) {
+            commands.push(command);
+        }
+    }
+    let key = |command| match command {
+        Command::Put { key, .. }
+        | Command::Append { key, .. }
+        | Command::CompareAndSet { key, .. } => Some(key),
+        Command::Delete { .. }
+        | Command::Get { .. }
+        | Command::Push { .. }
+        | Command::Query { .. } => None,
+    };
+    commands.into_iter().filter_map(key).collect()
+}

@@ -1,0 +1,128 @@
+//! The five properties of the paper's Figure 3, derived from the servers' states alone.
+//!
+//! It shares no code with `sim::check`, and compares whole logs after every record, so it is slow.
+
+use raft::{Entry, Index, Log, NodeId, Term};
+use sim::{Property, RoleKind, World};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Everything that the states of a run have shown so far.
+#[derive(Default)]
+pub(crate) struct Oracle {
+    /// The properties that do not hold.
+    pub(crate) violated: BTreeSet<Property>,
+    /// The terms that have had a leader.
+    led_terms: BTreeSet<Term>,
+    /// The leaders in the previous state, with their terms and logs.
+    leaders: BTreeMap<NodeId, (Term, Log)>,
+    /// Each entry that a log has held, by index and term, with the term before it.
+    entries: BTreeMap<(Index, Term), (Entry, Term)>,
+    /// The first entry that was applied at each index, and the term of the server that applied it.
+    applied: BTreeMap<Index, (Entry, Term)>,
+    /// The `lastApplied` of each running server in the previous state.
+    last_applied: BTreeMap<NodeId, Index>,
+}
+
+impl Oracle {
+    /// Judges the next state of the run.
+    pub(crate) fn observe(&mut self, world: &World) {
+        self.check_log_matching(world);
+        self.check_state_machines(world);
+        self.check_leaders(world);
+    }
+
+    /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries
+    /// up through the given index." Paxos promises only that the two entries are equal.
+    fn check_log_matching(&mut self, world: &World) {
+        for server in world.servers() {
+            let log = server.node().log();
+            for (index, entry) in entries(log) {
+                let before = if is_paxos(world) { None } else { log.term_at(index.previous()) };
+                let seen = (entry.clone(), before.unwrap_or_default());
+                if *self.entries.entry((index, entry.term)).or_insert(seen.clone()) != seen {
+                    self.violated.insert(Property::LogMatching);
+                }
+            }
+        }
+    }
+
+    /// "If a server has applied a log entry at a given index to its state machine, no other server will ever
+    /// apply a different log entry for the same index."
+    fn check_state_machines(&mut self, world: &World) {
+        let before = std::mem::take(&mut self.last_applied);
+        for server in world.servers().iter().filter(|it| it.running().is_some()) {
+            let node = server.node();
+            self.last_applied.insert(node.id(), node.last_applied());
+            let done = before.get(&node.id()).copied().unwrap_or_default();
+            let snapshot = node.log().compacted();
+            let is_restored = done < snapshot.index;
+            if is_restored
+                && self
+                    .applied
+                    .get(&snapshot.index)
+                    .is_some_and(|(first, _)| first.term != snapshot.term)
+            {
+                self.violated.insert(Property::StateMachineSafety);
+            }
+            for (index, entry) in entries(node.log()) {
+                if index <= done || node.last_applied() < index {
+                    continue;
+                }
+                let (first, _) =
+                    self.applied.entry(index).or_insert((entry.clone(), node.current_term()));
+                if !is_same(world, first, entry) {
+                    self.violated.insert(Property::StateMachineSafety);
+                }
+            }
+        }
+    }
+
+    /// Election Safety, Leader Append-Only and Leader Completeness.
+    fn check_leaders(&mut self, world: &World) {
+        let before = std::mem::take(&mut self.leaders);
+        for server in world.servers().iter().filter(|it| it.standing() == RoleKind::Leader) {
+            let (id, term) = (server.node().id(), server.node().current_term());
+            let log = server.node().log();
+            match before.get(&id) {
+                Some((old_term, old_log)) if *old_term == term => {
+                    if !entries(old_log).all(|(index, entry)| has(world, log, index, entry)) {
+                        self.violated.insert(Property::LeaderAppendOnly);
+                    }
+                }
+                Some(_) | None => {
+                    if !self.led_terms.insert(term) {
+                        self.violated.insert(Property::ElectionSafety);
+                    }
+                }
+            }
+            for (index, (entry, committed_in)) in &self.applied {
+                if *committed_in < term && !has(world, log, *index, entry) {
+                    self.violated.insert(Property::LeaderCompleteness);
+                }
+            }
+            self.leaders.insert(id, (term, log.clone()));
+        }
+    }
+}
+
+fn entries(log: &Log) -> impl Iterator<Item = (Index, &Entry)> {
+    log.iter_from(log.compacted().index.next())
+}
+
+fn is_paxos(world: &World) -> bool {
+    world.settings().raft.paxos
+}
+
+/// True if two entries are the same. In Paxos, a later leader writes an operation again in its own term.
+fn is_same(world: &World, one: &Entry, other: &Entry) -> bool {
+    one.payload == other.payload && (one.term == other.term || is_paxos(world))
+}
+
+/// True if the log has this entry, or a snapshot has replaced it. A snapshot shows only its last term.
+fn has(world: &World, log: &Log, index: Index, entry: &Entry) -> bool {
+    let snapshot = log.compacted();
+    if index <= snapshot.index {
+        return index < snapshot.index || entry.term == snapshot.term;
+    }
+    log.entry(index).is_some_and(|it| is_same(world, it, entry))
+}

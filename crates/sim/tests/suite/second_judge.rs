@@ -1,0 +1,125 @@
+//! The simulator's checks against the oracle, on random runs that mix all modes.
+
+use crate::common::{Dice, ask, put, report, server, try_something};
+use crate::oracle::Oracle;
+use raft::Rule;
+use sim::internal::{Recovery, RecoveryStyle};
+use sim::{
+    Act, LinkAct, Property, Run, Script, ServerAct, Settings, Span, SpanRange, Target, Time,
+    TimedAction, World,
+};
+use std::collections::{BTreeMap, BTreeSet};
+
+const ACTIONS: u64 = 40;
+
+fn settings(dice: &mut Dice) -> Settings {
+    let mut settings = Settings { servers: dice.one_of(&[2, 3, 3, 3, 5]), ..Settings::default() };
+    settings.revision = dice.below(3) as u32;
+    settings.leader_noop = 0 < dice.below(4);
+    settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
+    settings.clients.sessions = dice.one_of(&[0, 0, 4]);
+    settings.early_step_down = dice.below(8) == 0;
+    settings.raft.paxos = dice.below(6) == 0;
+    settings.raft.pre_vote = dice.below(4) == 0;
+    settings.raft.batch = dice.one_of(&[1, settings.raft.batch]);
+    let optional: Vec<Rule> = Rule::ALL.iter().copied().filter(|it| it.can_be_off()).collect();
+    for _ in 0..dice.one_of(&[0, 0, 3, 8]) {
+        settings.raft.off = settings.raft.off.with(dice.one_of(&optional));
+    }
+    if dice.below(4) == 0 {
+        for id in settings.all().iter() {
+            settings.start.set_log(id, dice.one_of(&[&[][..], &[1], &[1, 1], &[1, 2]]));
+        }
+    }
+    settings
+}
+
+/// An action, often one of those that lead to two clusters with writes of their own.
+fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> Act {
+    let one = server(1 + dice.below(world.servers().len() as u64) as u8);
+    match dice.below(11) {
+        0 | 1 => ask(Target::Server(one), put("x", value)),
+        2 => ServerAct::Crash(one).into(),
+        3 => ServerAct::Restart(one).into(),
+        4 => LinkAct::Partition(vec![[one].into_iter().collect()]).into(),
+        5 if has_recoveries => {
+            Recovery { server: one, style: dice.one_of(&RecoveryStyle::ALL) }.act()
+        }
+        // An automatic snapshot would replace entries in the record that applies them, unseen by the oracle.
+        6 => ServerAct::Compact(one).into(),
+        _ => try_something(world, dice, value),
+    }
+}
+
+/// The properties of Figure 3 that the simulator has reported.
+fn reported(world: &World) -> BTreeSet<Property> {
+    let all = world.broken().iter().map(|(_, violation)| violation.property);
+    all.filter(|it| Property::FIGURE_3.contains(it)).collect()
+}
+
+/// Each server's role, indexes and log, for the message of a failure.
+fn logs(world: &World) -> String {
+    let line = |server: &sim::Server| {
+        let (node, log) = (server.node(), server.node().log());
+        let terms: Vec<u64> =
+            log.iter_from(log.compacted().index.next()).map(|it| it.1.term.0).collect();
+        let (id, role, term) = (node.id(), server.standing(), node.current_term());
+        format!(
+            "{id} {role:?} in term {term}, applied {}, {:?} {terms:?}",
+            node.last_applied(),
+            log.compacted()
+        )
+    };
+    world.servers().iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// Plays a random run, and compares both verdicts after every record. Returns the last.
+fn judged_twice(seed: u64) -> BTreeSet<Property> {
+    let dice = &mut Dice(seed);
+    let mut script = Script { settings: settings(dice), seed, acts: Vec::new() };
+    let has_recoveries = dice.below(2) == 0;
+    let mut run = Run::new(&script);
+    let mut oracle = Oracle::default();
+    oracle.observe(run.world());
+    let mut now = Time::ZERO;
+    for value in 0..ACTIONS {
+        now = now + Span::ms(dice.one_of(&[1, 15, 60, 350]));
+        let act = action(run.world(), dice, value, has_recoveries);
+        script.acts.push(TimedAction { at: now, after: 0, act });
+        while run.step(&script, now).is_some() {
+            let world = run.world();
+            oracle.observe(world);
+            assert!(
+                reported(world) == oracle.violated,
+                "at {} the simulator has {:?}, the oracle {:?}\n{}\n{}",
+                world.now(),
+                world.broken(),
+                oracle.violated,
+                logs(world),
+                report(&script)
+            );
+        }
+    }
+    oracle.violated
+}
+
+#[test]
+fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
+    let seeds = scale::count(1_500);
+    let mut runs: BTreeMap<Option<Property>, u64> = BTreeMap::new();
+    for seed in 0..seeds {
+        let violated = judged_twice(seed);
+        if violated.is_empty() {
+            *runs.entry(None).or_default() += 1;
+        }
+        for property in violated {
+            *runs.entry(Some(property)).or_default() += 1;
+        }
+    }
+    println!("{runs:?}");
+    assert!(seeds / 4 < runs[&None], "{runs:?}");
+    // Only a user server can overwrite its own entries as the leader.
+    for property in Property::FIGURE_3.iter().filter(|it| **it != Property::LeaderAppendOnly) {
+        assert!(runs.contains_key(&Some(*property)), "{property:?} is never violated: {runs:?}");
+    }
+}
