@@ -15,6 +15,9 @@ use sim::{
     Several, Timeline, World,
 };
 
+/// The longest log of a standard run for which a shorter history is searched. Its replay takes quadratic time.
+const MAX_REPLAYED_ENTRIES: usize = 200;
+
 /// The answer to "can these logs occur?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Occurrence {
@@ -170,7 +173,19 @@ impl<'a> Question<'a> {
     /// Answers whether a cluster that follows all rules can have these logs.
     #[must_use]
     pub fn occurrence(&self) -> Occurrence {
+        let is_long = self.logs.0.iter().any(|log| MAX_REPLAYED_ENTRIES < log.len());
+        if is_long && self.is_standard_run() {
+            return Occurrence::Possible(Box::new(Witness::of(self.timeline)));
+        }
         occurrence(&self.table())
+    }
+
+    /// True if the run has followed all rules from a start that can occur, so that it is itself a history of its logs.
+    fn is_standard_run(&self) -> bool {
+        let world = self.world();
+        let is_safe = world.broken().iter().all(|(_, it)| it.property.is_of_time());
+        let start = occurrence(&Table::initial(world.settings()));
+        is_safe && self.doubt().is_none() && matches!(start, Occurrence::Possible(_))
     }
 
     /// The size of the smallest larger cluster in which these logs can occur, and the log of each added server.

@@ -25,6 +25,17 @@ pub struct Witness {
     pub limits_batch: bool,
 }
 
+impl Witness {
+    /// A run up to its current moment, without further steps.
+    pub(super) fn of(timeline: &Timeline) -> Self {
+        Self::new(script_so_far(timeline), timeline.world().now())
+    }
+
+    const fn new(script: Script, begins: Time) -> Self {
+        Self { script, begins, reigns: Vec::new(), skips_noop: false, limits_batch: false }
+    }
+}
+
 /// A world that is steered step by step.
 #[derive(Clone, Debug)]
 pub struct Driver {
@@ -78,8 +89,7 @@ impl Origin {
     pub fn drive(self, stalled: NodeSet) -> Option<Driver> {
         let Self { world, script, after } = self;
         let (begins, is_manual) = (world.now(), world.settings().manual);
-        let witness =
-            Witness { script, begins, reigns: Vec::new(), skips_noop: false, limits_batch: false };
+        let witness = Witness::new(script, begins);
         let mut driver = Driver { world, witness, limits: Vec::new() };
         for id in stalled.iter() {
             // A disk that is stalled already refuses the action.

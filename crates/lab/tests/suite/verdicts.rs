@@ -236,3 +236,13 @@ const LATE_TERM: &str = r#"server({
     this.lead()
   },
 })"#;
+
+#[test]
+fn the_long_logs_of_a_run_can_occur_only_if_it_followed_the_rules() {
+    let puts: Vec<String> = (0..2500).map(|it| format!("at {}ms put x {it}", 400 + it)).collect();
+    let text = format!("raft-scenario 1\n{}", puts.join("\n"));
+    assert_eq!(json(&["analyze", "-", "--json"], &text)["possible"], true);
+    let impossible = format!("raft-scenario 1\nlog S1 2 1\n{}", puts[..300].join("\n"));
+    let answer = json(&["analyze", "-", "--json"], &impossible);
+    assert!(answer["unsupported"].as_str().is_some_and(|it| it.contains("cannot occur")), "{answer}");
+}

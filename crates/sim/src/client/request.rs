@@ -304,6 +304,10 @@ impl Requests {
         self.open.values()
     }
 
+    pub(crate) const fn open_count(&self) -> usize {
+        self.open.len()
+    }
+
     /// The number of requests that ended before `time`.
     pub(crate) fn ended_before(&self, time: Time) -> usize {
         let ended = |request: &RequestLife| matches!(request.life, RequestStatus::Settled { at, .. } if at < time);

@@ -81,7 +81,9 @@ impl Branch {
     pub(super) fn keep(&mut self, run: &Run, recent: &VecDeque<Record>) {
         let number = run.world().record().number;
         let last = self.keyframes.last().map_or(0, |last| last.run.world().record().number);
-        if number < last + self.interval {
+        // A keyframe copies every open request, so many of them make keyframes rarer.
+        let open_requests = run.world().cluster.requests.open_count() as u64;
+        if number < last + self.interval.max(open_requests) {
             return;
         }
         self.keyframes.push(Arc::new(Keyframe { run: copy_of(run), recent: recent.clone() }));
