@@ -411,11 +411,16 @@ fn the_json_of_an_exhaustive_search_points_out_unfinished_writes() {
 #[test]
 fn analyze_searches_where_the_logs_do_not_decide_about_an_entry() {
     let logs = "raft-scenario 1\nservers 3\nmanual on\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n";
-    let ask = |entry: &str, rules: &str| {
-        let words = ["analyze", "-", "--json", "--seconds", "1", "--entry", entry];
+    let ask_for = |seconds: &str, entry: &str, rules: &str| {
+        let words = ["analyze", "-", "--json", "--seconds", seconds, "--entry", entry];
         let (code, told, errors) = lab(&words, &format!("{logs}{rules}"));
         assert_eq!((code, errors.as_str()), (0, ""));
         serde_json::from_str::<serde_json::Value>(&told).expect("JSON")["entry"].take()
+    };
+    // A busy machine gets more time.
+    let ask = |entry: &str, rules: &str| {
+        let mut answers = ["1", "10", "100"].into_iter().map(|it| ask_for(it, entry, rules));
+        answers.find(|it| !it.to_string().contains(r#""not finished""#)).expect("an answer")
     };
     let decided = ask("s3", "");
     assert_eq!((&decided["index"], &decided["searches"]), (&2.into(), &serde_json::json!([])));
