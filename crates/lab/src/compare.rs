@@ -32,7 +32,7 @@ struct Ended {
 }
 
 pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
-    let source = Source::of(&asked.run)?;
+    let source = Source::with_warnings(&asked.run)?;
     let scenario = source.scenario()?;
     let given = asked.with.as_deref().map(|with| {
         let change = Change::read(with).map_err(|error| {

@@ -26,7 +26,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         return merge::merge(&asked.merge);
     }
     let (mut server, mut script) = (own::Server::given(asked.server.as_deref())?, None);
-    if let Some(source) = asked.run.as_deref().map(Source::of).transpose()? {
+    if let Some(source) = asked.run.as_deref().map(Source::with_warnings).transpose()? {
         let scenario = source.scenario()?;
         server = own::Server::of(&source, &scenario, server.as_ref())?;
         script = Some(scenario.script);

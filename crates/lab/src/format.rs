@@ -12,6 +12,7 @@ pub(crate) fn format(asked: &Fmt) -> Outcome<ExitCode> {
     let sources = Source::all(if asked.files.is_empty() { &input } else { &asked.files })?;
     let (mut unformatted, mut mistakes) = (0, Vec::new());
     for source in &sources {
+        source.print_warnings();
         let formatted = match tidied(source) {
             Ok(formatted) => formatted,
             Err(why) => {

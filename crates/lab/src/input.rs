@@ -32,6 +32,28 @@ impl Source {
         }
     }
 
+    /// The source that a word names, after its warnings are printed.
+    pub(crate) fn with_warnings(word: &str) -> Outcome<Self> {
+        let source = Self::of(word)?;
+        source.print_warnings();
+        Ok(source)
+    }
+
+    /// The warnings about the lines of a scenario's text; none if the source is no such text.
+    pub(crate) fn line_warnings(&self, language: Language) -> Option<Vec<String>> {
+        let text = scenario::decode(&self.bytes).ok()?;
+        scenario::parse(&text).ok()?;
+        let all = scenario::internal::line_warnings(&text, language);
+        Some(all.into_iter().map(|(line, why)| format!("line {line}: {why}")).collect())
+    }
+
+    /// Prints the warnings about its lines to the standard error.
+    pub(crate) fn print_warnings(&self) {
+        for warning in self.line_warnings(Language::ENGLISH).unwrap_or_default() {
+            note!("warning: {}: {warning}", self.name);
+        }
+    }
+
     fn file(place: &Path) -> Outcome<Self> {
         let name = place.display().to_string();
         let bytes = fs::read(place).map_err(|why| format!("{name}: {why}"))?;

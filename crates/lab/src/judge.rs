@@ -51,10 +51,8 @@ impl Failed {
 
 /// The warnings about the lines of a text. A link has those of its own text, without their numbers.
 fn line_warnings(source: &Source, scenario: &Scenario, language: Language) -> Vec<String> {
-    let text = scenario::decode(&source.bytes).unwrap_or_default();
-    if scenario::parse(&text).is_ok() {
-        let all = scenario::internal::line_warnings(&text, language);
-        return all.into_iter().map(|(line, why)| format!("line {line}: {why}")).collect();
+    if let Some(all) = source.line_warnings(language) {
+        return all;
     }
     let all = scenario::internal::line_warnings(&scenario::print(scenario), language);
     all.into_iter().map(|(_, why)| why).collect()

@@ -30,7 +30,7 @@ pub(crate) fn link(asked: &Link) -> Outcome<ExitCode> {
 
 /// The part of a run's link after `#`.
 pub(crate) fn fragment(run: &str) -> Outcome<String> {
-    let opened = Source::of(run)?.open()?;
+    let opened = Source::with_warnings(run)?.open()?;
     Ok(match &opened.run {
         Run::Lesson(lesson) => format!("lesson/{}", lesson.name),
         Run::Greeting => String::new(),
@@ -49,7 +49,7 @@ pub(crate) fn home(playground: &str) -> Outcome<&str> {
 }
 
 pub(crate) fn text(asked: &Text) -> Outcome<ExitCode> {
-    let source = Source::of(&asked.run)?;
+    let source = Source::with_warnings(&asked.run)?;
     let text = match source.open()?.run {
         Run::Lesson(lesson) => lesson.text.to_owned(),
         Run::Greeting | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {

@@ -84,7 +84,7 @@ pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
 
 /// The run at the given time, or else at its link's moment or after its last action.
 fn open(asked: &Analyze) -> Outcome<Playback> {
-    let source = Source::of(&asked.run)?;
+    let source = Source::with_warnings(&asked.run)?;
     if source.open().is_err()
         && let Some(script) = file::read(&source, asked.reading, asked.language.of)?
     {

@@ -108,3 +108,25 @@ fn a_scenario_with_its_own_server_is_not_drawn_with_the_built_in_raft() {
     let (code, _, errors) = lab(&["render", page.to_str().expect("UTF-8")], "");
     assert!(code == 1 && errors.contains("index.html:5:1: "), "{errors}");
 }
+
+#[test]
+fn every_command_that_reads_a_text_prints_its_warnings() {
+    let others: [&[&str]; 2] =
+        [&["compare", "--with", "raft batch 1"], &["find", "--seconds", "0"]];
+    let plain = ["trace", "analyze", "link", "text", "fmt"].map(|it| vec![it]);
+    for mut words in plain.into_iter().chain(others.map(<[_]>::to_vec)) {
+        words.push("-");
+        let (_, text) = on(&words, "log S1 112\nend 100ms");
+        assert_eq!(text.matches("line 2: ").count(), 1, "{words:?}: {text}");
+    }
+}
+
+#[test]
+fn a_refused_torn_crash_and_an_unknown_message_type_name_the_way_that_works() {
+    let (_, text) = on(&["run", "-"], "at 1s crash S2 torn");
+    assert!(text.contains("S2 did not crash. Without “torn”"), "{text}");
+    for selector in ["S3->S1", "vote-response"] {
+        let (code, text) = on(&["run", "-"], &format!("at 1s deliver-all {selector}"));
+        assert!(code == 2 && text.contains("vote-request, vote, vote-denial"), "{text}");
+    }
+}

@@ -244,5 +244,8 @@ fn the_long_logs_of_a_run_can_occur_only_if_it_followed_the_rules() {
     assert_eq!(json(&["analyze", "-", "--json"], &text)["possible"], true);
     let impossible = format!("raft-scenario 1\nlog S1 2 1\n{}", puts[..300].join("\n"));
     let answer = json(&["analyze", "-", "--json"], &impossible);
-    assert!(answer["unsupported"].as_str().is_some_and(|it| it.contains("cannot occur")), "{answer}");
+    assert!(
+        answer["unsupported"].as_str().is_some_and(|it| it.contains("cannot occur")),
+        "{answer}"
+    );
 }

@@ -273,6 +273,9 @@ pub fn shown(ways: LinkSelector, language: Language) -> String {
 /// The reason why the action of a record was refused, if it was.
 pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> {
     let refusal = record.refused.as_ref()?;
+    if let (Action::Act(_), Refusal::NothingToSync(server)) = (&record.action, refusal) {
+        return Some(crate::say!(language, "torn-idle", server = server));
+    }
     // `Refusal` is released and exhaustive, so it has no variant for this.
     let is_recovery = matches!(&record.action, Action::Act(act) if Recovery::of(act).is_some());
     let is_of_user_server = *refusal == Refusal::NotMembers && is_recovery;

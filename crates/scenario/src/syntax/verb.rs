@@ -206,11 +206,20 @@ fn several(words: &mut Words<'_>, servers: NodeSet) -> Result<Several, ParseErro
     if words.peek().is_some_and(|word| value::way(word.text).is_some()) {
         let (from, to) = direction(words, servers)?;
         let kinds = MessageKind::ALL.map(|kind| (kind.id(), Several::Way(from, to, kind)));
-        return words.choice(&kinds, Some(phrase!("wants-kind")));
+        return words.choice(&kinds, Some(phrase!("wants-kind"))).map_err(with_kinds);
     }
     let kinds = MessageKind::ALL.map(|kind| (kind.id(), Several::Kind(kind)));
     let choices: Vec<(&str, Several)> = [("all", Several::All)].into_iter().chain(kinds).collect();
-    words.choice(&choices, Some(phrase!("wants-several")))
+    words.choice(&choices, Some(phrase!("wants-several"))).map_err(with_kinds)
+}
+
+/// The error with a list of the message types, unless it already suggests one.
+fn with_kinds(error: ParseError) -> ParseError {
+    if error.hint.is_some() {
+        return error;
+    }
+    let kinds = MessageKind::ALL.map(MessageKind::id).join(", ");
+    error.with_hint(phrase!("hint-kinds", kinds = kinds))
 }
 
 /// `to S3`, or nothing for the leader.
