@@ -308,6 +308,10 @@ impl<'a> Question<'a> {
             let uncommitted = if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
             return if is_committed { Fate::Committed } else { uncommitted };
         }
+        // A run would start from empty logs that the initial state rules out.
+        if self.doubt() == Some(Unsupported::UnknownLogs) {
+            return Fate::Unknown;
+        }
         let attempt = |skips_noop: bool| {
             let mut driver = self.driver()?;
             if skips_noop {

@@ -34,17 +34,29 @@ pub(super) fn costs(world: &World, language: Language) -> Vec<Cost> {
         all.iter().map(|it| Write { index: it.index.0, command: it.command.to_string() }).collect()
     };
     let cost = |server: &sim::Server, style: RecoveryStyle| {
-        let cost = Recovery { server: server.node().id(), style }.cost(world);
-        let known = cost.as_ref().ok();
-        Cost {
-            server: server.node().id().to_string(),
+        let id = server.node().id();
+        let unknown = Cost {
+            server: id.to_string(),
             is_up: server.running().is_some(),
             style: style.id(),
+            possible: true,
+            kept_through: None,
+            lost: None,
+            forced: None,
+            sentence: say!(language, "fate-unknown-logs").to_owned(),
+        };
+        if world.settings().start.unknown().contains(id) {
+            return unknown;
+        }
+        let cost = Recovery { server: id, style }.cost(world);
+        let known = cost.as_ref().ok();
+        Cost {
             possible: !matches!(cost, Err(NoCost::Refused(_))),
             kept_through: known.map(|it| it.kept_through.0),
             lost: known.map(|it| writes(&it.lost)),
             forced: known.map(|it| writes(&it.forced)),
             sentence: explain_cost(&cost, MAX_WRITES, language),
+            ..unknown
         }
     };
     world.servers().iter().flat_map(|it| RecoveryStyle::ALL.map(|style| cost(it, style))).collect()

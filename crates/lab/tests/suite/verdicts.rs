@@ -249,3 +249,15 @@ fn the_long_logs_of_a_run_can_occur_only_if_it_followed_the_rules() {
         "{answer}"
     );
 }
+
+#[test]
+fn no_verdict_rests_on_an_empty_unknown_log_without_saying_so() {
+    let logs = "servers 3\nlog S1 1 1\nlog S2 unknown\nlog S3 unknown";
+    let committed = format!("{logs}\ncommit S1 2\ndown S1");
+    let (_, text) = on(&["analyze", "-", "--entry", "S1:2", "--seconds", "0"], &committed);
+    assert!(!text.contains("can still be lost") && text.contains("cannot be empty"), "{text}");
+    let (_, text) = on(&["analyze", "-"], logs);
+    assert!(text.contains("overwrite it. That run takes the unknown logs as empty."), "{text}");
+    let (_, text) = on(&["analyze", "-", "--recovery"], &committed);
+    assert!(!text.contains("no index 1") && text.contains("depends on the unknown"), "{text}");
+}

@@ -306,6 +306,9 @@ pub fn fate(
                     }
                 }
             };
+            let has_unknown = !question.unknown().and(question.up).is_empty();
+            let first =
+                if has_unknown { join([&first, say!(language, "fate-if-empty")]) } else { first };
             (first, witness.skips_noop.then(|| say!(language, "fate-no-noop")))
         }
         Fate::Unknown => {

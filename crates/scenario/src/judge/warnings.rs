@@ -95,7 +95,7 @@ fn texts(operands: Vec<Value>) -> Vec<String> {
 /// The reading of a key or a value with a sign that may have been meant to end it or to quote it, or that looks
 /// like another.
 pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
-    const SEPARATORS: [&str; 8] = ["=", ";", ",", "//", "->", "<-", "→", "←"];
+    const SEPARATORS: [&str; 9] = ["=", ";", ",", "(", "//", "->", "<-", "→", "←"];
     const ENDINGS: [&str; 3] = [":", ".", "?"];
     const QUOTES: &str = "\"'`“”‘’「」«»";
     let is_quote = |it: char| QUOTES.contains(it);

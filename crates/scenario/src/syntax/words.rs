@@ -326,7 +326,9 @@ fn respell(word: &str, reads: &dyn Fn(&str) -> bool) -> Option<String> {
     if !word.starts_with(|letter: char| letter.is_ascii_digit()) {
         return None;
     }
-    let point = word.replace(',', ".");
+    let is_thousands = |after: &str| after.bytes().take_while(u8::is_ascii_digit).count() == 3;
+    let has_thousands = word.split(',').skip(1).all(is_thousands);
+    let point = word.replace(',', if has_thousands { "" } else { "." });
     let spellings = [
         point.clone(),
         format!("{point}ms"),
