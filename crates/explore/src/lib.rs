@@ -6,7 +6,32 @@
 //! The module `exhaustive` instead tries every order of events within bounds, and `combined` asks both
 //! searches one question.
 //!
-//! Invariant: a found run breaks its property again whenever its script is played.
+//! # Layout
+//!
+//! `random` generates runs, `judge.rs` decides whether one fails, and `shrink` shortens it. `table`
+//! answers questions about a table of logs. For a user server the search also generates series of
+//! short terms (`random/schedule.rs`), and ends each run with a progress check (`random/probe.rs`,
+//! `liveness.rs`). The exhaustive search (`exhaustive/mod.rs` lists its layers) calls `Node::step`
+//! itself, and the simulator's checks through `Monitor`.
+//!
+//! # Invariants
+//!
+//! - A seed always finds the same run, however the work is sliced (`tests/search.rs`).
+//! - With all rules enabled nothing fails, and every rule fires in some cluster
+//!   (`tests/search.rs`).
+//! - The search finds bugs that no disabled rule can simulate, planted in a copy of the algorithm
+//!   (`cargo xtask test planted`).
+//! - The exhaustive search shows a run only after the simulator has replayed it. Its reductions
+//!   keep the reachable logs and commit indexes, and random walks in the simulator reach no others
+//!   (`tests/exhaustive.rs`).
+//! - Without reductions, it counts the same states as stateright
+//!   (`crates/peers/tests/exhaustive.rs`).
+//! - A table is called possible, and an entry losable, only after a run on the core has shown it.
+//!   The opposite answers agree with brute force on small tables, also with a leader, commit
+//!   indexes, unknown logs and servers that stay down (`tests/tables.rs`).
+//! - The linearizability checker agrees with an independent one
+//!   (`crates/peers/tests/histories.rs`).
+//! - A found run violates its property again whenever its script is played.
 
 #![no_std]
 #![forbid(unsafe_code)]

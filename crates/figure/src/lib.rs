@@ -2,6 +2,10 @@
 //!
 //! `raft-lab render`, the mdBook preprocessor and, as WebAssembly, the player's command and plugins all use this crate.
 //! It does no I/O: callers pass a function that reads scenario files.
+//!
+//! # Invariants
+//!
+//! - Rendering a page changes only its figures, and is idempotent (`tests/page.rs`).
 
 mod embed;
 mod error;

@@ -2,6 +2,11 @@
 //!
 //! A scenario is a test: `check` plays it and judges what it expects. Every command reads files, folders,
 //! the standard input and links, by [`scenario::open`].
+//!
+//! # Invariants
+//!
+//! - In every mode and pair of modes, each command gives a right answer or a refusal that names its
+//!   cause (`tests/suite/combinations.rs`).
 
 /// Writes a line to the standard error. Unlike `eprintln!`, it does not panic if the reader has gone.
 macro_rules! note {

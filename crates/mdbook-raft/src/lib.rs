@@ -1,8 +1,12 @@
 //! Turns a book's fences into runs of Raft: an element that plays, with a picture of its moment
 //! inside for paper, other readers, and browsers without scripts.
 //!
-//! Invariant: a fence that cannot be read is an error with the book's file and line; no book is made
-//! that shows another run than it says.
+//! # Invariants
+//!
+//! - A fence that cannot be read is an error with the book's file and line; no book is made that
+//!   shows another run than it says.
+//! - A figure's link opens the same run in the page
+//!   (`its_link_shows_the_same_run_at_the_same_moment`).
 
 mod chapter;
 mod fence;

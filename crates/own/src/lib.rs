@@ -4,7 +4,30 @@
 //! each event the server's state is shown in its [`raft::Node`], so all checks, panels and expectations work
 //! for it; and our own algorithm is asked what it would have done.
 //!
-//! Invariant: no file makes it panic, and nothing fails in silence: a mistake is part of the record.
+//! # Layout
+//!
+//! `runtime` is the JavaScript around the user's file, `js` runs it in QuickJS, `host` implements
+//! `sim::Program`, and `judge` turns a run into a verdict. The host mirrors the server's state into
+//! a `Node`, so all checks, panels and expectations apply. To assign blame, `host/compare.rs` and
+//! `host/omissions.rs` list each event's differences from Figure 2, and `judge/evidence.rs` or
+//! `judge/stall.rs` picks one that can cause the failure. The line comes from a replay with a
+//! marker before each statement.
+//!
+//! `runtime/log.js` tracks writes to a long log, so that the cost of an event does not grow with
+//! its length. JavaScript state is never copied, because closures and private fields cannot be.
+//! Instead, a keyframe holds a position in the server's event journal, and a branch replays that
+//! journal.
+//!
+//! # Invariants
+//!
+//! - No file causes a panic or a silent failure
+//!   (`what_would_fail_in_silence_is_refused_with_its_line_and_a_correction`).
+//! - A branch equals a fresh run of its script
+//!   (`a_branch_from_the_past_is_the_run_that_its_script_gives`).
+//! - Correct servers in many styles pass without blame (`tests/judge.rs`).
+//! - The page and the CLI report the same line and rule (`crates/lab/tests/suite/own.rs`).
+//! - Both QuickJS builds give the same digest, and user code cannot reach the browser
+//!   (`web/tests/own.test.mjs`).
 
 mod exercises;
 mod host;

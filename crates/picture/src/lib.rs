@@ -3,6 +3,10 @@
 //! What is drawn, and where, is what the page draws: the same frames, the same geometry, the same
 //! shapes. Only the pen is another one. A picture needs nothing besides itself: no style of the page
 //! around it, no font file, no script; and it says in words what it shows.
+//!
+//! # Invariants
+//!
+//! - A picture shows the same run as the page (`it_shows_what_the_page_shows`).
 
 #![allow(
     clippy::float_arithmetic,

@@ -5,7 +5,17 @@
 //! values. [`Playback::link`] and [`Playback::scenario`] give the run back. The page, pictures, books
 //! and the command line all open their runs here.
 //!
-//! Invariant: nothing here knows a page, a browser or a clock.
+//! # Layout
+//!
+//! Its folders, from the top layer down: `update`, `messages` (sentences, also those about tables
+//! and searches, which the CLI shares), `playback` and `shown`, `state`.
+//!
+//! # Invariants
+//!
+//! - Panels read `Observed`, which both runs and imported logs provide. Data that only the
+//!   simulator has is an `Option`, so the compiler enforces this.
+//! - A run's visit, link and text all open the same run (`crates/view/tests/suite/store.rs`).
+//! - Nothing here depends on a page, a browser or a clock.
 
 pub mod clock;
 pub mod messages;

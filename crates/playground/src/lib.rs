@@ -2,8 +2,11 @@
 //!
 //! [`Playground`] is that, and knows no JavaScript. `js` is the door for it, where there is any.
 //!
-//! Invariant: whatever comes in gives an answer or an error that says what was expected and what was
-//! found. Nothing panics, and what could not be done changed nothing.
+//! # Invariants
+//!
+//! - Whatever comes in gives an answer or an error that says what was expected and what was found.
+//!   Nothing panics, and what could not be done changed nothing.
+//! - A link and a text give the same run as in the page (`a_link_and_a_text_lead_to_the_same_run`).
 
 mod compat;
 #[cfg(target_arch = "wasm32")]

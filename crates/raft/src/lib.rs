@@ -1,3 +1,24 @@
+// # Layout
+//
+// `node` holds a server's state and dispatches its inputs. The handlers are in `election`,
+// `replication`, `membership`, `read` and `snapshot.rs`, and the paper-to-code map (`docs/map.md`)
+// finds each section of the paper.
+//
+// A disabled rule is never skipped silently. The algorithm calls `Config::skips_disabled` at the
+// decision, which also reports the skip; rules without such a check are reported through
+// `Out::passed_over`. `node/disabled_rules.rs` has the quantities that change when a rule is
+// disabled.
+//
+// # Invariants
+//
+// - No input makes a node panic. It rejects invalid input with a rule (`tests/paper/nonsense.rs`).
+// - Votes, acknowledgements and the leader's own replica count only once they are on disk
+//   (`tests/paper/durability.rs`).
+// - Each decision fires a rule with the values that it compared. Quotations match their source
+//   (`every_quotation_has_the_words_of_its_source`).
+// - 35 rules can be disabled, and each is tested both ways (`tests/paper/switches.rs`). Some
+//   essential ones, such as `one-vote-per-term` and `newer-term`, cannot.
+
 #![doc = include_str!("../README.md")]
 #![no_std]
 #![forbid(unsafe_code)]

@@ -3,7 +3,10 @@
 //! The npm package, embedded playgrounds and `raft-lab --json` give their data in these types. They
 //! know no engine, so a log of another cluster can be described as well.
 //!
-//! Invariant: a field keeps its name and its meaning within a [`VERSION`]; new ones may be added.
+//! # Invariants
+//!
+//! - A field keeps its name and meaning within a [`VERSION`], and new ones may be added
+//!   (`a_trace_in_json_is_read_by_any_parser_and_ends_with_the_run`, `package.test.mjs`).
 
 #![no_std]
 #![forbid(unsafe_code)]

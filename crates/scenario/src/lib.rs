@@ -3,8 +3,21 @@
 //! [`parse`] and [`print`] undo each other, and so do [`link::encode`] and [`link::decode`].
 //! [`check`] runs a scenario and judges what it expects, [`trace`] tells what happened and why.
 //!
-//! Invariant: any text and any link give a scenario or an error that says what is wrong and where.
-//! Invariant: what is read is bounded by [`limits`] before anything is done with it.
+//! # Layout
+//!
+//! Its folders, from the top layer down: `paste` (tables of logs), `judge`, `library` (lessons and
+//! example runs), `format` (the text format), `model`, `explain`, `link`, `syntax`, `language`.
+//!
+//! # Invariants
+//!
+//! - Actions, settings and rules are defined in tables, from which the text format, links, the page
+//!   and the docs are generated (`tests/suite/docs.rs`).
+//! - Links of every format version replay to the same digest (`tests/links.txt`).
+//! - Every language has every string; a missing one fails the build or `tests/suite/sentences.rs`.
+//! - Each rule that can be disabled has a scenario that fails without it and passes with it
+//!   (`tests/suite/corpus.rs`).
+//! - Any text or link gives a scenario, or an error with its location. [`limits`] bounds the input
+//!   before anything is done with it.
 
 #![no_std]
 #![forbid(unsafe_code)]

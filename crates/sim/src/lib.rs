@@ -3,9 +3,31 @@
 //! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
 //!
-//! Invariant: the same script gives the same records on every machine, in every build.
-//! Invariant: nothing here knows how it is drawn: no colour, no coordinate, no text for the page.
-//! Invariant: a violation is a value in the record, never a panic.
+//! # Layout
+//!
+//! Its folders, from the top layer down: `table` (whether initial logs can occur), `play`,
+//! `records`, `act`, `cluster`, `check`, `server` and `client`, `network` and `machine`,
+//! `settings`.
+//!
+//! # Invariants
+//!
+//! - A script gives the same records in every build (`tests/parity.rs`, and
+//!   `web/tests/release/parity.test.mjs` for wasm).
+//! - Adding an action does not change unrelated random values (`an_added_act_draws_nothing_anew`).
+//! - The checks find the paper's five properties violated exactly when an oracle does that reads
+//!   only the servers' states (`tests/suite/second_judge.rs`).
+//! - With all rules enabled, random faults never violate a checked property
+//!   (`tests/suite/storms.rs`).
+//! - In manual mode (`cluster/manual.rs`) the queue is kept but not served, and each action
+//!   advances the clock by one step, so notes and links address steps by time
+//!   (`crates/view/tests/suite/manual.rs`).
+//! - A forced recovery (`cluster/recovery.rs`) loses exactly the writes that
+//!   `play/recovery_cost.rs` predicts (`tests/suite/recovery.rs`), and the same as real etcd
+//!   (`crates/lab/tests/real.rs`).
+//! - A link that omits a setting always gets the same value, even if the engine's default changes
+//!   (`what_is_not_said_is_as_it_always_was`).
+//! - A violation is a value in the record, never a panic.
+//! - Nothing here has a colour, a coordinate or a text for the page.
 
 #![no_std]
 #![forbid(unsafe_code)]

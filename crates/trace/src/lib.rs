@@ -3,8 +3,34 @@
 //! [`Trace::read`] takes any text. Each line that tells of a server counts, as JSON, as `key=value` or as
 //! a plain print; the others are listed with a reason.
 //!
-//! Invariant: no text makes it panic, and every line is either taken in or listed.
-//! Invariant: a server's state is a value, so a million lines are travelled like a hundred.
+//! # Layout
+//!
+//! `Log` parses each file separately and incrementally. `text` removes wrappers and extracts a
+//! line's fields, `format` matches known products, and `line` turns the line into a `Report`.
+//! `cluster` then decides the cluster, server, time and run of each report, and builds the states.
+//! These decisions are guesses, so reports are never changed: a new line is appended to its cluster
+//! if it contradicts no guess, and otherwise all clusters are assembled again. Server states are
+//! immutable and share their log prefixes, so seeking is immediate even in a million lines.
+//!
+//! `cluster/proof.rs` tracks the line that states each value, and `doubt.rs` the certainty of
+//! servers and runs. A check that needs an `Assumption` from either yields a warning. The diagnosis
+//! starts from `findings.rs`, which groups the symptoms that lines state, with or without roles.
+//! `outage.rs` adds the leaderless periods, and `status.rs` weighs all witnesses at the end of the
+//! log.
+//!
+//! # Invariants
+//!
+//! - The log of a simulated run yields exactly the violations that the simulator found
+//!   (`crates/lab/tests/suite/show.rs`).
+//! - A violation rests only on what lines state, never on inference (`tests/suite/believable.rs`,
+//!   `tests/suite/verdicts.rs`).
+//! - Symptoms are reported without any role line, and one refused vote does not prove a leader
+//!   (`crates/lab/tests/suite/outages.rs`).
+//! - A log that is read while it grows gives the same result as one that is read at once
+//!   (`tests/suite/growing.rs`).
+//! - Every line is either parsed or listed with a reason (`no_text_makes_it_panic`).
+//! - Every format has a sample that is read differently without its patterns (`tests/samples`).
+//! - The reported leaders and outages match those of a real cluster (`crates/lab/tests/real.rs`).
 
 #![no_std]
 #![forbid(unsafe_code)]

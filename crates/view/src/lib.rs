@@ -4,7 +4,35 @@
 //! `geometry` says where it goes. The page draws that with Yew, and `picture` as SVG: both draw the
 //! same.
 //!
-//! Invariant: nothing here knows Yew, a browser or a clock.
+//! # Layout
+//!
+//! Its folders, from the top layer down: `tools`, `host`, `update`, `frame`, `state`, `geometry`,
+//! `text`. The module `start` is the first screen, with its own state and messages. `stage`
+//! computes the simplified view as a resolution-independent `Scene`. `stage/drawing.rs` lists its
+//! marks as closed enums, which `web/src/scene.rs` and `picture/src/stage` both match in full
+//! (`each_mark_changes_the_picture`).
+//!
+//! The store's fields are private. State changes go through `Store::dispatch`, apart from
+//! `show_cluster`, `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools` and
+//! `of_other`. `state/kind.rs` declares what each message requires and changes.
+//!
+//! # Invariants
+//!
+//! - Released exhaustive types cannot grow, so new messages go in `Intent`, new view values in
+//!   `Page`, and new requests in `Effect` (`cargo xtask test released`).
+//! - Undo reverses the last change, Back closes the last view, and a reload changes nothing. All
+//!   three restore a `Visit`; `update/history.rs` compares the state before and after each message,
+//!   so handlers record nothing (`tests/suite/history.rs`).
+//! - A frame is a pure function of the state (`tests/suite/store.rs`).
+//! - Every address produces a page (`no_address_and_no_query_breaks_the_page`).
+//! - Each sentence on the first screen is derived from the cluster's state
+//!   (`every_sentence_about_a_random_run_is_true`), and each guided question is a scenario in the
+//!   corpus.
+//! - The servers, indexes and terms in the explanation of a violation agree with the run
+//!   (`tests/suite/violations.rs`).
+//! - The stage and the lab share one store, so a lesson is at the same moment in both
+//!   (`tests/suite/stage.rs`).
+//! - Nothing here depends on Yew, a browser or a clock.
 
 #![allow(
     clippy::float_arithmetic,

@@ -3,7 +3,15 @@
 //! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] says what there is to show. Code is tried by a
 //! [`Job`] in a thread that can be ended, which answers with [`News`].
 //!
-//! Invariant: the workshop plays user code only as far as a job has played it before.
+//! # Layout
+//!
+//! The page uses a prebuilt QuickJS from npm (`web/own`), so it needs no C compiler for wasm. The
+//! editor is CodeMirror, bundled from `web/editor`; the scenario tool loads the same file.
+//!
+//! # Invariants
+//!
+//! - Each exercise fails in its intended ways, at the responsible line (`tests/exercises.rs`).
+//! - The page replays user code only as far as a job has judged it.
 
 #![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
 
