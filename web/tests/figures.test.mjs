@@ -67,8 +67,8 @@ test('a site can load all its embeds on a click, and one can opt out', async (t)
 
 for (const width of [1280, 360]) {
   test(`the player takes the place of the picture without moving the page, at ${width} pixels`, async (t) => {
-    const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly', 'cluster moving end=1.2s'];
-    const { embeds } = await site(t, panels.map((it) => block(`${LESSON} panels=${it}`)).join(''), { width });
+    const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly', 'cluster moving end=1.2s', 'cluster,lesson start=0.84s'];
+    const { embeds } = await site(t, panels.map((it) => block(`${it.includes('start=') ? 'src=lesson/cut-off-leader' : LESSON} panels=${it}`)).join(''), { width });
     for (const [place, name] of panels.entries()) {
       const embed = embeds.nth(place);
       await embed.scrollIntoViewIfNeeded();

@@ -179,6 +179,8 @@ fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
     let has = |panel| embed.panels.contains(&panel);
     let has_ring = has(Panel::Cluster) && !has_stage;
     let has_buttons = has_ring && !embed.is_readonly;
+    let has_note = has(Panel::Tab(Tab::Lesson));
+    let has_question = frame.lesson.as_ref().is_some_and(|it| it.question.is_some());
     // For a wide and for a narrow player.
     let parts = [
         (true, [-44.0, -10.0]),
@@ -186,7 +188,8 @@ fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
         (!has_stage, [24.0, 32.0]),
         (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
         (has(Panel::Tab(Tab::Logs)), [32.0, 14.0]),
-        (has(Panel::Tab(Tab::Lesson)), [34.0, 56.0]),
+        (has_note, [50.0, 56.0]),
+        (has_note && has_question, [56.0, 32.0]),
         (has(Panel::Timeline), [8.0, 8.0]),
     ];
     parts.iter().filter(|it| it.0).map(|it| it.1[usize::from(is_narrow)]).sum::<f64>().max(0.0)
