@@ -1,7 +1,7 @@
 //! The goal of a question, as a condition on the records of a random run.
 
-use crate::exhaustive::goal::Goal;
-use raft::{Body, Entry, Index, Log, LogPosition, Message, NodeSet, StableHash, Term};
+use crate::exhaustive::goal::{Goal, restores};
+use raft::{Entry, Index, Log, LogPosition, NodeSet, StableHash, Term};
 use sim::internal::stay_down;
 use sim::{RoleKind, Server, Violation, World};
 
@@ -23,29 +23,6 @@ fn operation(entry: &Entry) -> u64 {
     Entry { term: Term(0), ..entry.clone() }
         .words(&mut |word| hash = hash.wrapping_mul(0x100_0000_01b3) ^ word);
     hash
-}
-
-/// True if the receiver may accept this message, and it may hold the entry at this position.
-pub(crate) fn restores(
-    world: &World,
-    message: &Message,
-    position: LogPosition,
-    is_entry: &dyn Fn(Index, &Entry) -> bool,
-) -> bool {
-    let Some(receiver) = world.server(message.to) else { return false };
-    if message.term < receiver.disk().durable().current_term {
-        return false;
-    }
-    if let Body::AppendEntriesRequest { previous, entries, .. } = &message.body {
-        return entries.after(previous.index).any(|(index, entry)| is_entry(index, entry));
-    }
-    if let Body::PaxosVoteResponse { entries, .. } = &message.body {
-        return entries.as_slice().iter().any(|entry| is_entry(position.index, entry));
-    }
-    if let Body::InstallSnapshotRequest { about, .. } = &message.body {
-        return position.index <= about.last.index;
-    }
-    false
 }
 
 impl Target {

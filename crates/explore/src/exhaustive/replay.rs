@@ -1,11 +1,10 @@
 //! The replay of a path in the ordinary simulator, without which no path is shown.
 
-use crate::exhaustive::goal::Goal;
+use crate::exhaustive::goal::{Goal, restores};
 use crate::exhaustive::model::replica::{Event, command};
 use crate::exhaustive::model::{Model, Step};
 use crate::exhaustive::start::Start;
 use crate::table::witness::{Driver, is_disk_blocked};
-use crate::target::restores;
 use alloc::vec::Vec;
 use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet};
 use sim::internal::Monitor;
@@ -45,7 +44,8 @@ pub(super) fn replay(
         }
         reached(start, goal, &driver.world).map(|_| driver.witness)
     };
-    let (mut stalled, mut recovery) = (start.stalled, start.recovery.clone());
+    let mut stalled = start.stalled;
+    let mut recovery = start.recovery.clone();
     let mut witness = play(stalled, &recovery)?;
     for id in start.stalled.iter() {
         let fewer = stalled.without([id].into_iter().collect());
@@ -61,7 +61,8 @@ pub(super) fn replay(
         }
     }
     // A link has only the script, so that alone must show it too.
-    let (mut run, end) = (Run::new(&witness.script), witness.script.acts.last()?.at);
+    let mut run = Run::new(&witness.script);
+    let end = witness.script.acts.last()?.at;
     while run.step(&witness.script, end).is_some() {}
     Some(Example { violation: reached(start, goal, run.world())?, script: witness.script, end })
 }
