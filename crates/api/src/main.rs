@@ -23,7 +23,8 @@ fn main() -> ExitCode {
 }
 
 fn check(released: &Path, current: &Path, lists: &Path) -> Result<Vec<String>, Box<dyn Error>> {
-    let (old, mut objections) = (crates(released)?, Vec::new());
+    let old = crates(released)?;
+    let mut objections = Vec::new();
     let mut renames = surface::Renames::new();
     for file in crates(current)? {
         renames.extend(surface::renames(&current.join(file))?);

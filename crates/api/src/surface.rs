@@ -42,7 +42,7 @@ pub(crate) fn renames(json: &Path) -> Result<Renames, Box<dyn Error>> {
     let type_name = |item: &Item| {
         let is_type =
             matches!(item.inner, ItemEnum::Struct(_) | ItemEnum::Enum(_) | ItemEnum::Trait(_));
-        item.name.clone().filter(|_| is_type)
+        if is_type { item.name.clone() } else { None }
     };
     let defined: BTreeSet<String> =
         docs.index.values().filter(|it| it.crate_id == 0).filter_map(type_name).collect();
@@ -80,7 +80,8 @@ pub(crate) fn read(json: &Path, renames: &Renames) -> Result<Surface, Box<dyn Er
 /// The signature, with the types that it mentions by their current name only: their private modules may move.
 fn signature(item: &PublicItem, renames: &Renames) -> String {
     let mut tokens = item.tokens().peekable();
-    let (mut text, mut owner) = (String::new(), None);
+    let mut text = String::new();
+    let mut owner = None;
     let mut is_own_path =
         item.tokens().all(|it| it.text() != "impl") || item.tokens().any(|it| it.text() == "pub");
     while let Some(token) = tokens.next() {
