@@ -67,8 +67,8 @@ impl Combined {
     /// The reason why neither search can answer.
     pub fn new(timeline: &Timeline, goal: Goal, max_bytes: usize) -> Result<Self, Obstacle> {
         refusal(timeline, goal).map_or(Ok(()), Err)?;
-        let (target, settings) =
-            (Target::new(goal, timeline.world()), *timeline.world().settings());
+        let target = Target::new(goal, timeline.world());
+        let settings = *timeline.world().settings();
         let random =
             Attempt::towards(script_so_far(timeline), timeline.now(), target).map(|begin| {
                 let played = Played { most: begin.most, target: Some(target), ..Played::NONE };
@@ -127,17 +127,20 @@ impl Combined {
         let (generator, played) = self.random.as_mut()?;
         let end = played.records + RECORDS;
         let found = loop {
-            (played.records < end).then_some(())?;
+            if end <= played.records {
+                return None;
+            }
             played.records += 1;
             self.report.random_runs += 1;
             if let Some(found) = generator.play(played) {
                 break found;
             }
         };
-        let (mut shrinker, end) =
-            (Shrinker::new(found, generator.past()), played.records + SHRINK_RECORDS);
+        let mut shrinker = Shrinker::new(found, generator.past());
+        let end = played.records + SHRINK_RECORDS;
         while played.records < end && shrinker.advance(played) {}
-        let (script, target) = (shrinker.best.script, played.target?);
+        let script = shrinker.best.script;
+        let target = played.target?;
         let mut run = Run::new(&script);
         while !target.is_reached(run.world()) {
             run.step(&script, shrinker.best.at)?;

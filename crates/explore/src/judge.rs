@@ -133,7 +133,9 @@ impl Played {
 
     /// The failure to agree, at the time at which all servers must.
     fn gets_stuck(&mut self, script: &Script) -> Option<(Failure, Time)> {
-        let (mut run, end, mut records) = (Run::new(script), quiet_end(script), 0);
+        let mut run = Run::new(script);
+        let end = quiet_end(script);
+        let mut records = 0;
         while records < self.most + MAX_WAITING && run.step(script, end).is_some() {
             records += 1;
         }
@@ -143,7 +145,9 @@ impl Played {
 
     /// An exception in a user server up to `end`, or the lack of progress after the last action.
     fn stops_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
-        let (mut run, mut watch, mut liveness) = (Run::new(script), None, None);
+        let mut run = Run::new(script);
+        let mut watch = None;
+        let mut liveness = None;
         (self.worlds, self.records) = (self.worlds + 1, self.records + 1);
         for _ in 0..self.most + MAX_WAITING {
             if liveness.is_none() && run.acts_done() == script.acts.len() {
@@ -171,7 +175,8 @@ impl Played {
         if self.target.is_some() || keeps_all_rules(&found.script) {
             return true;
         }
-        let (script, end) = (with_rules(&found.script), found.at + Span::ms(100));
+        let script = with_rules(&found.script);
+        let end = found.at + Span::ms(100);
         match found.failure {
             Failure::Broken(_) => self.breaks(&script, None, end).is_none(),
             Failure::Stuck => {
@@ -254,7 +259,8 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     let has_no_entry = leader.node().log().last_position().term < leader.node().current_term();
     let may_lag = has_no_entry || world.settings().own.is_some();
     members.any(|server| {
-        let (theirs, leaders) = (server.node().commit_index(), leader.node().commit_index());
+        let theirs = server.node().commit_index();
+        let leaders = leader.node().commit_index();
         if may_lag { theirs < leaders } else { theirs != leaders }
     })
 }

@@ -113,12 +113,14 @@ fn log_explains(operations: &[Operation]) -> bool {
         return false;
     }
     placed.sort_by_key(|it| (it.place, it.begin));
-    let (mut value, mut latest) = (None, Time::ZERO);
+    let mut value = None;
+    let mut latest = Time::ZERO;
     placed.iter().all(|operation| {
         // One that had ended before an earlier one of this order began contradicts it.
         let is_in_time = operation.end.is_none_or(|end| latest <= end);
         latest = latest.max(operation.begin);
-        match operation.apply(&value).filter(|_| is_in_time) {
+        let applied = if is_in_time { operation.apply(&value) } else { None };
+        match applied {
             Some(next) => value = next,
             None => return false,
         }
@@ -332,7 +334,8 @@ fn operation(
         Some(_) => Some(place),
         None => world.committed(status).map(|index| 2 * index.0),
     };
-    let request = status.again.filter(|_| status.serial.is_some()).unwrap_or(status.id).0;
+    let first_attempt = if status.serial.is_some() { status.again } else { None };
+    let request = first_attempt.unwrap_or(status.id).0;
     let operation = Operation { request, begin: Time(asked), end, effect, answer, place };
     Ok(Some((key.clone(), operation)))
 }

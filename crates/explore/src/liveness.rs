@@ -78,13 +78,16 @@ impl LivenessWatch {
 
     /// The result, once it is certain. Must see every record.
     pub fn observe(&mut self, world: &World) -> Option<Liveness> {
-        let (now, record, settings) = (world.now(), world.record().number, world.settings());
+        let now = world.now();
+        let record = world.record().number;
+        let settings = world.settings();
         let mut disks = world.servers().iter().map(Server::disk).zip(&self.syncs);
         if disks.any(|(disk, first)| disk.is_syncing() && disk.syncs() == *first) {
             self.calm_from = self.calm_from.map(|from| from.max(now));
         }
         let is_in_budget = record - self.first_record < MAX_RECORDS;
-        let Some(calm_from) = self.calm_from.filter(|_| is_in_budget) else {
+        let calm_from = if is_in_budget { self.calm_from } else { None };
+        let Some(calm_from) = calm_from else {
             return Some(Liveness::Unknown);
         };
         let timeout = settings.election_timeout.most;

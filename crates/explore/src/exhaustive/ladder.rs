@@ -162,7 +162,7 @@ fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
     };
     let lowest = USUAL.iter().copied().min_by_key(|bound| bounds[*bound]);
     let next = disabled(settings).chain([USUAL]).find_map(first_beyond).or(lowest);
-    let next = next.filter(|_| 0 < bounds[Terms]).unwrap_or(Terms);
+    let next = if 0 < bounds[Terms] { next.unwrap_or(Terms) } else { Terms };
     with_timeouts(bounds.with(next, bounds[next].saturating_add(1)), settings)
 }
 

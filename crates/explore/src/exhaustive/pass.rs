@@ -50,7 +50,8 @@ impl Pass {
 
     /// Calls `visit` with each state so far.
     pub fn visit(&self, visit: &mut dyn FnMut(&Model, &State)) {
-        let (mut state, mut at) = (State::default(), 0);
+        let mut state = State::default();
+        let mut at = 0;
         while at < self.store.end() {
             at = self.store.read(at, &mut state);
             visit(&self.model, &state);
@@ -84,7 +85,8 @@ impl Pass {
     /// The steps to the state that is being expanded, and then this one. They are found again, not stored.
     fn path(&mut self, last: Step) -> Vec<Step> {
         let [mut old, mut wanted, mut new] = core::array::from_fn(|_| State::default());
-        let (mut path, mut steps) = (Vec::new(), Vec::new());
+        let mut path = Vec::new();
+        let mut steps = Vec::new();
         for pair in self.store.path(self.done).windows(2) {
             self.store.read(pair[0], &mut old);
             self.store.read(pair[1], &mut wanted);

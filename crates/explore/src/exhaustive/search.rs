@@ -200,7 +200,8 @@ impl Exhaustive {
         if self.report.is_final() {
             return &self.report;
         }
-        let (status, report) = (self.pass.advance(states), &mut self.report);
+        let status = self.pass.advance(states);
+        let report = &mut self.report;
         report.states = self.pass.states();
         match (status, &mut self.ladder) {
             (Status::Open, _) if self.most_bytes < self.pass.bytes() => {

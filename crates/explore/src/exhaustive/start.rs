@@ -84,7 +84,8 @@ impl Start {
         let mut driver = origin.clone().drive(stalled).ok_or(Obstacle::TooLong)?;
         let known_acts = driver.witness.script.acts.len();
         driver.recover_except(stalled);
-        let (world, recovery) = (&driver.world, &driver.witness.script.acts[known_acts..]);
+        let world = &driver.world;
+        let recovery = &driver.witness.script.acts[known_acts..];
         let down = stay_down(world);
         if world.servers().iter().any(|it| it.running().is_none() && !down.contains(it.node().id()))
         {
@@ -148,7 +149,8 @@ pub(crate) fn moot(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
 }
 
 fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
-    let (world, logs) = (timeline.world(), Question::of(timeline).err());
+    let world = timeline.world();
+    let logs = Question::of(timeline).err();
     let Settings { raft, clients, .. } = world.settings();
     let features = [
         (logs == Some(Unsupported::Program), Obstacle::Program),

@@ -71,7 +71,8 @@ impl Attempt {
         if before != off {
             attempt.perform(SettingAct::Set((switch, Amount::Rules(off))));
         }
-        let (most, end) = (attempt.records + MAX_RECORDS, at + LENGTH);
+        let most = attempt.records + MAX_RECORDS;
+        let end = at + LENGTH;
         (!attempt.is_over()).then_some(Self { property, most, end, ..attempt })
     }
 
@@ -79,15 +80,16 @@ impl Attempt {
     pub(crate) fn towards(script: Script, at: Time, target: Target) -> Option<Self> {
         let mut attempt = Self { target: Some(target), ..Self::new(script, None) };
         attempt.begin_at(at);
-        let (most, end) = (attempt.records + MAX_RECORDS, at + LENGTH);
+        let most = attempt.records + MAX_RECORDS;
+        let end = at + LENGTH;
         (attempt.records < MAX_RECORDS).then_some(Self { most, end, ..attempt })
     }
 
     /// Plays up to a moment, and leaves manual mode: the search needs messages and timers that happen by themselves.
     fn begin_at(&mut self, at: Time) {
         self.play(at);
-        if let Some(act) =
-            sim::internal::set_manual(false).filter(|_| self.run.world().settings().manual)
+        if let Some(act) = sim::internal::set_manual(false)
+            && self.run.world().settings().manual
         {
             self.perform(act);
         }

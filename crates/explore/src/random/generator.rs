@@ -38,7 +38,8 @@ pub(crate) struct Generator {
 
 impl Generator {
     pub(crate) const fn new(wanted: Wanted, seed: u64) -> Self {
-        let (rng, reached) = (Rng::new(seed), Reached::NONE);
+        let rng = Rng::new(seed);
+        let reached = Reached::NONE;
         Self {
             wanted,
             begin: None,
@@ -80,7 +81,8 @@ impl Generator {
             heal(&mut attempt);
         }
         if !goes_on && self.rng.once_in(2) {
-            let (mix, rng) = (self.wanted.mix, &mut self.rng);
+            let mix = self.wanted.mix;
+            let rng = &mut self.rng;
             Recipe { attempt: &mut attempt, mix, rng }.follow(theme, waits);
         }
         self.disturb(&mut attempt, theme);

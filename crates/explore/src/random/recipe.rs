@@ -36,7 +36,9 @@ impl Recipe<'_> {
     /// Cuts off a leader, lets the others elect a new one and write there, and asks the old one. It
     /// may have a slow clock, or be about to hand leadership over.
     fn ask_an_old_leader(&mut self, by_lease: bool) -> Option<()> {
-        self.needs(Fault::Links)?;
+        if !self.mix.has(Fault::Links) {
+            return None;
+        }
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
         if by_lease {
@@ -74,7 +76,9 @@ impl Recipe<'_> {
 
     /// Lets a leader that is cut off take writes that nobody else has, while the others go on.
     fn write_to_an_old_leader(&mut self) -> Option<()> {
-        self.needs(Fault::Links)?;
+        if !self.mix.has(Fault::Links) {
+            return None;
+        }
         self.wait(600);
         let (leader, _) = self.leader_and_others()?;
         if self.mix.has(Fault::Messages) && self.rng.once_in(2) {
@@ -101,7 +105,9 @@ impl Recipe<'_> {
     /// an entry of its own, so that its first request for entries is refused.
     fn ask_late_for_a_vote(&mut self) -> Option<()> {
         for fault in [Fault::Links, Fault::Messages, Fault::Crashes] {
-            self.needs(fault)?;
+            if !self.mix.has(fault) {
+                return None;
+            }
         }
         self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
         self.wait(300);
@@ -153,8 +159,9 @@ impl Recipe<'_> {
     /// Restarts a server that lacks an entry, with a fast clock, and the leader too: it campaigns
     /// before all others, and cannot win.
     fn campaign_with_stale_log(&mut self) -> Option<()> {
-        self.needs(Fault::Crashes)?;
-        self.needs(Fault::Clocks)?;
+        if !self.mix.has(Fault::Crashes) || !self.mix.has(Fault::Clocks) {
+            return None;
+        }
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
         let is_up = |id: &NodeId| !stay_down(self.attempt.run.world()).contains(*id);
@@ -166,10 +173,6 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAct::Crash(leader));
         self.attempt.perform(ServerAct::Restart(fast));
         Some(())
-    }
-
-    fn needs(&self, fault: Fault) -> Option<()> {
-        self.mix.has(fault).then_some(())
     }
 
     fn leader_and_others(&self) -> Option<(NodeId, Vec<NodeId>)> {

@@ -60,7 +60,8 @@ impl<'a> Schedule<'a> {
             self.wait(|_| false);
         }
         // A candidate that is one vote short must lose to a rival, whatever replies it gets.
-        let (all, is_short) = (self.attempt.run.world().all(), self.rng.once_in(10));
+        let all = self.attempt.run.world().all();
+        let is_short = self.rng.once_in(10);
         if is_short || self.rng.once_in(8) {
             self.cut(candidate, if is_short { all.len() - all.majority() + 1 } else { 1 });
         }
@@ -110,7 +111,8 @@ impl<'a> Schedule<'a> {
         let all = self.attempt.run.world().all();
         // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and
         // a returning one mostly spreads those that it has.
-        let (spare, is_returning) = (all.len() - all.majority(), self.leaders.contains(&leader));
+        let spare = all.len() - all.majority();
+        let is_returning = self.leaders.contains(&leader);
         let (unreachable, commands, rounds) = if is_returning {
             ([0, spare, spare, spare, spare + 1, spare + 1], [0, 0, 0, 0, 1, 2], 2..5)
         } else {
@@ -179,10 +181,8 @@ impl<'a> Schedule<'a> {
             .filter(|id| world.connects(id.from, id.to));
         let chosen: Vec<_> =
             arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
-        let (delay, is_duplicated) = (
-            Span(HELD * round_trip(world).0),
-            self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 }),
-        );
+        let delay = Span(HELD * round_trip(world).0);
+        let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
             if is_duplicated {
@@ -207,7 +207,9 @@ impl<'a> Schedule<'a> {
     }
 
     fn reboot(&mut self) {
-        if let Some(id) = self.any().filter(|_| self.mix.has(Fault::Crashes)) {
+        if let Some(id) = self.any()
+            && self.mix.has(Fault::Crashes)
+        {
             self.attempt.perform(ServerAct::Crash(id));
             self.attempt.perform(ServerAct::Restart(id));
         }

@@ -66,7 +66,8 @@ impl Search {
 
     /// Plays at least this many records more, unless a user server reaches a limit.
     pub fn advance(&mut self, records: u64) -> Progress {
-        let (end, mut is_shorter) = (self.played.records.saturating_add(records), false);
+        let end = self.played.records.saturating_add(records);
+        let mut is_shorter = false;
         while self.played.records < end {
             match &mut self.shrinker {
                 None => {

@@ -113,7 +113,8 @@ struct Played {
 
 impl Played {
     fn of(script: &Script, until: Time) -> Self {
-        let (mut run, mut made) = (Run::new(script), Vec::new());
+        let mut run = Run::new(script);
+        let mut made = Vec::new();
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
             if record.is_notable() {

@@ -20,7 +20,8 @@ pub(crate) struct Influence {
 
 impl Influence {
     pub(crate) fn of(script: &Script, until: Time) -> Self {
-        let (mut run, mut now) = (Run::new(script), Now::BEGIN);
+        let mut run = Run::new(script);
+        let mut now = Now::BEGIN;
         let mut all = Self { records: Vec::new(), decided: 0 };
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };

@@ -72,7 +72,8 @@ impl Shrinker {
     /// The next candidate of this pass; none after its last.
     fn candidate(&self) -> Option<Script> {
         let script = &self.best.script;
-        let (acts, place) = (script.acts.len(), self.place);
+        let acts = script.acts.len();
+        let place = self.place;
         let first = self.past.map_or(0, |(acts, _)| acts);
         match self.pass {
             Pass::Drop(size) => {
@@ -118,7 +119,8 @@ impl Shrinker {
                 Some(round)
             }
             Pass::Reseed => {
-                let (act, more) = (place / SEEDS, place % SEEDS);
+                let act = place / SEEDS;
+                let more = place % SEEDS;
                 let end = acts.checked_sub(act).filter(|end| 0 < *end)?;
                 let seed = 1 + more as u64;
                 Some(Script { seed, ..without(script, end - 1, end) })

@@ -137,7 +137,8 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn table(&self) -> Table {
         let world = self.timeline.world();
-        let (initial, start) = (Table::initial(world.settings()), &world.settings().start);
+        let initial = Table::initial(world.settings());
+        let start = &world.settings().start;
         let vote = |it: &Server| Some((it.node().current_term().0, it.node().voted_for()?));
         let votes = world.servers().iter().filter_map(vote).collect();
         if world.record().number == 0 {
@@ -162,7 +163,8 @@ impl<'a> Question<'a> {
     /// Answers whether a server can win a new term with its present log; none if that depends on unknown logs.
     #[must_use]
     pub fn can_be_elected(&self, id: NodeId) -> Option<bool> {
-        let (majority, unknown) = (self.logs.servers().majority(), self.unknown().and(self.up));
+        let majority = self.logs.servers().majority();
+        let unknown = self.unknown().and(self.up);
         let voters = if unknown.contains(id) { self.up } else { self.logs.voters(id, self.up) };
         if !self.up.contains(id) || voters.len() < majority {
             return Some(false);
@@ -286,16 +288,26 @@ impl<'a> Question<'a> {
     pub fn election(&self, leader: NodeId) -> Option<Witness> {
         let mut driver = self.driver()?;
         let is_same = logs_of(&driver.world).of(leader) == self.logs.of(leader);
-        driver
-            .play(&[Leadership { term: 0, leader, appends: 0, copies: Vec::new(), commits: 0 }])
-            .filter(|()| is_same)?;
+        driver.play(&[Leadership {
+            term: 0,
+            leader,
+            appends: 0,
+            copies: Vec::new(),
+            commits: 0,
+        }])?;
+        if !is_same {
+            return None;
+        }
         Some(driver.witness)
     }
 
     /// Answers whether the entry at this index of a server's log can disappear from all logs.
     #[must_use]
     pub fn fate(&self, id: NodeId, index: usize) -> Fate {
-        let Some(prefix) = self.logs.of(id).get(..index).filter(|_| 0 < index) else {
+        if index == 0 {
+            return Fate::Unknown;
+        }
+        let Some(prefix) = self.logs.of(id).get(..index) else {
             return Fate::Unknown;
         };
         let is_kept =

@@ -6,7 +6,8 @@ use sim::internal::table::{Leadership, Logs, key, row};
 
 /// The leaders that remove the last entry of `prefix` from the logs of `up`; none if none were found.
 pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Leadership>> {
-    let (mut logs, mut future) = (logs.clone(), Vec::new());
+    let mut logs = logs.clone();
+    let mut future = Vec::new();
     let mut add = |leader, appends, copies| {
         future.push(Leadership { term: 0, leader, appends, copies, commits: 0 })
     };
@@ -21,10 +22,8 @@ pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Lea
         // Two rivals cut the upper half back to one entry past their fork, which lowers the bar.
         let mut upper: Vec<NodeId> = up.iter().collect();
         sim::ascend(&mut upper, |id| key(logs.of(*id)));
-        let (upper, fork) = (
-            upper.split_off(up.len().min(logs.0.len() / 2)),
-            logs.prefix_from(logs.bar(up), up).len(),
-        );
+        let upper = upper.split_off(up.len().min(logs.0.len() / 2));
+        let fork = logs.prefix_from(logs.bar(up), up).len();
         let after_fork = |id: &NodeId| logs.of(*id).get(fork).copied();
         let low = upper.iter().copied().min_by_key(after_fork)?;
         let rival = upper.iter().copied().find(|id| after_fork(id) != after_fork(&low))?;

@@ -73,7 +73,8 @@ impl Origin {
     /// The current moment of a run.
     #[must_use]
     pub fn of(timeline: &Timeline) -> Self {
-        let (world, after) = (timeline.world().clone(), timeline.moment().1);
+        let world = timeline.world().clone();
+        let after = timeline.moment().1;
         Self { world, script: script_so_far(timeline), after }
     }
 
@@ -88,7 +89,8 @@ impl Origin {
     #[must_use]
     pub fn drive(self, stalled: NodeSet) -> Option<Driver> {
         let Self { world, script, after } = self;
-        let (begins, is_manual) = (world.now(), world.settings().manual);
+        let begins = world.now();
+        let is_manual = world.settings().manual;
         let witness = Witness::new(script, begins);
         let mut driver = Driver { world, witness, limits: Vec::new() };
         for id in stalled.iter() {
@@ -122,10 +124,10 @@ impl Driver {
     }
 
     fn perform(&mut self, timed: TimedAction) -> Option<()> {
-        self.world
-            .allows(&timed.act)
-            .ok()
-            .filter(|()| self.witness.script.acts.len() < MAX_STEPS)?;
+        let is_full = MAX_STEPS <= self.witness.script.acts.len();
+        if is_full || self.world.allows(&timed.act).is_err() {
+            return None;
+        }
         wait_until(&mut self.world, timed.at);
         self.world.step(timed.act.clone());
         self.witness.script.acts.push(timed);

@@ -81,7 +81,8 @@ impl Model {
         for message in &start.messages {
             insert(&mut first.messages, tables.add_message(message.clone()));
         }
-        let (size, known_term) = (start.replicas.len(), start.term);
+        let size = start.replicas.len();
+        let known_term = start.term;
         let present_logs =
             start.origin.world.servers().iter().map(|it| it.node().log().clone()).collect();
         let mut model = Self {
@@ -166,7 +167,10 @@ impl Model {
     pub(crate) fn anonymous(&self, old: &State, new: &State) -> Option<(Head, Bounds)> {
         let is_new_term =
             old.head.phase < new.head.phase && self.known_term.0 < new.head.phase.into();
-        let mut head = Some(new.head).filter(|_| self.reductions.is_symmetric && is_new_term)?;
+        if !self.reductions.is_symmetric || !is_new_term {
+            return None;
+        }
+        let mut head = new.head;
         head.servers = self.symmetry_keys(&head);
         Some((head, new.left))
     }
@@ -182,7 +186,8 @@ impl Model {
     /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
     /// the bounds or a reduction leaves it out.
     pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
-        let (from, before) = (old.head.servers[step.server], *self.info(&old.head, step.server));
+        let from = old.head.servers[step.server];
+        let before = *self.info(&old.head, step.server);
         let outcome = self.tables.outcome(from, step.event);
         let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
         let is_postponed = self.postpones_order(&old.head);
@@ -196,7 +201,7 @@ impl Model {
         (new.head, new.left) = (old.head, old.left);
         let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
         let is_free = step.event == Event::Crash && before.has_free_crash;
-        if let Some(bound) = cost(step, may_repeat).filter(|_| !is_free) {
+        if !is_free && let Some(bound) = cost(step, may_repeat) {
             new.left[bound] = old.left[bound].checked_sub(1)?;
         }
         new.messages.clone_from(&old.messages);
@@ -296,12 +301,14 @@ impl Model {
         (from, event): (u32, Event),
         outcome: Outcome,
     ) -> Properties {
-        let (known, mut broken) = (self.tables.monitors[head.monitor].committed_through(), 0);
+        let known = self.tables.monitors[head.monitor].committed_through();
+        let mut broken = 0;
         if outcome.is_checked {
             (head.monitor, broken) = self.tables.verdict(head.monitor, from, event);
         }
         let Tables { replicas, monitors, server_info, .. } = &self.tables;
-        let (monitor, servers) = (&monitors[head.monitor], &head.servers[..self.size]);
+        let monitor = &monitors[head.monitor];
+        let servers = &head.servers[..self.size];
         let commits = known < monitor.committed_through();
         let mut leaders = servers.iter().filter(|it| server_info[**it as usize].is_leader);
         if commits && !leaders.all(|it| monitor.is_complete(&replicas[*it].node)) {

@@ -108,7 +108,8 @@ impl Replica {
         message: Option<&Message>,
         context: &mut Context<'_>,
     ) -> Self {
-        let (mut new, mut disk) = (self.clone(), self.disk().clone());
+        let mut new = self.clone();
+        let mut disk = self.disk().clone();
         let input = match event {
             Event::ElectionTimeout => {
                 new.has_election_timer = false;
@@ -150,7 +151,8 @@ impl Replica {
     }
 
     fn step(&mut self, input: Input, context: &mut Context<'_>) {
-        let (before, mut output) = (Summary::of(&self.node), Output::default());
+        let before = Summary::of(&self.node);
+        let mut output = Output::default();
         self.node.step(context.now, input, &mut output);
         let change = (&before, &self.node);
         context.monitor.observe(change, &output.effects, &mut self.vote, &mut context.broken);

@@ -55,7 +55,8 @@ fn write(bytes: &mut Vec<u8>, mut number: u32) {
 
 #[inline]
 fn read(bytes: &mut &[u8]) -> u32 {
-    let (mut number, mut shift) = (0, 0);
+    let mut number = 0;
+    let mut shift = 0;
     while let [byte, rest @ ..] = *bytes {
         (*bytes, number) = (rest, number | u32::from(byte & 0x7f) << shift);
         if *byte <= 0x7f {
@@ -87,7 +88,8 @@ impl Layout {
         head.servers[..self.servers].iter().for_each(|it| write(bytes, *it));
         write(bytes, head.monitor);
         write(bytes, head.phase);
-        let (head_end, mut last) = (bytes.len(), 0);
+        let head_end = bytes.len();
+        let mut last = 0;
         self.counted.iter().for_each(|it| write(bytes, left[*it].into()));
         write(bytes, messages.len() as u32);
         messages.iter().for_each(|it| write(bytes, it - core::mem::replace(&mut last, *it)));
@@ -111,7 +113,8 @@ impl Layout {
         if !self.counted.iter().all(|it| u32::from(state.left[*it]) <= read(&mut bytes)) {
             return false;
         }
-        let (count, mut last) = (read(&mut bytes), 0);
+        let count = read(&mut bytes);
+        let mut last = 0;
         let mut stored = (0..count).map(|_| {
             last += read(&mut bytes);
             last
@@ -194,8 +197,10 @@ impl Store {
     pub(crate) fn add(&mut self, state: &State, parent: usize) {
         let Self { layout, bytes, newest, scratch, .. } = self;
         let length = layout.encode(state, scratch);
-        let (key, at) = (&scratch[..length], bytes.len() as u32);
-        let (hashed, header) = (hash(key), layout.header());
+        let key = &scratch[..length];
+        let at = bytes.len() as u32;
+        let hashed = hash(key);
+        let header = layout.header();
         let previous = match newest
             .find_mut(hashed, |it| bytes[*it as usize + header..].starts_with(key))
         {

@@ -125,11 +125,13 @@ impl Tables {
         let (number, is_new) = self.replicas.add(hash(&replica), replica);
         if is_new {
             let it = &self.replicas[number];
-            let (term, commit) = (it.node.current_term(), it.node.commit_index());
+            let term = it.node.current_term();
+            let commit = it.node.commit_index();
             let mut state = FixedState::default().build_hasher();
             (term, commit).hash(&mut state);
             hash_log(it.node.log(), &mut state);
-            let (can_time_out, is_wiped) = (it.has_election_timer, it.disk().replaced);
+            let can_time_out = it.has_election_timer;
+            let is_wiped = it.disk().replaced;
             let symmetry_key =
                 SymmetryKey { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
             self.server_info.push(ServerInfo {
@@ -160,7 +162,8 @@ impl Tables {
             Body::AppendEntriesRequest { .. } | Body::RequestVoteRequest { .. }
         );
         let outlives_term = is_request && self.settings.raft.stickiness;
-        let (to, term) = (usize::from(message.to.number()) - 1, message.term);
+        let to = usize::from(message.to.number()) - 1;
+        let term = message.term;
         let label = MessageInfo { to, term, vote, outlives_term };
         let (number, is_new) = self.messages.add(state.finish(), message);
         self.message_info.extend(is_new.then_some(label));
@@ -180,7 +183,8 @@ impl Tables {
     ) -> (Replica, Vec<Message>, Properties) {
         let old = &self.replicas[from];
         let now = self.clocks[usize::from(old.node.id().number()) - 1];
-        let (sent, broken) = (Vec::new(), Vec::new());
+        let sent = Vec::new();
+        let broken = Vec::new();
         let mut context = Context { settings: &self.settings, now, monitor, sent, broken };
         let message = if let Event::Receive(it) = event { Some(&self.messages[it]) } else { None };
         let new = old.after(event, message, &mut context);
