@@ -110,11 +110,12 @@ impl Figure {
         let animation = animation.transpose().map_err(Error::of_block)?;
         let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
         let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
-        let (href, animation) = (href.as_deref(), animation.as_deref());
+        let href = href.as_deref();
+        let animation = animation.as_deref();
         let height = figure.options.height().map_err(Error::of_block)?;
         figure.picture =
             responsive(&store, Responsive { stage, theme: embed.theme, href, height, animation });
-        figure.link = link.filter(|_| text.is_some());
+        figure.link = if text.is_some() { link } else { None };
         if figure.options.get("title").is_none() {
             figure.title = Frame::of(&store).header.title;
         }

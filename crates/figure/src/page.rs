@@ -49,7 +49,9 @@ pub fn render_page(
     let playground = given.as_deref().or(own.map(|it| if it.is_empty() { "./" } else { it }));
     let context = Context { playground, language: &page.language, read: &read };
 
-    let (mut edits, mut errors, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    let mut edits = Vec::new();
+    let mut errors = Vec::new();
+    let mut warnings = Vec::new();
     let line = |offset: usize| html[..offset].iter().filter(|it| **it == b'\n').count();
     for found in &page.embeds {
         let locate = |error: &Error| {
@@ -100,7 +102,7 @@ fn render(
     let mut figure = Figure::new(source, context)?;
     if found.is_element() {
         // A scenario file can change after its page was rendered.
-        let outdated = found.figure.clone().filter(|_| is_file(src));
+        let outdated = if is_file(src) { found.figure.clone() } else { None };
         let place = outdated.or((!found.has_picture).then_some(end_tag.start..end_tag.start));
         return Ok((place.map(|it| (it, figure.picture)), figure.warnings));
     }
@@ -134,7 +136,8 @@ fn contains(bytes: &[u8], part: &[u8]) -> bool {
 
 /// Applies edits that are in order. Their text becomes ASCII, which is right in any encoding of the page.
 fn apply(html: &[u8], edits: &[Edit]) -> Vec<u8> {
-    let (mut result, mut next) = (Vec::with_capacity(html.len()), 0);
+    let mut result = Vec::with_capacity(html.len());
+    let mut next = 0;
     for (range, text) in edits {
         result.extend(&html[next..range.start]);
         for it in text.chars() {

@@ -156,12 +156,15 @@ impl Scanner {
         }
         self.is_in_line_number |= tag.name == "span" && tag.has_class(&LINE_NUMBERS);
         let is_player = |src: &&str| src.split(['?', '#']).next().is_some_and(is_embed_js);
-        if let Some(src) = tag.get("src").filter(|_| self.is_in_script).filter(is_player) {
+        if self.is_in_script
+            && let Some(src) = tag.get("src").filter(is_player)
+        {
             self.page.script = Some(src.to_owned());
             self.page.has_load_default = tag.get("data-load").is_some();
         }
         if self.open.is_none() && (tag.name == "pre" || tag.name != "code" && tag.is_raft()) {
-            let (start, text_start) = (tag.span.start, tag.span.end);
+            let start = tag.span.start;
+            let text_start = tag.span.end;
             let (tag, is_collecting) = (tag.name.clone(), tag.name == ELEMENT);
             self.open = Some(Found { tag, start, text_start, is_collecting, ..Found::default() });
         }
@@ -193,7 +196,7 @@ impl Scanner {
         let ends_svg = name == "svg" && self.svg_depth == 1;
         self.svg_depth = self.svg_depth.saturating_sub(usize::from(name == "svg"));
         let Some(found) = &mut self.open else { return };
-        if let Some(figure) = found.figure.as_mut().filter(|_| ends_svg) {
+        if ends_svg && let Some(figure) = found.figure.as_mut() {
             figure.end = span.end;
         }
         found.is_collecting &= !matches!(name, "pre" | "script");
