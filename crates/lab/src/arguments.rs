@@ -398,8 +398,10 @@ fn fault(text: &str) -> Result<(Fault, Share), String> {
     let fault = Fault::ALL.into_iter().find(|fault| is(fault.id(), kind));
     let share = Share::ALL.into_iter().find(|one| is(one.id(), share));
     fault.zip(share).ok_or_else(|| {
-        let (kinds, shares) = (Fault::ALL.map(Fault::id), Share::ALL.map(Share::id));
-        let (kinds, shares) = (kinds.join(", "), shares.join(", "));
+        let kinds = Fault::ALL.map(Fault::id);
+        let shares = Share::ALL.map(Share::id);
+        let kinds = kinds.join(", ");
+        let shares = shares.join(", ");
         format!("expected one of {kinds}, then = and one of {shares}, such as crashes=often")
     })
 }

@@ -77,7 +77,8 @@ fn remarks<'a>(all: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
 
 /// Checks all sources on so many threads. The results are in the order of the sources.
 fn in_parallel(sources: &[Source], jobs: usize, server: Option<&Server>) -> Vec<Checked> {
-    let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
+    let next = AtomicUsize::new(0);
+    let done = Mutex::new(Vec::new());
     let is_watched = stderr().is_terminal();
     thread::scope(|scope| {
         for _ in 0..jobs {

@@ -47,7 +47,8 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     let none =
         || format!("{}: expected --with, or a line such as compare raft pre-vote on", asked.run);
     let comparison = given.transpose()?.or(scenario.teaching.comparison).ok_or_else(none)?;
-    let (before, mut after) = (scenario.script.settings, scenario.script.settings);
+    let before = scenario.script.settings;
+    let mut after = scenario.script.settings;
     comparison
         .change
         .amounts(&before)
@@ -151,7 +152,8 @@ fn names(change: Change, settings: &Settings) -> [String; 2] {
 /// Columns as wide as their widest text.
 fn table(rows: &[[String; 3]]) -> String {
     let wide = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let (first, second) = (wide(0), wide(1));
+    let first = wide(0);
+    let second = wide(1);
     let line =
         |[name, here, there]: &[String; 3]| format!("{name:<first$}  {here:<second$}  {there}\n");
     rows.iter().map(line).collect()
@@ -165,7 +167,8 @@ impl Pair {
         let mut divergence = DivergenceSearch::new(timeline, branches)?;
         divergence.go_on(timeline, timeline.now(), usize::MAX);
         let mut outcome = || {
-            let (branch, world) = (timeline.branch(), timeline.world());
+            let branch = timeline.branch();
+            let world = timeline.world();
             let outcome = Ended {
                 digest: world.digest().to_string(),
                 figures: Figures::of(branch, world, since),
@@ -208,7 +211,8 @@ impl Pair {
         text.push_str(&self.parting(language));
         for (name, run) in self.names.iter().zip(&self.runs) {
             for LeftOut { time, act, refusal, .. } in &run.left_out {
-                let (act, why) = (written(act), why_not(refusal, language));
+                let act = written(act);
+                let why = why_not(refusal, language);
                 text.push_str(&format!("skipped with {name}: {act} at {time}: {why}\n"));
             }
         }

@@ -36,7 +36,8 @@ pub(crate) struct Summary {
 /// Calls `turn` until it says that the answer is final, the time is up or the user interrupts. Returns the time taken.
 pub(crate) fn advance(mut turn: impl FnMut() -> bool, seconds: u64) -> Outcome<Duration> {
     interrupt::install()?;
-    let (begin, length) = (Instant::now(), Duration::from_secs(seconds));
+    let begin = Instant::now();
+    let length = Duration::from_secs(seconds);
     while !turn() && begin.elapsed() < length && !interrupt::is_asked() {}
     Ok(begin.elapsed())
 }
@@ -46,9 +47,10 @@ impl Summary {
         let named =
             |bounds: Bounds| Bound::ALL.into_iter().map(|it| (it.id(), bounds[it])).collect();
         let (answer, within) = match result.answer {
-            Answer::Found(_) => {
-                ("found", Some((result.bounds, result.states)).filter(|_| !result.is_random))
-            }
+            Answer::Found(_) => (
+                "found",
+                if result.is_random { None } else { Some((result.bounds, result.states)) },
+            ),
             Answer::NoneWithin(bounds, states) if sim::internal::has_unknown_logs(world) => {
                 ("not known", Some((bounds, states)))
             }

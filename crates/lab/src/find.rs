@@ -25,7 +25,8 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
     if !asked.merge.is_empty() {
         return merge::merge(&asked.merge);
     }
-    let (mut server, mut script) = (own::Server::given(asked.server.as_deref())?, None);
+    let mut server = own::Server::given(asked.server.as_deref())?;
+    let mut script = None;
     if let Some(source) = asked.run.as_deref().map(Source::with_warnings).transpose()? {
         let scenario = source.scenario()?;
         server = own::Server::of(&source, &scenario, server.as_ref())?;
@@ -73,7 +74,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         jobs: asked.jobs.map_or_else(processors, usize::from),
     };
     if campaign.search(0).is_none() {
-        let script = campaign.begin.as_ref().filter(|_| server.is_some());
+        let script = if server.is_some() { campaign.begin.as_ref() } else { None };
         if let Some(feature) = script.and_then(|it| ::own::internal::unsupported(&it.0)) {
             return Err(format!(
                 "--at: user servers do not support {feature}; choose an earlier moment"
@@ -91,7 +92,8 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
 
 /// Plays the prepared runs and then the campaign, and prints the shortest failure.
 fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
-    let (begin, code) = (Instant::now(), server.map_or("", |it| &it.code));
+    let begin = Instant::now();
+    let code = server.map_or("", |it| &it.code);
     let mut shortest = None;
     let mut notify = |finding: Finding| {
         let finding = shortest.insert(finding);
@@ -102,7 +104,8 @@ fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) ->
         Ok(())
     };
     let is_open = asked.run.is_none() && asked.faults.is_empty() && asked.property.is_none();
-    let result = match server.filter(|_| is_open).map(Finding::prepared).transpose()?.flatten() {
+    let open_server = if is_open { server } else { None };
+    let result = match open_server.map(Finding::prepared).transpose()?.flatten() {
         Some(finding) => {
             let shortest = Some(finding.found.clone());
             notify(finding)?;

@@ -10,7 +10,8 @@ use std::process::ExitCode;
 pub(crate) fn format(asked: &Fmt) -> Outcome<ExitCode> {
     let input = vec!["-".to_owned()];
     let sources = Source::all(if asked.files.is_empty() { &input } else { &asked.files })?;
-    let (mut unformatted, mut mistakes) = (0, Vec::new());
+    let mut unformatted = 0;
+    let mut mistakes = Vec::new();
     for source in &sources {
         source.print_warnings();
         let formatted = match tidied(source) {

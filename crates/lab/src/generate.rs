@@ -10,7 +10,8 @@ use std::process::ExitCode;
 
 pub(crate) fn generate(folder: &Path) -> Outcome<ExitCode> {
     let named = |why: std::io::Error| format!("{}: {why}", folder.display());
-    let (man, completions) = (folder.join("man/man1"), folder.join("completions"));
+    let man = folder.join("man/man1");
+    let completions = folder.join("completions");
     fs::create_dir_all(&man).and_then(|()| fs::create_dir_all(&completions)).map_err(named)?;
     clap_mangen::generate_to(Arguments::command(), &man).map_err(named)?;
     for shell in Shell::value_variants() {

@@ -61,10 +61,8 @@ fn line_warnings(source: &Source, scenario: &Scenario, language: Language) -> Ve
 /// The warnings about the actions, a line each. They are no failure.
 fn warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let describe = |it: Warning| {
-        let (at, act) = (
-            scenario::Moment::new(scenario.script.acts[it.position].at),
-            scenario::written(&it.act),
-        );
+        let at = scenario::Moment::new(scenario.script.acts[it.position].at);
+        let act = scenario::written(&it.act);
         format!("at {at} {act}: {}{}", if it.is_idle { "no effect, " } else { "" }, it.why)
     };
     scenario::internal::warnings(scenario, language).into_iter().map(describe).collect()
@@ -87,7 +85,8 @@ pub(crate) struct Checked {
 
 impl Checked {
     pub(crate) fn unreadable(source: &Source, why: String) -> Self {
-        let (name, took) = (source.name.clone(), Duration::ZERO);
+        let name = source.name.clone();
+        let took = Duration::ZERO;
         Self {
             name,
             result: Err(why),

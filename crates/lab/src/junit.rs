@@ -8,14 +8,16 @@ use std::time::Duration;
 pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
     let errors = checked.iter().filter(|one| one.result.is_err() || one.has_no_verdict()).count();
     let failures = checked.iter().filter(|one| !one.is_good()).count() - errors;
-    let (tests, time) = (checked.len(), took.as_secs_f64());
+    let tests = checked.len();
+    let time = took.as_secs_f64();
     let counts = format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"");
     let mut text = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {counts} time=\"{time:.3}\">\n\
          <testsuite name=\"raft-lab\" {counts} time=\"{time:.3}\">\n"
     );
     for one in checked {
-        let (name, time) = (escaped(&one.name), one.took.as_secs_f64());
+        let name = escaped(&one.name);
+        let time = one.took.as_secs_f64();
         // Writing into a String cannot fail.
         let _ =
             write!(text, "<testcase classname=\"raft-lab\" name=\"{name}\" time=\"{time:.3}\">");

@@ -167,7 +167,10 @@ pub(crate) fn blame(Blame { suspect, line, .. }: &Blame, language: Language) -> 
             format!("`{}` differs from Raft's", found.part.name())
         }
     };
-    let (time, server, handler) = (suspect.time, found.server, found.handler);
-    let (rule, section) = (found.rule.id(), found.rule.section());
+    let time = suspect.time;
+    let server = found.server;
+    let handler = found.handler;
+    let rule = found.rule.id();
+    let section = found.rule.section();
     format!("{time}  {server}, line {line}, {handler}: {what}. {text} (`{rule}`, {section})")
 }

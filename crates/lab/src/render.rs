@@ -23,7 +23,9 @@ pub(crate) fn render(asked: &Render) -> Outcome<ExitCode> {
         return Err(format!("{site}: expected HTML files, found none; build the site first"));
     }
     let read = |path: &str| fs::read(root.join(path)).ok();
-    let (mut changed, mut errors, mut figures) = (Vec::new(), Vec::new(), 0);
+    let mut changed = Vec::new();
+    let mut errors = Vec::new();
+    let mut figures = 0;
     for page in &pages {
         let file = root.join(page);
         let html = fs::read(&file).map_err(|why| format!("{}: {why}", file.display()))?;
@@ -54,7 +56,8 @@ fn pages(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(root.join(folder)).map_err(failed)? {
         let entry = entry.map_err(failed)?;
-        let (kind, path) = (entry.file_type().map_err(failed)?, folder.join(entry.file_name()));
+        let kind = entry.file_type().map_err(failed)?;
+        let path = folder.join(entry.file_name());
         let name = entry.file_name().to_string_lossy().to_lowercase();
         if kind.is_dir() && !name.starts_with('.') && name != "node_modules" {
             found.extend(pages(root, &path)?);

@@ -14,7 +14,8 @@ use std::fmt::Write;
 use std::process::ExitCode;
 
 pub(crate) fn run(asked: &Run) -> Outcome<ExitCode> {
-    let (given, language) = (own::Server::given(asked.server.as_deref())?, asked.language.of);
+    let given = own::Server::given(asked.server.as_deref())?;
+    let language = asked.language.of;
     let Examined { scenario, server, played, failures, remarks } =
         examine(&Source::of(&asked.run)?, given.as_ref(), language)?;
     let state = described::state(&played.world, language);
@@ -103,7 +104,8 @@ fn clients(world: &World, language: Language) -> String {
             let Some(past) = recoveries(world).iter().rfind(|it| is_earlier(it.time)) else {
                 return text;
             };
-            let (server, time) = (past.recovery.server, past.time);
+            let server = past.recovery.server;
+            let time = past.time;
             let cause = scenario::say!(language, "recovery-cause", server = server, time = time);
             format!("{text}\n{:<14} {cause}", "")
         }
@@ -116,7 +118,8 @@ fn clients(world: &World, language: Language) -> String {
 
 /// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
 fn asked(status: &RequestLife) -> String {
-    let (asks, begin) = (described::asks(&status.wish), status.asked_at);
+    let asks = described::asks(&status.wish);
+    let begin = status.asked_at;
     let RequestStatus::Settled { at, outcome } = &status.life else {
         return format!("{:<14} request {}  {asks}  from {begin}", "", status.id.0);
     };

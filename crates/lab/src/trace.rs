@@ -40,8 +40,8 @@ struct Line<'a> {
 }
 
 pub(crate) fn trace(asked: &Trace) -> Outcome<ExitCode> {
-    let (source, given) =
-        (Source::with_warnings(&asked.run)?, own::Server::given(asked.server.as_deref())?);
+    let source = Source::with_warnings(&asked.run)?;
+    let given = own::Server::given(asked.server.as_deref())?;
     let scenario = source.scenario()?;
     let server = own::Server::of(&source, &scenario, given.as_ref())?;
     own::play(server.as_ref(), &scenario, |scenario| {

@@ -96,7 +96,8 @@ impl Search {
             search.advance();
             search.is_final()
         };
-        let (took, report) = (advance(turn, seconds)?, search.report());
+        let took = advance(turn, seconds)?;
+        let report = search.report();
         let (view, run) = SearchView::stopped(timeline, goal, report.clone(), language);
         let verdict =
             view.verdict.map(|(word, rest)| format!("{word} {rest}").trim_end().to_owned());

@@ -56,7 +56,8 @@ struct Server {
 }
 
 pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
-    let (playback, language) = (open(asked)?, asked.language.of);
+    let playback = open(asked)?;
+    let language = asked.language.of;
     let mut analysis = match Question::of(playback.timeline()) {
         Ok(question) => Analysis::of(&question, language),
         Err(why) => {
@@ -90,7 +91,8 @@ fn open(asked: &Analyze) -> Outcome<Playback> {
     {
         return Ok(Playback::new(script));
     }
-    let (scenario, run) = (source.scenario()?, source.open()?.run);
+    let scenario = source.scenario()?;
+    let run = source.open()?.run;
     if !scenario.program.is_empty() {
         return Err(format!(
             "{}: {}",
@@ -111,7 +113,9 @@ fn open(asked: &Analyze) -> Outcome<Playback> {
 
 impl Analysis {
     fn of(question: &Question<'_>, language: Language) -> Self {
-        let (logs, occurrence, doubt) = (&question.logs, question.occurrence(), question.doubt());
+        let logs = &question.logs;
+        let occurrence = question.occurrence();
+        let doubt = question.doubt();
         let (possible, history) = match &occurrence {
             Occurrence::Possible(it) => {
                 (Some(true), it.reigns.iter().map(|(_, it)| table::reign(it, language)).collect())
@@ -123,7 +127,8 @@ impl Analysis {
         let failed = table::failed_election(logs, &occurrence, language);
         let rows = question.world().settings().start.rows(logs.0.len() as u8);
         let names = |set: NodeSet| set.iter().map(|id| id.to_string()).collect();
-        let (safe, knows_votes) = (question.safe_lengths(), question.knows_votes());
+        let safe = question.safe_lengths();
+        let knows_votes = question.knows_votes();
         let server = |(place, id): (usize, NodeId)| {
             let safe_through = safe.as_ref().map(|all: &Vec<usize>| all[place]);
             let next = safe_through.map(|it| it + 1).filter(|it| *it <= logs.of(id).len());

@@ -70,7 +70,8 @@ pub(super) fn is_needed(world: &World, costs: &[Cost]) -> bool {
 }
 
 pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String {
-    let (title, means) = (say!(language, "recovery-title"), say!(language, "recovery-means"));
+    let title = say!(language, "recovery-title");
+    let means = say!(language, "recovery-means");
     let mut lines = vec![join([&format!("{title}{}", period(language)), means])];
     lines.extend(
         RecoveryStyle::IDS

@@ -53,15 +53,20 @@ impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
     pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Outcome) -> Outcome<Result> {
         let begin = Instant::now();
-        let (stops, worlds, records) =
-            (AtomicBool::new(false), AtomicU64::new(0), AtomicU64::new(0));
+        let stops = AtomicBool::new(false);
+        let worlds = AtomicU64::new(0);
+        let records = AtomicU64::new(0);
         let reached = Mutex::new(Reached::default());
         let (sender, finds) = mpsc::channel();
         let (mut shortest, mut first): (Option<Found>, _) = (None, None);
         let result = thread::scope(|scope| {
             for job in 0..self.jobs as u64 {
-                let (sender, seed) = (sender.clone(), self.seed_of(job));
-                let (stops, worlds, records, reached) = (&stops, &worlds, &records, &reached);
+                let sender = sender.clone();
+                let seed = self.seed_of(job);
+                let stops = &stops;
+                let worlds = &worlds;
+                let records = &records;
+                let reached = &reached;
                 scope.spawn(move || {
                     let (Some(mut search), mut last) = (self.search(seed), (0, 0)) else { return };
                     while (last.1 == 0 || !stops.load(Ordering::Relaxed))
@@ -72,7 +77,9 @@ impl Campaign {
                         worlds.fetch_add(progress.worlds - last.0, Ordering::Relaxed);
                         records.fetch_add(progress.records - last.1, Ordering::Relaxed);
                         last = (progress.worlds, progress.records);
-                        if let Some(found) = search.shortest().filter(|_| progress.is_shorter) {
+                        if let Some(found) = search.shortest()
+                            && progress.is_shorter
+                        {
                             // The receiver is gone only after an output error.
                             drop(sender.send(found.clone()));
                         }
@@ -110,7 +117,8 @@ impl Campaign {
             result
         });
         result?;
-        let (worlds, records) = (worlds.into_inner(), records.into_inner());
+        let worlds = worlds.into_inner();
+        let records = records.into_inner();
         let reached = reached.into_inner().unwrap_or_else(PoisonError::into_inner);
         Ok(Result { shortest, first, worlds, records, took: begin.elapsed(), reached })
     }

@@ -36,7 +36,8 @@ pub(super) fn find(
     let bounds =
         asked.bounds.iter().fold(Bounds::default(), |all, (it, count)| all.with(*it, *count));
     let plan = if asked.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
-    let (goal, bytes) = (Goal::Violation(wanted.property), usize::from(asked.memory) << 20);
+    let goal = Goal::Violation(wanted.property);
+    let bytes = usize::from(asked.memory) << 20;
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
     let took = advance(|| search.advance(SLICE).is_final(), asked.seconds)?;
     let result = search.report();
@@ -89,7 +90,9 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
     }
     let now = timeline.world().settings().raft.off;
     let off = added.fold(now, raft::RuleSet::with);
-    if let Some(act) = set::<Act>("rules off", Amount::Rules(off)).filter(|_| off != now) {
+    if let Some(act) = set::<Act>("rules off", Amount::Rules(off))
+        && off != now
+    {
         timeline.act(act).map_err(|_| refusal(Obstacle::TooLong))?;
     }
     Ok(timeline)

@@ -21,7 +21,8 @@ struct Line {
 /// Prints the shortest run for each set of rules that are off. Finding nothing needs every part's summary.
 pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
     let mut shortest: BTreeMap<Vec<String>, (usize, String)> = BTreeMap::new();
-    let (mut clusters, mut unfinished) = (0_u64, Vec::new());
+    let mut clusters = 0_u64;
+    let mut unfinished = Vec::new();
     for file in files {
         let mut has_summary = false;
         let text =

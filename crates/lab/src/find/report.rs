@@ -64,7 +64,8 @@ fn violations(found: &Found, code: &str) -> Vec<Expect> {
     let Some(script) = session.as_ref().map(|it| it.script(&found.script)) else {
         return Vec::new();
     };
-    let (mut run, mut first) = (Run::new(&script), BTreeMap::new());
+    let mut run = Run::new(&script);
+    let mut first = BTreeMap::new();
     while let Some(record) = run.step(&script, found.at) {
         for violation in &record.followed.violations {
             first.entry(violation.property).or_insert(record.time);

@@ -60,7 +60,8 @@ impl Found {
     pub(super) fn list(&mut self, words: &[String]) -> Outcome<Vec<String>> {
         let mut paths = Vec::new();
         for word in words {
-            let (before, skipped) = (paths.len(), self.skipped.len());
+            let before = paths.len();
+            let skipped = self.skipped.len();
             if !Path::new(word).is_dir() {
                 paths.push(word.clone());
                 continue;
@@ -89,7 +90,8 @@ impl Found {
         entries.sort_by_key(fs::DirEntry::path);
         for entry in entries.iter().filter(|it| !it.file_name().to_string_lossy().starts_with('.'))
         {
-            let (path, name) = (entry.path(), entry.path().display().to_string());
+            let path = entry.path();
+            let name = entry.path().display().to_string();
             // A link to a folder may lead in a circle.
             if entry.file_type().is_ok_and(|it| it.is_dir()) {
                 if self.list_folder(&path, paths).is_err() {

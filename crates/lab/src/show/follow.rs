@@ -24,7 +24,8 @@ const MAX_OLD: usize = 12;
 /// Reads on until an interrupt, or until all pipes have ended and there is no file.
 pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
     interrupt::install()?;
-    let (options, mut found) = (super::options(asked)?, Found::new(asked.language.of));
+    let options = super::options(asked)?;
+    let mut found = Found::new(asked.language.of);
     let mut tails = Vec::new();
     for path in found.list(&asked.log)? {
         if is_archive(&path) {
@@ -36,7 +37,8 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
         }
     }
     let mut reading = Reading::new(found.chunks, &found.skipped, options);
-    let (mut reported, mut has_grown) = (Reported::default(), true);
+    let mut reported = Reported::default();
+    let mut has_grown = true;
     loop {
         // Asked before reading, so that the last lines are not lost.
         let is_interrupted = interrupt::is_asked();
@@ -92,7 +94,7 @@ impl Reported {
         self.seen.resize(log.clusters.len(), (0, 0, None));
         for (number, trace) in log.clusters.iter().enumerate() {
             if self.seen[number].0 != trace.records() {
-                let name = trace.name().filter(|_| 1 < log.clusters.len());
+                let name = if 1 < log.clusters.len() { trace.name() } else { None };
                 let prefix = name.map(|name| format!("{name}: ")).unwrap_or_default();
                 let leaders = self.leaders(number, trace, asked);
                 notes.extend(
@@ -107,15 +109,16 @@ impl Reported {
     }
 
     fn leaders(&mut self, number: usize, trace: &Trace, asked: &Show) -> Vec<String> {
-        let (language, all) = (asked.language.of, trace.leaders());
+        let language = asked.language.of;
+        let all = trace.leaders();
         let line = |place: usize| Some(trace.moment(all.get(place)?.record)?.line);
         let last = line(all.len().wrapping_sub(1));
         let (records, count, known) =
             core::mem::replace(&mut self.seen[number], (trace.records(), all.len(), last));
         // A late line may have inserted a leader before the known ones.
         let first = if line(count.wrapping_sub(1)) == known { count } else { 0 };
-        let first_of_run =
-            trace.moment(1).filter(|_| trace.run().is_some_and(|run| 1 < run)).map(|it| it.line);
+        let is_later_run = trace.run().is_some_and(|run| 1 < run);
+        let first_of_run = if is_later_run { trace.moment(1).map(|it| it.line) } else { None };
         let mut news = guesses(trace, language);
         news.retain(|note| self.keys.insert(note.clone()));
         let omitted =
@@ -127,7 +130,7 @@ impl Reported {
                 || format!("{:?}", line(place)),
                 |term| format!("{term} {}", leads.server),
             );
-            let name = trace.name().filter(|_| trace.run().is_none());
+            let name = if trace.run().is_none() { trace.name() } else { None };
             if self.keys.insert(format!("{name:?} {first_of_run:?} {key}")) && omitted <= place {
                 news.push(text::leadership(trace, leads, language));
             }
@@ -149,8 +152,9 @@ impl Reported {
                 news.push(text::claim(trace, suspect, language));
             }
         }
-        let Some(open) = trace.outages().last().filter(|_| trace.status() == Status::NoLeader)
-        else {
+        let has_no_leader = trace.status() == Status::NoLeader;
+        let open = if has_no_leader { trace.outages().last() } else { None };
+        let Some(open) = open else {
             return news;
         };
         if self.keys.insert(format!("outage {}", open.start.line)) {

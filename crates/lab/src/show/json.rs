@@ -154,7 +154,8 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Outcome<String> {
 
 fn line(trace: &Trace, Quote { line, time }: Quote) -> Line<'_> {
     let (file, number) = trace.origin(line);
-    let (time, timestamp) = (scenario::described::ms(time), trace.timestamp(line));
+    let time = scenario::described::ms(time);
+    let timestamp = trace.timestamp(line);
     let text = trace.line(line);
     let text = text.char_indices().nth(MAX_QUOTED).map_or(text, |(end, _)| &text[..end]);
     Line { file, line: number, time, timestamp, text }

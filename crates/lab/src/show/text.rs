@@ -18,12 +18,14 @@ const MAX_LEADERS: usize = 12;
 pub(super) const MAX_FILES: usize = 20;
 
 pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
-    let (language, all) = (asked.language.of, &log.clusters);
+    let language = asked.language.of;
+    let all = &log.clusters;
     let mut lines = Vec::new();
     if 1 < all.len() {
         let broken = all.iter().filter(|it| !it.broken().is_empty()).count();
         let with = |status: Status| all.iter().filter(|it| it.status() == status).count();
-        let (count, leaderless) = (all.len(), with(Status::NoLeader));
+        let count = all.len();
+        let leaderless = with(Status::NoLeader);
         let summary =
             say!(language, "log-summary", count = count, broken = broken, leaderless = leaderless);
         let unknown = Some(with(Status::Unknown)).filter(|count| 0 < *count);
@@ -96,7 +98,8 @@ fn hint(trace: &Trace, asked: &Show) -> Vec<String> {
 
 /// The skipped files, the guesses about the whole log, and the parser's statistics.
 fn footer(log: &OpenLog, asked: &Show) -> Vec<String> {
-    let (language, counts) = (asked.language.of, log.trace.counts());
+    let language = asked.language.of;
+    let counts = log.trace.counts();
     let mut lines =
         file_notes(&log.trace, if asked.verbose { usize::MAX } else { MAX_FILES }, language);
     if !asked.verbose {
@@ -176,7 +179,7 @@ pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> Str
     let sign = if claim.assumptions.is_empty() { '✗' } else { '?' };
     let mut lines = vec![format!("{sign} {}", claim.title), claim.sentence];
     lines.extend(claim.lines.iter().map(quoted));
-    let cause = suspect.broken.cause.filter(|_| claim.assumptions.is_empty());
+    let cause = if claim.assumptions.is_empty() { suspect.broken.cause } else { None };
     lines.extend(cause.map(|it| {
         format!(
             "→ {} {} ({})",
@@ -201,14 +204,16 @@ pub(super) fn period(period: &Period, language: Language) -> String {
 
 /// The first and the last leaders, and a count of the others by server.
 fn leaders(trace: &Trace, asked: &Show) -> String {
-    let (language, all) = (asked.language.of, trace.leaders());
+    let language = asked.language.of;
+    let all = trace.leaders();
     let mut lines = vec![say!(language, "log-leaders").to_owned()];
     let line = |it: &Leadership| format!("  {}", leadership(trace, it, language));
     if asked.verbose || all.len() <= MAX_LEADERS {
         lines.extend(all.iter().map(line));
         return lines.join("\n");
     }
-    let (first, last) = (MAX_LEADERS / 3, all.len() - MAX_LEADERS / 3);
+    let first = MAX_LEADERS / 3;
+    let last = all.len() - MAX_LEADERS / 3;
     let mut counts: Sorted<&str, usize> = Sorted::new();
     all[first..last].iter().for_each(|it| *counts.entry(&it.server, || 0) += 1);
     let servers: Vec<String> =

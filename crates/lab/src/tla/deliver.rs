@@ -8,7 +8,8 @@ use crate::Outcome;
 impl Behaviour {
     /// The steps with which `i` processes a message of the run.
     pub(super) fn deliver(&mut self, i: Id, found: &Found, message: &raft::Message) -> Outcome {
-        let (j, term) = (place(message.from), message.term.0 + 1);
+        let j = place(message.from);
+        let term = message.term.0 + 1;
         let from = |it: &&Message| (it.from, it.to, it.term) == (j, i, term);
         let known: Vec<Message> = self.spec.messages.iter().filter(from).copied().collect();
         let missing = || format!("there S{} has sent nothing like it", j + 1);

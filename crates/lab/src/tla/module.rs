@@ -116,7 +116,8 @@ fn lines(steps: &[Step]) -> Vec<String> {
         match step {
             Step::RequestVote(message) | Step::AppendEntries(message) => {
                 if needed.remove(message) {
-                    let (i, j) = (name(message.from), name(message.to));
+                    let i = name(message.from);
+                    let j = name(message.to);
                     let action = if matches!(message.body, Body::RequestVote { .. }) {
                         "RequestVote"
                     } else {

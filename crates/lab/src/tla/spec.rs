@@ -200,7 +200,8 @@ impl Spec {
     pub(super) fn restart(&mut self, i: Id) {
         let server = &mut self.servers[i];
         let log = std::mem::take(&mut server.log);
-        let (term, voted_for) = (server.term, server.voted_for);
+        let term = server.term;
+        let voted_for = server.voted_for;
         *server = Server { term, voted_for, log, ..Server::new() };
         self.steps.push(Step::Restart(i));
     }
