@@ -23,7 +23,9 @@ impl Chapter<'_> {
             return Ok(text.to_owned());
         }
         let lines: Vec<&str> = text.lines().collect();
-        let (mut written, mut mistakes, mut next) = (String::new(), Vec::new(), 0);
+        let mut written = String::new();
+        let mut mistakes = Vec::new();
+        let mut next = 0;
         for fence in fences {
             let (first, last) = fence.lines;
             for line in &lines[next..first] {
@@ -47,7 +49,9 @@ impl Chapter<'_> {
             written += line;
             written.push('\n');
         }
-        if let Some(playground) = self.book.playground.as_ref().filter(|_| self.book.is_html) {
+        if let Some(playground) = self.book.playground.as_ref()
+            && self.book.is_html
+        {
             written += &format!("\n{}\n", script(playground));
         }
         if mistakes.is_empty() { Ok(written) } else { Err(mistakes) }
@@ -57,7 +61,8 @@ impl Chapter<'_> {
     /// its fence comes from another file.
     fn place(&self, lines: &[&str], (first, last): (usize, usize), mistake: &Error) -> String {
         let fence = &lines[first..=last];
-        let (file, column) = (self.file, mistake.column);
+        let file = self.file;
+        let column = mistake.column;
         let at = |line: usize| format!("{file}:{}:{column}", line + 1 + mistake.line);
         let Some(written) = self.written else { return at(first) };
         let written: Vec<&str> = written.lines().collect();

@@ -29,7 +29,8 @@ pub(crate) fn markup(fence: &Fence, book: &Book, chapter: &str) -> Result<String
     let figure = Figure::new(source, context)
         .map_err(|errors| errors.into_iter().map(indented).collect::<Vec<_>>())?;
     let picture = &figure.picture;
-    let Some(playground) = book.playground.as_ref().filter(|_| book.is_html) else {
+    let playground = if book.is_html { book.playground.as_ref() } else { None };
+    let Some(playground) = playground else {
         return Ok(format!("<div class=\"raft-picture-of\">\n{picture}\n</div>\n"));
     };
     // Without an address of its own an element asks where its script came from.
