@@ -51,8 +51,10 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
 
 fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
     // The open braces of a template's `${…}`, in which a backtick belongs to another template.
-    let (is_template, mut depth) = (quotes == ['`'], 0);
-    let (mut is_escaped, mut last) = (true, ' ');
+    let is_template = quotes == ['`'];
+    let mut depth = 0;
+    let mut is_escaped = true;
+    let mut last = ' ';
     let end = text.char_indices().find(|&(_, sign)| {
         let sign = if is_escaped { ' ' } else { sign };
         match sign {
@@ -67,7 +69,8 @@ fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
 }
 
 fn end_of_pattern(text: &str) -> Option<usize> {
-    let (mut is_escaped, mut is_in_class) = (true, false);
+    let mut is_escaped = true;
+    let mut is_in_class = false;
     let end = text.lines().next()?.find(|sign| {
         let sign = if is_escaped { ' ' } else { sign };
         (is_escaped, is_in_class) = (sign == '\\', sign == '[' || is_in_class && sign != ']');

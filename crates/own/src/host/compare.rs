@@ -58,7 +58,8 @@ impl Received {
 
 /// The state of our algorithm after an event, and its output, as if its disk were done at once.
 fn ours(before: &Node, input: &Input) -> (Node, Output) {
-    let (mut node, mut all) = (before.in_its_place(), Output::default());
+    let mut node = before.in_its_place();
+    let mut all = Output::default();
     let mut inputs = vec![input.clone()];
     while let Some(input) = inputs.pop() {
         let mut out = Output::default();
@@ -113,8 +114,11 @@ impl Comparison<'_> {
     }
 
     fn forbidden(&self, part: Part, rule: Rule) -> Difference {
-        let (server, handler, term) = (self.after.id(), self.handler, self.report.term);
-        let (peer, entries) = (self.message().map(|it| it.from), Default::default());
+        let server = self.after.id();
+        let handler = self.handler;
+        let term = self.report.term;
+        let peer = self.message().map(|it| it.from);
+        let entries = Default::default();
         Difference {
             server,
             handler,
@@ -134,7 +138,8 @@ impl Comparison<'_> {
     }
 
     fn term(&self) -> Option<Difference> {
-        let (before, after) = (self.before.current_term(), self.report.term);
+        let before = self.before.current_term();
+        let after = self.report.term;
         let is_follower = self.report.role == report::Role::Follower;
         if after < before {
             return Some(self.forbidden(Part::Term, Rule::NewerTerm));
@@ -205,7 +210,9 @@ impl Comparison<'_> {
         let Body::AppendEntriesRequest { previous, entries, .. } = &self.message()?.body else {
             return None;
         };
-        let (before, theirs, ours) = (self.before.log(), self.after.log(), ours.log());
+        let before = self.before.log();
+        let theirs = self.after.log();
+        let ours = ours.log();
         let from =
             self.report.log.as_ref().map_or(previous.index, |(kept, _)| previous.index.min(*kept));
         let end = theirs.last_index().max(ours.last_index());
@@ -231,8 +238,9 @@ impl Comparison<'_> {
 
     /// A follower's commit index.
     fn learned(&self, ours: &Node) -> Option<Difference> {
-        let (before, theirs, ours) =
-            (self.before.commit_index(), self.report.commit_index, ours.commit_index());
+        let before = self.before.commit_index();
+        let theirs = self.report.commit_index;
+        let ours = ours.commit_index();
         let Body::AppendEntriesRequest { leader_commit, .. } = self.message()?.body else {
             return None;
         };
@@ -286,7 +294,8 @@ impl Comparison<'_> {
         let Role::Leader(leader) = self.after.role() else { return None };
         let before = if let Role::Leader(it) = self.before.role() { &it.peers[..] } else { &[] };
         leader.peers.iter().enumerate().find_map(|(place, peer)| {
-            let (was, matched) = (before.get(place), self.received.matched(peer.id));
+            let was = before.get(place);
+            let matched = self.received.matched(peer.id);
             if matched.max(was.map_or(Index::ZERO, |it| it.match_index)) < peer.match_index {
                 let rule = if self.received.is_stale {
                     Rule::StaleResponse
@@ -313,7 +322,8 @@ impl Comparison<'_> {
 
     /// A commit index that fell, or a leader's.
     fn commit(&self) -> Option<Difference> {
-        let (before, after) = (self.before.commit_index(), self.report.commit_index);
+        let before = self.before.commit_index();
+        let after = self.report.commit_index;
         if after < before {
             let rule = if self.report.role == report::Role::Leader {
                 Rule::Commits
@@ -337,7 +347,10 @@ impl Comparison<'_> {
         let rule = if on_majority < after {
             Rule::Commits
         } else {
-            Some(Rule::OldTermNotCounted).filter(|_| !is_safe)?
+            if is_safe {
+                return None;
+            }
+            Rule::OldTermNotCounted
         };
         Some(self.forbidden(Part::Commit, rule).affecting(before, after))
     }
@@ -358,7 +371,10 @@ impl Comparison<'_> {
         if self.handler == "command" && self.report.log.is_none() {
             return Some(self.omitted(Part::Log, Rule::AppendsCommand));
         }
-        let request = self.report.requests.first().filter(|_| self.report.is_misleading)?;
+        if !self.report.is_misleading {
+            return None;
+        }
+        let request = self.report.requests.first()?;
         let rule = match request.append {
             None => Rule::LogNotUpToDate,
             Some((_, commit)) if self.report.commit_index < commit => Rule::LearnsCommit,

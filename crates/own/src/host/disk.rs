@@ -54,7 +54,8 @@ impl Extras {
         });
         let log = entries.collect::<Vec<_>>().join(",");
         let vote = node.voted_for().map_or("null".to_owned(), |id| format!("\"{}\"", name(id)));
-        let (term, extras) = (node.current_term().0, self.durable.as_deref().unwrap_or("null"));
+        let term = node.current_term().0;
+        let extras = self.durable.as_deref().unwrap_or("null");
         format!(r#"{{"currentTerm":{term},"votedFor":{vote},"log":[{log}],"extras":{extras}}}"#)
     }
 }

@@ -61,8 +61,8 @@ impl Memory {
         commands: &Commands,
         out: &mut dyn ProgramOut,
     ) -> Option<(Index, Entries)> {
-        let vote =
-            (if has_term { report.term } else { Term(0) }, report.voted_for.filter(|_| has_vote));
+        let voted_for = if has_vote { report.voted_for } else { None };
+        let vote = (if has_term { report.term } else { Term(0) }, voted_for);
         if self.vote.replace(vote) != Some(vote) {
             self.writes.0 += 1;
             let (term, voted_for) = vote;
@@ -78,7 +78,7 @@ impl Memory {
                 entries.map(|(it, at)| self.entry(it, Index(at), commands)).collect();
             (*previous, Entries::from(entries))
         });
-        if let Some((previous, entries)) = log.clone().filter(|_| has_log) {
+        if has_log && let Some((previous, entries)) = log.clone() {
             self.writes.0 += 1;
             let id =
                 WriteId::Log { term: report.term, index: Index(previous.0 + entries.len() as u64) };
@@ -93,7 +93,8 @@ impl Memory {
 
     /// The entry for the node. One without a client's command is a no-op.
     fn entry(&mut self, new: &NewEntry, index: Index, commands: &Commands) -> Entry {
-        let (term, bytes) = (new.term, commands.bytes(&new.command));
+        let term = new.term;
+        let bytes = commands.bytes(&new.command);
         if !new.encoded.is_empty() {
             self.extras.write_entry((index, term), &new.encoded);
         } else if bytes.is_none() && !new.command.is_empty() {
@@ -113,8 +114,8 @@ impl Memory {
     ) {
         let end = |(previous, entries): &(Index, Entries)| Index(previous.0 + entries.len() as u64);
         let last = log.as_ref().map_or(node.log().last_index(), end);
-        let (led, leads) =
-            (matches!(node.role(), Role::Leader(_)), report.role == report::Role::Leader);
+        let led = matches!(node.role(), Role::Leader(_));
+        let leads = report.role == report::Role::Leader;
         let acting = match report.role {
             report::Role::Follower => Acting::Follower(self.leader),
             report::Role::Candidate => Acting::Candidate(report.votes),
@@ -132,7 +133,8 @@ impl Memory {
         if node.config().voters.len() == 1 && self.writes.1 < self.writes.0 {
             commit_index = commit_index.min(self.durable);
         }
-        let (applied, durable) = (node.last_applied(), self.durable);
+        let applied = node.last_applied();
+        let durable = self.durable;
         let last_applied = applied.max(commit_index.min(last));
         node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
         if led != leads {

@@ -33,7 +33,8 @@ impl Comparison<'_> {
                 Role::Leader,
                 Some(&Request { position, append: Some((count, commit)), .. }),
             ) => {
-                let (matched, last) = (self.received.matched(peer), self.after.log().last_index());
+                let matched = self.received.matched(peer);
+                let last = self.after.log().last_index();
                 let withholds_entries = count == 0 && position.index <= matched && matched < last;
                 let withholds_commit = commit < self.report.commit_index.min(matched);
                 withholds_entries

@@ -71,7 +71,8 @@ impl OwnServer {
     pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, Mistake> {
         let code = normalized(code);
         let machine = Machine::load(&code)?;
-        let (definition, commands) = (machine.engine.definition, Commands::default());
+        let definition = machine.engine.definition;
+        let commands = Commands::default();
         let server =
             Self { code: code.into(), definition, commands, mode, findings: Mutex::default() };
         let server = &*Box::leak(Box::new(server));
@@ -197,11 +198,12 @@ impl OwnServer {
     /// Hands a client's command to the server, if that leads.
     fn serve(&self, own: &mut Memory, node: &mut Node, request: Request, out: &mut dyn ProgramOut) {
         if !matches!(node.role(), Role::Leader(_)) {
-            let leader = own.leader.filter(|_| matches!(node.role(), Role::Follower(_)));
+            let leader = if matches!(node.role(), Role::Follower(_)) { own.leader } else { None };
             return out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
         }
         let arguments = self.commands.quoted(&request.command);
-        let (id, before) = (request.id, node.log().last_index());
+        let id = request.id;
+        let before = node.log().last_index();
         own.waiting.push_back((before.next(), node.current_term(), id));
         self.handle(own, node, &Input::Client(request), Event::of("command", arguments), out);
         let is_last = own.waiting.back().is_some_and(|(.., last)| *last == id);
@@ -219,7 +221,8 @@ impl OwnServer {
         mut event: Event,
         out: &mut dyn ProgramOut,
     ) {
-        let (handler, on_disk) = (event.handler, self.definition.on_disk);
+        let handler = event.handler;
+        let on_disk = self.definition.on_disk;
         let before = (self.mode != Mode::Plain).then(|| (node.clone(), event.asked_in()));
         let process = own.process.get_or_insert_with(|| {
             let disk = own.extras.image(node, &self.commands);

@@ -57,14 +57,17 @@ impl Commands {
         let term = message.term.0;
         let text = match &message.body {
             Body::RequestVoteRequest { last, .. } => {
-                let (index, of) = (last.index.0, last.term.0);
+                let index = last.index.0;
+                let of = last.term.0;
                 format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{of}}}"#)
             }
             Body::AppendEntriesRequest { previous, entries, leader_commit, .. } => {
                 let entries: Vec<String> =
                     entries.as_slice().iter().map(|entry| self.entry(entry)).collect();
-                let (index, of, entries, commit) =
-                    (previous.index.0, previous.term.0, entries.join(","), leader_commit.0);
+                let index = previous.index.0;
+                let of = previous.term.0;
+                let entries = entries.join(",");
+                let commit = leader_commit.0;
                 format!(
                     r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{of},"entries":[{entries}],"leaderCommit":{commit}}}"#
                 )

@@ -45,7 +45,7 @@ impl Mistake {
 fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
     let Thrown { message, stack, near, kind, .. } = thrown;
     let of_stack = line_of(&stack);
-    let begin = line_with(code, &format!("{handler}(")).filter(|_| !handler.is_empty());
+    let begin = if handler.is_empty() { None } else { line_with(code, &format!("{handler}(")) };
     let from = |line: Option<u32>, word: &str| {
         let before = line.map_or(0, |line| line.saturating_sub(1));
         let rest: Vec<&str> = code.lines().skip(before as usize).collect();
@@ -60,7 +60,9 @@ fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
         let is_loop =
             |line: &str| ["while", "for"].iter().any(|word| line_with(line, word).is_some());
         let mut loops = code.lines().zip(1..).filter(|(line, _)| is_loop(line)).map(|it| it.1);
-        let line = loops.next().filter(|_| loops.next().is_none()).or(begin);
+        let first_loop = loops.next();
+        let has_one_loop = first_loop.is_some() && loops.next().is_none();
+        let line = if has_one_loop { first_loop } else { begin };
         return Refused { line: line.unwrap_or(0), ..Refused::new("loop", text) };
     }
     let near = Some(near).filter(|word| !word.is_empty());

@@ -118,7 +118,8 @@ impl Machine {
         let live = self.instances.iter().position(|it| it.journal.as_ptr() == Arc::as_ptr(journal));
         let slot = live.map_or_else(|| self.start(journal), Ok)?;
         self.calls += 1;
-        let (instance, number) = (&mut self.instances[slot], slot.to_string());
+        let instance = &mut self.instances[slot];
+        let number = slot.to_string();
         let call = |handler: &str, arguments: &str| {
             let event = ["[", &number, ",\"", handler, "\",[", arguments, "]]"].concat();
             self.engine.call("__event", &event, handler)
@@ -141,8 +142,11 @@ impl Machine {
         let server = journal.server;
         let same = || self.instances.iter().enumerate().filter(|(_, it)| it.server == server);
         let unused = same().find(|(_, it)| it.journal.strong_count() == 0);
-        let oldest =
-            same().min_by_key(|(_, it)| it.used).filter(|_| MAX_INSTANCES <= same().count());
+        let oldest = if MAX_INSTANCES <= same().count() {
+            same().min_by_key(|(_, it)| it.used)
+        } else {
+            None
+        };
         let slot = unused.or(oldest).map_or(self.instances.len(), |(slot, _)| slot);
         self.engine.call(
             "__start",

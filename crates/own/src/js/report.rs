@@ -109,7 +109,8 @@ pub(super) fn printable(line: &str) -> Note {
 
 impl Report {
     pub(super) fn read(text: &str) -> Option<Self> {
-        let (mut lines, mut report) = (Lines(text), Self::default());
+        let mut lines = Lines(text);
+        let mut report = Self::default();
         let index = |lines: &mut Lines<'_>| Some(lines.number().map(Index));
         loop {
             match lines.text() {

@@ -23,7 +23,8 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
     let is_code = |at: &usize| !matches!(kinds[*at], Token::Space | Token::Comment);
     let places: Vec<usize> = (0..pieces.len()).filter(is_code).collect();
     let words: Vec<&str> = places.iter().map(|at| pieces[*at]).collect();
-    let (mut depth, mut exported) = (0_i32, None);
+    let mut depth = 0_i32;
+    let mut exported = None;
     for at in 0..words.len() {
         let is_top = depth == 0 && (at == 0 || words[at - 1] != ".");
         depth += i32::from("([{".contains(words[at])) - i32::from(")]}".contains(words[at]));

@@ -80,7 +80,7 @@ impl Blame {
             // Code that never mentions the field leaves it to another handler.
             let mentions = |line: &u32| text(*line).contains(part.name());
             // No other handler gets `leaderCommit`.
-            let last = lines.last().copied().filter(|_| rule == Rule::LearnsCommit);
+            let last = if rule == Rule::LearnsCommit { lines.last().copied() } else { None };
             assignments.next_back().or(lines.iter().copied().rfind(mentions)).or(last)?
         } else if rule == Rule::AppendsCommand {
             *lines.first()?
@@ -146,7 +146,13 @@ pub(super) fn exception_line(
     let (trail, thrown_at) = trail(code, script, record, field)?;
     let line = match mistake.error.kind {
         "reply" => trail.lines.last().copied(),
-        _ => trail.changed.filter(|_| is_state),
+        _ => {
+            if is_state {
+                trail.changed
+            } else {
+                None
+            }
+        }
     };
     // A thrown value that is no `Error` has no stack.
     let throws =

@@ -62,7 +62,8 @@ impl Evidence {
         if let Some(change) = followed.change.filter(|it| it.to == RoleKind::Down) {
             self.crashes.push((record, change.server));
         }
-        if let Some(asks) = followed.message.as_ref().filter(|_| followed.server.is_some())
+        if let Some(asks) = followed.message.as_ref()
+            && followed.server.is_some()
             && matches!(asks.body, Body::RequestVoteRequest { .. })
         {
             self.ballots.push(Ballot {

@@ -25,8 +25,12 @@ pub(super) fn marked(code: &str) -> String {
     let mut text = String::new();
     // Each open bracket, with the token before it.
     let mut open: Vec<(&str, &str)> = Vec::new();
-    let (mut line, mut last_line, mut last) = (1, 0, "");
-    let (mut place, mut is_case, mut ends_do) = (Place::Inside, false, false);
+    let mut line = 1;
+    let mut last_line = 0;
+    let mut last = "";
+    let mut place = Place::Inside;
+    let mut is_case = false;
+    let mut ends_do = false;
     for (token, piece) in tokens(code) {
         if !matches!(token, Token::Space | Token::Comment) {
             let is_in_block = matches!(

@@ -36,7 +36,8 @@ impl Trail {
         let ask =
             |function, text| session.0.with(|it| it.engine.call(function, text, "")).ok()?.ok();
         let watched = session.script(script);
-        let (mut run, mut plain) = (Run::new(&watched), Run::new(script));
+        let mut run = Run::new(&watched);
+        let mut plain = Run::new(script);
         let mut thrown_at = 0;
         for number in 1..=record {
             if number == record {

@@ -125,7 +125,9 @@ pub fn judge(
                 .map(|it| (it, Vec::new()))
         }
         Outcome::Stopped { fault, correction, .. } => {
-            if let Some(mistake) = mistake.filter(|_| !is_limit(fault)) {
+            if let Some(mistake) = mistake
+                && !is_limit(fault)
+            {
                 fault.line = exception_line(&mistake, code, &script, at.1).unwrap_or(fault.line);
                 *correction = mistake.correction;
             }
@@ -192,7 +194,8 @@ impl Trial<'_> {
         term: raft::Term,
         most_records: u64,
     ) -> Option<(Outcome, (Time, u64))> {
-        let (until, evidence) = (self.moment().0 + GRACE, self.evidence.clone());
+        let until = self.moment().0 + GRACE;
+        let evidence = self.evidence.clone();
         while self.moment().1 < most_records && self.step(until) {
             match self.failure() {
                 Some(Outcome::Violation(it))
