@@ -46,7 +46,7 @@ impl Work {
             let act = ClientAct::ask(Target::Leader, command).into();
             script.insert(TimedAction { at, after: 0, act });
             let server = raft::NodeId::new((step / 100 % 5) as u8 + 1);
-            let server = server.filter(|_| self == Self::Busy);
+            let server = if self == Self::Busy { server } else { None };
             let fault = server.and_then(|server| match step % 100 {
                 40 => Some(ServerAct::Crash(server)),
                 70 => Some(ServerAct::Restart(server)),
