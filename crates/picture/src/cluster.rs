@@ -154,7 +154,8 @@ fn server(pen: &mut Pen, view: &ServerView, ring: &Ring, motion: &Motion) {
 fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
     let palette = pen.palette();
     let colours = palette.term(view.term);
-    let (r, body) = (radius.px(), (radius * 0.86).px());
+    let r = radius.px();
+    let body = (radius * 0.86).px();
     let is_frozen = view.frozen.is_some();
     let track = match view.standing {
         RoleKind::Down | RoleKind::Learner => None,
@@ -192,7 +193,8 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
             (radius * 0.86, look),
             (radius * 0.86 - 4.0, format!("fill=\"none\" stroke=\"{}\"", colours.line)),
         ] {
-            let (from, side) = ((-half).px(), (2.0 * half).px());
+            let from = (-half).px();
+            let side = (2.0 * half).px();
             pen.raw(&format!("<rect x=\"{from}\" y=\"{from}\" width=\"{side}\" height=\"{side}\" rx=\"9\" {look}/>"));
         }
     } else {

@@ -169,7 +169,8 @@ fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
 }
 
 fn told(asked: &Asked) -> Result<Vec<u8>, String> {
-    let (picture, opened) = (picture(asked)?, opened(&asked.run, asked.lang)?);
+    let picture = picture(asked)?;
+    let opened = opened(&asked.run, asked.lang)?;
     // A scenario's text is its whole run; a link is a moment.
     let whole = match &opened.run {
         Run::Scenario(scenario) if asked.text => Some(scenario.end),
@@ -239,7 +240,8 @@ fn moment(value: &str) -> Result<Time, String> {
 
 fn span(value: &str) -> Result<(Time, Time), String> {
     let ends = value.split_once("..").ok_or(format!("expected 0s..1s, found {value}"))?;
-    let (from, until) = (moment(ends.0)?, moment(ends.1)?);
+    let from = moment(ends.0)?;
+    let until = moment(ends.1)?;
     if until < from {
         return Err(format!("expected the earlier time first, found {value}"));
     }

@@ -136,9 +136,11 @@ impl Flights {
                 arcs.len() - 1
             });
             let (_, values, places) = &mut arcs[place];
-            let (from, until) = (pace.place(*begin), pace.place(*end));
+            let from = pace.place(*begin);
+            let until = pace.place(*end);
             let rest = |at: Time| 100 - (100.0 * over(what.runs, at)) as u32;
-            let (first, last) = (rest(*begin), rest(*end));
+            let first = rest(*begin);
+            let last = rest(*end);
             // Before and after it there is no arc.
             values.push_str(&format!(";100;{first};{last}"));
             places.push_str(&format!(";{from};{from};{until}"));
@@ -184,8 +186,10 @@ impl Carrier<'_> {
     fn draw(&self, palette: Palette, pace: Pace, radius: f64) -> String {
         let Some(Seen { what, .. }) = self.0.first() else { return String::new() };
         let spot = |way| along(what.ends.0, what.ends.1, radius, way);
-        let (first, last) = (spot(0.0), spot(1.0));
-        let (mut ways, mut places) = ("0".to_owned(), "0".to_owned());
+        let first = spot(0.0);
+        let last = spot(1.0);
+        let mut ways = "0".to_owned();
+        let mut places = "0".to_owned();
         let (mut shown, mut crossed): (Vec<Shown>, Vec<Shown>) = Default::default();
         for Seen { what, span: (begin, end), is_there } in &self.0 {
             let way = |at| over(what.sent, at).fine();
@@ -204,7 +208,8 @@ impl Carrier<'_> {
         let cross = match crossed.is_empty() {
             true => String::new(),
             false => {
-                let (cross, shows) = (cluster::cross(palette), pace.shows(&crossed));
+                let cross = cluster::cross(palette);
+                let shows = pace.shows(&crossed);
                 format!("<g visibility=\"hidden\">{cross}{shows}</g>")
             }
         };

@@ -191,7 +191,8 @@ fn staged(store: &Store, plan: Plan) -> (Scene, String) {
 
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
 fn heading(sheet: &mut Pen, frame: &Frame, (title, when): (&str, &str), width: f64) {
-    let (palette, room) = (sheet.palette(), width - 2.0 * Picture::MARGIN);
+    let palette = sheet.palette();
+    let room = width - 2.0 * Picture::MARGIN;
     let time = format!(" · {when}");
     let raft = pen::cut(&frame.header.raft, room - text_width(&time, 12.0), 12.0) + &time;
     // The title is bold, and so wider than its size.
@@ -218,7 +219,8 @@ fn whole(
         title => title,
     };
     let mut sheet = Pen::new(palette, frame.language);
-    let (w, h) = (width.px(), height.px());
+    let w = width.px();
+    let h = height.px();
     sheet.raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {}\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">",
         palette.name,

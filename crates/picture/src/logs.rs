@@ -161,16 +161,16 @@ fn draw_cell(
     let dashes = if cell.is_durable { dashes } else { "1.500 2.500" };
     pen.raw(&format!("<rect {place} fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"1.4\" stroke-dasharray=\"{dashes}\"/>"));
     if width < NARROWEST_COMMAND || cell.label.is_empty() {
-        let (x, y, ink) = ((x + width / 2.0).px(), (y + 17.0).px(), palette.ink);
+        let x = (x + width / 2.0).px();
+        let y = (y + 17.0).px();
+        let ink = palette.ink;
         let look = format!(
             "x=\"{x}\" y=\"{y}\" text-anchor=\"middle\" font-weight=\"600\" fill=\"{ink}\""
         );
         return pen.element("text", &look, &cell.term.0.to_string());
     }
-    let (line, weight) = (
-        if cell.conflicts { "line-through" } else { "none" },
-        if cell.is_configuration { 700 } else { 400 },
-    );
+    let line = if cell.conflicts { "line-through" } else { "none" };
+    let weight = if cell.is_configuration { 700 } else { 400 };
     let label = cut(&cell.label, width - 16.0, 12.5);
     pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"12\" font-weight=\"{weight}\" text-decoration=\"{line}\" fill=\"{}\"", (x + width / 2.0 - 3.0).px(), (y + 18.0).px(), palette.ink), &label);
     pen.element(

@@ -46,7 +46,8 @@ impl std::error::Error for MermaidError {}
 /// That the run has not come so far, or that there would be too much to read.
 pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<String, MermaidError> {
     let timeline = store.timeline();
-    let (branch, language) = (timeline.branch(), store.language());
+    let branch = timeline.branch();
+    let language = store.language();
     if branch.end() < until {
         return Err(MermaidError::NotPlayed { end: branch.end() });
     }
@@ -83,7 +84,8 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
                 Some((server.to_string(), sentence))
             }
             Mark::Act(act) | Mark::Trouble(act) => {
-                let (first, last) = (servers.iter().next(), servers.iter().last());
+                let first = servers.iter().next();
+                let last = servers.iter().last();
                 let over = first.zip(last).map(|(first, last)| format!("{first},{last}"));
                 over.map(|over| (over, scenario::mark(act, language)))
             }

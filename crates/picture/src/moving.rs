@@ -164,7 +164,9 @@ impl Scenes {
         let mut pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut stage = self.stage.map(|plan| staged(&self.store, plan));
         // Without a motion, messages and timers are animated by themselves.
-        if let Some((scene, _)) = stage.as_mut().filter(|_| *motion == Motion::default()) {
+        if let Some((scene, _)) = stage.as_mut()
+            && *motion == Motion::default()
+        {
             scene.stage.flights.clear();
             scene.stage.servers.iter_mut().for_each(|actor| actor.waited = None);
         }
@@ -204,8 +206,10 @@ impl Scenes {
         let markers = self.store.timeline().branch().history().markers();
         let notable: Vec<u64> = markers.iter().map(|marker| marker.record).collect();
         for count in 0.. {
-            let (frame, world) = (Frame::of(&self.store), self.store.timeline().world());
-            let (now, record) = (world.now(), world.record().number);
+            let frame = Frame::of(&self.store);
+            let world = self.store.timeline().world();
+            let now = world.now();
+            let record = world.record().number;
             if MAX < count {
                 return Err(NoMotion::TooMuch(now));
             }
@@ -213,8 +217,8 @@ impl Scenes {
             let pen = self.draw(&frame, &Motion::default());
             self.height = self.height.max(pen.height());
             self.parts.add(now, pen.into_parts());
-            if let Some(why) =
-                frame.why.first().filter(|_| count == 0 || notable.binary_search(&record).is_ok())
+            if let Some(why) = frame.why.first()
+                && (count == 0 || notable.binary_search(&record).is_ok())
             {
                 self.sentences.push((now, why.headline.clone()));
             }
@@ -271,7 +275,8 @@ fn draw_captions(
     pace: Pace,
 ) -> (String, f64) {
     let width = scenes.picture.width - 2.0 * Picture::MARGIN;
-    let (mut parts, mut max) = (Parts::default(), 0);
+    let mut parts = Parts::default();
+    let mut max = 0;
     for (at, caption) in captions {
         let lines = lines(caption, width, 13.0);
         max = max.max(lines.len());

@@ -183,7 +183,8 @@ pub(crate) fn dark_rules(picture: &str, class: &str, value: fn(&str, &str) -> St
         let terms = it.terms.iter().flat_map(|term| [term.line, term.solid, term.tint]);
         grounds.into_iter().chain(lines).chain(terms).collect::<Vec<_>>()
     };
-    let (mut rules, mut known) = (String::new(), Vec::new());
+    let mut rules = String::new();
+    let mut known = Vec::new();
     for (light, dark) in colours(&LIGHT).into_iter().zip(colours(&DARK)) {
         if known.contains(&light) {
             continue;

@@ -54,7 +54,8 @@ impl Pace {
                 places.push_str(&format!("{};", self.place(*end)));
             }
         }
-        let (values, places) = (values.trim_end_matches(';'), places.trim_end_matches(';'));
+        let values = values.trim_end_matches(';');
+        let places = places.trim_end_matches(';');
         format!(
             "<animate attributeName=\"visibility\" calcMode=\"discrete\" values=\"{values}\" keyTimes=\"{places}\" {}/>",
             self.timing()

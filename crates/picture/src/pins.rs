@@ -45,7 +45,8 @@ pub(crate) fn draw(pen: &mut Pen, pinned: &Pinned, width: f64) {
         pen.part(format!("pinned card {place}"));
         let mut left = Picture::MARGIN;
         if card.request.is_some() {
-            let (y, ink) = ((pen.height() + 6.0).px(), palette.ink);
+            let y = (pen.height() + 6.0).px();
+            let ink = palette.ink;
             pen.raw(&format!("<path d=\"{CLIENT}\" transform=\"translate(14 {y})\" fill=\"none\" stroke=\"{ink}\"/>"));
             left += 22.0;
         }

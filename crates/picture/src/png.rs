@@ -31,7 +31,8 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     let has = |name: &&str| {
         fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == *name))
     };
-    let (sans, mono) = (SANS.into_iter().find(has), MONO.into_iter().find(has));
+    let sans = SANS.into_iter().find(has);
+    let mono = MONO.into_iter().find(has);
     let chinese = CHINESE.into_iter().find_map(|name| {
         fonts.query(&Query { families: &[Family::Name(name)], ..Query::default() })
     });

@@ -59,7 +59,8 @@ pub struct Responsive<'a> {
 #[must_use]
 pub fn responsive(store: &Store, options: Responsive) -> String {
     let Responsive { stage, theme, href, height, animation } = options;
-    let (frame, palette) = (Frame::of(store), Palette::of(theme));
+    let frame = Frame::of(store);
+    let palette = Palette::of(theme);
     let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let [(wide, wide_height), (narrow, narrow_height)] =
         [WIDE, NARROW].map(|width| layout(store, panels, stage, theme, width));

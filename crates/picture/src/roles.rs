@@ -101,7 +101,9 @@ fn head(pen: &mut Pen, path: &str, colour: &str) {
             .collect()
     };
     let Some(at) = path.rfind(|sign: char| sign.is_ascii_alphabetic()) else { return };
-    let (before, verb, last) = (numbers(&path[..at]), &path[at..=at], numbers(&path[at + 1..]));
+    let before = numbers(&path[..at]);
+    let verb = &path[at..=at];
+    let last = numbers(&path[at + 1..]);
     let (&[.., from_x, from_y], Some(&end)) = (before.as_slice(), last.last()) else { return };
     let (x, y, turn) = match verb {
         "H" => (end, from_y, if from_x < end { 0 } else { 180 }),

@@ -48,7 +48,8 @@ impl Room {
 
 /// Draws the sentence and the stage, right below the title.
 pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
-    let (stage, palette) = (&scene.stage, pen.palette());
+    let stage = &scene.stage;
+    let palette = pen.palette();
     let room = Room { width, columns: stage.plan.columns };
     pen.part("sentence");
     let fits = |size: &f64| lines(sentence, width - 5.0 * MARGIN, *size).len() as f64 * size < 37.0;
@@ -97,7 +98,8 @@ const fn layer(mark: &Mark<'_>) -> &'static str {
 
 /// Draws a mark, which has this position in its layer.
 fn mark(pen: &mut Pen, scene: &Scene, (place, mark): (usize, &Mark<'_>), room: Room) {
-    let (stage, palette) = (&scene.stage, pen.palette());
+    let stage = &scene.stage;
+    let palette = pen.palette();
     match mark {
         Mark::Lane(it, texts) => lane(pen, *it, texts, room.width),
         Mark::Light(leader, borders) => light(pen, leader, *borders, room),
@@ -113,7 +115,8 @@ fn mark(pen: &mut Pen, scene: &Scene, (place, mark): (usize, &Mark<'_>), room: R
             }
         }
         Mark::Server(actor, parts) => {
-            let (at, width) = (room.place(actor), (room.column() - 6.0).min(130.0));
+            let at = room.place(actor);
+            let width = (room.column() - 6.0).min(130.0);
             column(pen, scene, (actor, parts), (at, room.radius()), (LOGS, width));
         }
         Mark::Throne(text, is_hint) => throne(pen, stage, text, *is_hint, room),
@@ -135,7 +138,8 @@ fn middle(lane: Lane) -> f64 {
 fn lane(pen: &mut Pen, lane: Option<Lane>, [name, caption]: &[String; 2], width: f64) {
     let Palette { empty, ink, muted, .. } = pen.palette();
     if let Some(lane) = lane {
-        let (y, width) = ((middle(lane) - 34.0).px(), (width - 2.0 * MARGIN).px());
+        let y = (middle(lane) - 34.0).px();
+        let width = (width - 2.0 * MARGIN).px();
         pen.raw(&format!(
             "<rect x=\"14\" y=\"{y}\" width=\"{width}\" height=\"68\" rx=\"10\" fill=\"{empty}\"/>"
         ));
@@ -184,7 +188,8 @@ fn arrow(pen: &mut Pen, arrow: Arrow, text: &str, is_lit: bool) {
 }
 
 fn border(pen: &mut Pen, columns: usize, room: Room, bottom: f64, opacity: &str) {
-    let (x, danger) = (MARGIN + NAMES + room.column() * columns as f64, pen.palette().danger);
+    let x = MARGIN + NAMES + room.column() * columns as f64;
+    let danger = pen.palette().danger;
     let line = path(&[Point::new(x, TOP), Point::new(x, bottom)]);
     pen.raw(&format!(
         "<path d=\"{line}\" stroke=\"{danger}\" stroke-width=\"2\" stroke-dasharray=\"6 4\" opacity=\"{opacity}\"/>"
@@ -194,7 +199,8 @@ fn border(pen: &mut Pen, columns: usize, room: Room, bottom: f64, opacity: &str)
 fn throne(pen: &mut Pen, stage: &Stage, text: &str, is_hint: bool, room: Room) {
     let is_left = |leader: &Actor| 2 * leader.place() < room.columns;
     let x = stage.leader().map_or(50.0, |it| if is_left(it) { 78.0 } else { 24.0 });
-    let (at, palette) = (room.point((x, Lane::Leader.height())), pen.palette());
+    let at = room.point((x, Lane::Leader.height()));
+    let palette = pen.palette();
     if stage.leader().is_none() {
         let place = translate(Point::new(at.x, at.y - 10.0));
         pen.raw(&format!("<path d=\"{CROWN}\" transform=\"{place} scale(1.6)\" fill=\"none\" stroke=\"{}\" stroke-width=\".8\" stroke-dasharray=\"2 1.4\"/>", palette.muted));
@@ -217,7 +223,8 @@ pub(crate) struct Look {
 impl Look {
     pub(crate) fn of(pen: &Pen, flight: &Flight, details: &[FlightMark<'_>], room: Room) -> Self {
         let palette = pen.palette();
-        let (mut colour, mut is_lost) = (palette.term(flight.term).line, false);
+        let mut colour = palette.term(flight.term).line;
+        let mut is_lost = false;
         let mut label = Pen::new(palette, pen.language());
         for detail in details {
             match detail {

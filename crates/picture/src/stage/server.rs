@@ -26,11 +26,14 @@ pub(super) fn column(
     (top, width): (f64, f64),
 ) {
     let palette = pen.palette();
-    let (colours, is_leader) = (palette.term(actor.term), actor.lane == Lane::Leader);
+    let colours = palette.term(actor.term);
+    let is_leader = actor.lane == Lane::Leader;
     let ink = if is_leader { palette.on_solid } else { palette.ink };
-    let (mut log, mut row) = (Pen::new(palette, scene.language), Point::new(centre.x, top));
+    let mut log = Pen::new(palette, scene.language);
+    let mut row = Point::new(centre.x, top);
     pen.part(format!("server {}", actor.id));
-    let (place, scale) = (translate(centre), (radius / 24.0).fine());
+    let place = translate(centre);
+    let scale = (radius / 24.0).fine();
     pen.raw(&format!("<g transform=\"{place} scale({scale})\" text-anchor=\"middle\">"));
     let below = |y| Point::new(0.0, y);
     for part in parts {
@@ -95,7 +98,8 @@ pub(super) fn column(
 }
 
 fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
-    let (palette, colours) = (pen.palette(), pen.palette().term(actor.term));
+    let palette = pen.palette();
+    let colours = pen.palette().term(actor.term);
     let (shape, fill, line, dashes) = match role {
         RoleKind::Leader => ("circle r=\"29\"", colours.solid, colours.line, "none"),
         RoleKind::Candidate => ("circle r=\"21\"", colours.tint, colours.line, "5 3"),
@@ -144,10 +148,15 @@ fn entry(
     at: Point,
     width: f64,
 ) -> f64 {
-    let (palette, colours) = (pen.palette(), pen.palette().term(saved.term));
+    let palette = pen.palette();
+    let colours = pen.palette().term(saved.term);
     let height = ROW * saved.covers.max(1) as f64;
-    let (mut fill, mut line, mut dashes) = (colours.tint, colours.line, "none");
-    let (mut text, mut look, mut is_striped) = (scene.entry(saved), "", false);
+    let mut fill = colours.tint;
+    let mut line = colours.line;
+    let mut dashes = "none";
+    let mut text = scene.entry(saved);
+    let mut look = "";
+    let mut is_striped = false;
     // A narrow cell shows the term as a number in its corner.
     let mut number = String::new();
     for detail in details {
