@@ -6,7 +6,8 @@ use sim::{Span, Time};
 #[must_use]
 pub fn clock(time: Time) -> String {
     let ms = time.0 / 1_000;
-    let (seconds, ms) = (ms / 1_000, ms % 1_000);
+    let seconds = ms / 1_000;
+    let ms = ms % 1_000;
     match seconds / 3_600 {
         0 => format!("{}:{:02}.{ms:03}", seconds / 60, seconds % 60),
         hours => format!("{hours}:{:02}:{:02}.{ms:03}", seconds / 60 % 60, seconds % 60),

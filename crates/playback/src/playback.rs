@@ -154,7 +154,7 @@ impl Playback {
         if let Some(step) = self.step_before(Time::NEVER) {
             return step;
         }
-        let written = self.lesson.as_ref().filter(|_| !self.lesson_is_left());
+        let written = if self.lesson_is_left() { None } else { self.lesson.as_ref() };
         let end = written.map_or_else(
             || {
                 let waits = branch.script().acts.last().filter(|act| branch.end() < act.at);

@@ -112,7 +112,8 @@ fn entries(
 ) -> Vec<String> {
     let holds = |server: NodeId| {
         let holder = playback.timeline().world().server(server)?;
-        let (node, disk) = (holder.node(), holder.disk().durable());
+        let node = holder.node();
+        let disk = holder.disk().durable();
         Some(match node.log().entry(index) {
             Some(held) => {
                 let entry = entry::label(node, index, &held.payload, entry::short);
@@ -153,7 +154,9 @@ pub fn concern(playback: &Playback, server: NodeId) -> Option<Concern> {
         return lines::concern(log, server);
     }
     let account = playback.account()?;
-    account.concerned().contains(server).then_some(())?;
+    if !account.concerned().contains(server) {
+        return None;
+    }
     let place = account.steps.iter().rposition(|step| step.server == Some(server))?;
     let step = &account.steps[place];
     Some(Concern { number: place + 1, kind: kind(account, step), term: step.term })

@@ -14,7 +14,8 @@ const MAX_STORED: usize = 6;
 /// The key and the value that a command writes: `put x 1`, `set x 1`, `x=1`.
 fn written(command: &str) -> Option<(&str, &str)> {
     let mut words = command.split([' ', '=']).filter(|word| !word.is_empty());
-    let (first, second) = (words.next()?, words.next()?);
+    let first = words.next()?;
+    let second = words.next()?;
     let is_verb = ["put", "set", "write"].iter().any(|verb| first.eq_ignore_ascii_case(verb));
     let (key, value) = if is_verb { (second, words.next()?) } else { (first, second) };
     let is_whole = words.next().is_none() && (is_verb || command.contains('='));

@@ -145,7 +145,8 @@ pub fn sentence(finding: &Finding, language: Language) -> String {
 
 /// The sentence about a finding, with these words for its peer.
 pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, language: Language) -> String {
-    let (symptom, server) = (finding.symptom, reporter(finding, language));
+    let symptom = finding.symptom;
+    let server = reporter(finding, language);
     let is_named = peer.is_some();
     let peer = peer.unwrap_or_else(|| say!(language, "finding-peer").to_owned());
     // A refusal with a reason reads the same, whether the voter or the candidate has logged it.
@@ -198,7 +199,7 @@ pub(super) fn quoted(trace: &Trace, finding: &Finding, language: Language) -> Qu
             say!(language, "finding-times", sentence = text, count = count, from = from, to = to);
     }
     let is_back = finding.symptom == Symptom::Unreachable && finding.is_over;
-    if let Some(peer) = finding.peer.as_deref().filter(|_| is_back) {
+    if is_back && let Some(peer) = finding.peer.as_deref() {
         text = join([text, say!(language, "finding-back", peer = noun(peer, language))]);
     }
     Quoted::of(trace, text, finding.quote, language)

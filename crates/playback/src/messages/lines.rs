@@ -87,7 +87,8 @@ const AROUND: usize = 60;
 fn line(trace: &Trace, number: u32, fact: Fact, language: Language) -> LineView {
     let text = trace.line(number);
     let part = trace.place_of(number, fact.field()).unwrap_or(text.len()..text.len());
-    let (before, after) = (&text[..part.start], &text[part.end..]);
+    let before = &text[..part.start];
+    let after = &text[part.end..];
     let skipped = before.chars().count().saturating_sub(AROUND);
     let mut start: String = before.chars().skip(skipped).collect();
     if 0 < skipped {
@@ -106,7 +107,8 @@ fn line(trace: &Trace, number: u32, fact: Fact, language: Language) -> LineView 
 #[must_use]
 pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     let before = log.trace.state(now.server, now.record - 1).map(|before| before.state);
-    let (old, new) = (before.as_ref(), &now.state);
+    let old = before.as_ref();
+    let new = &now.state;
     let was = |same: &dyn Fn(&trace::State) -> bool| old.is_some_and(same);
     let role = || match new.standing {
         RoleKind::Leader => Fact::Leads,

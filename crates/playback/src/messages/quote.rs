@@ -72,7 +72,8 @@ pub(super) fn sentence(
     name: &dyn Fn(NodeId) -> String,
     language: Language,
 ) -> String {
-    let (server, term) = (name(now.server), now.state.term);
+    let server = name(now.server);
+    let term = now.state.term;
     match fact {
         Fact::Leads => say!(language, "tells.leads", server = server, term = term),
         Fact::Stands => say!(language, "tells.stands", server = server, term = term),

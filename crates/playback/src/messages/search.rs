@@ -40,7 +40,8 @@ pub fn scope<T>(report: &Report<T>, language: Language) -> Option<String> {
                 Some(_) => key!("search-shortest-depth"),
                 None => key!("search-shortest"),
             };
-            let (bounds, count) = (bounds(report.bounds, language), report.depth.unwrap_or(0));
+            let bounds = bounds(report.bounds, language);
+            let count = report.depth.unwrap_or(0);
             Some(language.say_of(line, &[("bounds", &bounds), ("count", &count)]))
         }
         Answer::NoneWithin(within, states) => Some(say!(
@@ -72,7 +73,8 @@ pub fn rest<T>(report: &Report<T>, is_running: bool, language: Language) -> Opti
         (_, None) if is_running => key!("search-running"),
         (_, None) => key!("search-stopped"),
     };
-    let (bounds, states) = (bounds(report.bounds, language), grouped(report.states));
+    let bounds = bounds(report.bounds, language);
+    let states = grouped(report.states);
     Some(language.say_of(line, &[("bounds", &bounds), ("states", &states)]))
 }
 

@@ -24,7 +24,8 @@ fn open(trace: &Trace) -> Option<&Outage> {
 
 /// The state at the end of the log, and its most telling symptom.
 pub(super) fn status(trace: &Trace, language: Language) -> String {
-    let (open, status) = (open(trace), trace.status());
+    let open = open(trace);
+    let status = trace.status();
     let mut lines = Vec::from([headline(trace, language)]);
     if let Some(refusal) = trace.cut_off() {
         let peers = list(&mut refusals(trace, refusal).filter_map(Finding::refused), language);
@@ -33,14 +34,15 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
         );
     } else if let Some(open) = open {
         if open.is_partial {
-            let (server, time) =
-                (named(trace, open.server, language), when(trace, open.start.line, language));
+            let server = named(trace, open.server, language);
+            let time = when(trace, open.start.line, language);
             lines.push(say!(language, "log-status-partial", server = server, time = time));
         }
         if open.has_gap && status == Status::NoLeader {
             lines.push(say!(language, "log-status-gap").to_owned());
         }
-        let (lost, cause) = (lost_leader(open, language), cause(trace, open, language));
+        let lost = lost_leader(open, language);
+        let cause = cause(trace, open, language);
         let has_lost = lost.is_some();
         lines.extend(lost.filter(|it| Some(it) != cause.as_ref()));
         if cause.is_none() && status == Status::NoLeader && open.elections == 1 {
@@ -51,7 +53,10 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
             lines.push(opening(trace, open, language));
         }
         lines.extend(cause);
-        if let Some(server) = silent_leader(trace, open).filter(|_| !has_lost && !open.is_partial) {
+        if let Some(server) = silent_leader(trace, open)
+            && !has_lost
+            && !open.is_partial
+        {
             lines.insert(1, say!(language, "log-status-previous", server = noun(server, language)));
         }
         if let ([(_, server)], Status::NoLeader) = (trace.servers(), status) {
@@ -75,7 +80,8 @@ fn instability(trace: &Trace, language: Language) -> Option<String> {
     let all = trace.outages();
     let recent = &all[all.partition_point(|it| it.start.time + UNSTABLE.0 < trace.end())..];
     let recent = &recent[usize::from(recent.first()?.previous.is_none())..];
-    let (count, time) = (recent.len(), when(trace, recent.first()?.start.line, language));
+    let count = recent.len();
+    let time = when(trace, recent.first()?.start.line, language);
     (UNSTABLE.1 <= count).then(|| say!(language, "log-status-unstable", count = count, time = time))
 }
 
@@ -146,7 +152,10 @@ fn current(trace: &Trace) -> Vec<&Finding> {
 
 /// The leader before a period, if no line shows that it stepped down or stopped.
 fn silent_leader<'a>(trace: &'a Trace, outage: &Outage) -> Option<&'a str> {
-    let place = outage.previous.filter(|_| !outage.opening.is_confirmed())?;
+    if outage.opening.is_confirmed() {
+        return None;
+    }
+    let place = outage.previous?;
     Some(&trace.leaders().get(place)?.server)
 }
 
@@ -209,7 +218,8 @@ fn summary(finding: &Finding, all: &[&Finding], language: Language) -> String {
     if let [only] = failures[..] {
         return sentence(only, language);
     }
-    let (server, voters) = (reporter(finding, language), 2 * failures.len() + 1);
+    let server = reporter(finding, language);
+    let voters = 2 * failures.len() + 1;
     let peers = list(&mut failures.iter().filter_map(|it| it.peer.as_deref()), language);
     let text =
         say!(language, "finding-no-majority", server = server, peers = peers, voters = voters);
@@ -228,10 +238,9 @@ fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
         .is_some_and(|it| it.symptom <= Symptom::NotMember || is_stop(it) && outage.elections == 0);
     let missing = |(id, name): &(NodeId, String)| {
         let (silent, voters) = silent_voters(outage, *id);
-        let (server, peers) = (
-            named(trace, *id, language),
-            silent.iter().map(|it| noun(it, language)).collect::<Vec<_>>().join(comma(language)),
-        );
+        let server = named(trace, *id, language);
+        let peers =
+            silent.iter().map(|it| noun(it, language)).collect::<Vec<_>>().join(comma(language));
         (1 < voters && voters - silent.len() <= voters / 2).then(|| {
             let text = say!(
                 language,
@@ -243,7 +252,7 @@ fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
             with_errors(text, &failures(Some(name), &all), language)
         })
     };
-    let quorum = trace.servers().iter().filter(|_| !is_stated).find_map(missing);
+    let quorum = if is_stated { None } else { trace.servers().iter().find_map(missing) };
     // The lasting symptoms explain more than the event that ended the last leadership.
     let is_old =
         |it: &Finding| it.quote.time + Span::ms(30_000) < outage.start.time && it.count == 1;
@@ -273,7 +282,8 @@ fn silent_voters(outage: &Outage, server: NodeId) -> (Vec<&str>, usize) {
 
 /// The logs or the log level that would show what this log cannot.
 pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
-    let (status, open) = (trace.status(), open(trace));
+    let status = trace.status();
+    let open = open(trace);
     let all: Vec<&Finding> = open.map_or_else(|| current(trace), |it| findings(it).collect());
     let is_absent = |name: &&str| trace.servers().iter().all(|(_, known)| known != name);
     let previous = open.and_then(|it| silent_leader(trace, it));
@@ -287,7 +297,7 @@ pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
     let peers = list(&mut peers.chain(other), language);
     let named = all.iter().rev().find_map(|it| it.leader.as_deref());
     let has_left = open.is_some_and(|it| it.opening.is_confirmed()) && status == Status::Unknown;
-    let leader = named.filter(|_| !has_left).or(previous);
+    let leader = if has_left { previous } else { named.or(previous) };
     let leader = leader.map(|it| noun(it, language));
     let logs = match (status, leader) {
         (Status::Leader(_), _) => None,

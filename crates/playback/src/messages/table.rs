@@ -13,7 +13,8 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
     let term = |id: NodeId, index: usize| logs.of(id).get(index - 1).copied().unwrap_or_default();
     match flaw {
         Flaw::Decreases(server, index) => {
-            let (before, term) = (term(server, index - 1), term(server, index));
+            let before = term(server, index - 1);
+            let term = term(server, index);
             say!(
                 language,
                 "flaw-decreases",
@@ -90,8 +91,8 @@ pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Langua
             join(all)
         }
         Occurrence::Impossible(why) => {
-            let (verdict, size) =
-                (say!(language, "table-impossible"), say!(language, "table-any-size"));
+            let verdict = say!(language, "table-impossible");
+            let size = say!(language, "table-any-size");
             join([verdict, &flaw(logs, *why, language), size])
         }
         Occurrence::Unknown => say!(language, "table-unknown").to_owned(),
@@ -121,7 +122,8 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
 /// The facts that the answers about a table take for granted.
 #[must_use]
 pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
-    let (table, all) = (question.table(), question.logs.servers());
+    let table = question.table();
+    let all = question.logs.servers();
     let leads =
         |id: NodeId| say!(language, "assumes-leader", server = id, term = table.terms[row(id)]);
     let sentences = [
@@ -167,7 +169,8 @@ pub fn failed_election(
 ) -> Option<FailedElection> {
     let Occurrence::Impossible(flaw) = answer else { return None };
     let (candidate, before) = logs.failed_election(*flaw)?;
-    let (all, voters) = (logs.servers(), before.voters(candidate, logs.servers()));
+    let all = logs.servers();
+    let voters = before.voters(candidate, logs.servers());
     let is_copy = |id: &NodeId| *id != candidate && logs.of(*id) != before.of(*id);
     let copies: NodeSet = all.iter().filter(is_copy).collect();
     let copied = (true, copies.to_string(), say!(language, "elect-copy"));
@@ -213,7 +216,8 @@ pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> 
     let Some(can_win) = question.can_be_elected(server) else {
         return say!(language, "elect-depends", server = server);
     };
-    let (count, all) = (logs.voters(server, *up).len(), logs.0.len());
+    let count = logs.voters(server, *up).len();
+    let all = logs.0.len();
     let line = if can_win { key!("elect-yes") } else { key!("elect-no") };
     let last = match logs.of(server).last() {
         Some(term) => say!(language, "elect-last", term = term, index = logs.of(server).len()),
@@ -379,8 +383,8 @@ pub fn narrated(
 /// The assumptions about servers that stay down, and about unknown logs.
 #[must_use]
 pub fn server_assumptions(world: &World, language: Language) -> Vec<String> {
-    let (down, unknown) =
-        (sim::internal::stay_down(world), world.settings().start.unknown().and(world.all()));
+    let down = sim::internal::stay_down(world);
+    let unknown = world.settings().start.unknown().and(world.all());
     let line = |(line, servers): (_, NodeSet)| {
         (!servers.is_empty()).then(|| language.say_of(line, &[("servers", &names(servers))]))
     };

@@ -82,7 +82,8 @@ pub fn violation(
     language: Language,
 ) -> String {
     let sim::Violation { property, server, other, term, index } = broken.violation;
-    let (this, that) = (name(server), other.map(name));
+    let this = name(server);
+    let that = other.map(name);
     let last = broken.evidence.last().and_then(|it| Some((trace.moment(it.record)?, it.fact)));
     match (property, last, &that) {
         (Property::LogMatching, Some((now, Fact::Holds(differs, _))), Some(other))
@@ -154,7 +155,8 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
         notes.push(say!(language, "log-new-run", run = run, place = place));
     }
     for (id, ahead) in trace.ahead() {
-        let (server, time) = (named(trace, *id, language), span(Span(ahead.unsigned_abs())));
+        let server = named(trace, *id, language);
+        let time = span(Span(ahead.unsigned_abs()));
         notes.push(if 0 < *ahead {
             say!(language, "log-ahead", server = server, time = time)
         } else {
@@ -174,7 +176,9 @@ pub fn guesses(trace: &Trace, language: Language) -> Vec<String> {
 #[must_use]
 pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> {
     let mut notes = Vec::new();
-    if let Some(unit) = trace.unit().filter(|_| trace.is_unit_guessed()) {
+    if let Some(unit) = trace.unit()
+        && trace.is_unit_guessed()
+    {
         notes.push(say!(language, "log-unit-guessed", unit = unit.id()));
     }
     if trace.is_date_guessed() {

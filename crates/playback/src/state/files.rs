@@ -18,7 +18,8 @@ impl Files {
     #[must_use]
     pub fn of(files: Vec<(String, Vec<u8>)>) -> Self {
         let mut all = Self::default();
-        let (is_alone, mut lines) = (files.len() == 1, 0);
+        let is_alone = files.len() == 1;
+        let mut lines = 0;
         for (name, bytes) in &files {
             if !is_alone {
                 all.text += &format!("==> {name} <==\n");
@@ -62,7 +63,7 @@ impl Files {
     pub fn place(&self, line: u32) -> (Option<&str>, u32) {
         let part = self.parts.iter().rfind(|(_, first)| *first <= line);
         let (name, first) = part.map_or(("", 0), |(name, first)| (name.as_str(), *first));
-        (Some(name).filter(|_| 1 < self.parts.len()), line - first + 1)
+        (if 1 < self.parts.len() { Some(name) } else { None }, line - first + 1)
     }
 }
 

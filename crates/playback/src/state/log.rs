@@ -51,7 +51,8 @@ impl OpenLog {
         if self.clusters.len() <= cluster {
             return self.clone();
         }
-        let (name, clusters) = (self.name.clone(), Rc::clone(&self.clusters));
+        let name = self.name.clone();
+        let clusters = Rc::clone(&self.clusters);
         Self { unit: self.unit, ..Self::of(name, clusters, cluster) }
     }
 

@@ -63,9 +63,11 @@ impl Reading {
         let refusals: Vec<Option<Skipped>> = chunks.iter().map(|it| refusal(&it.bytes)).collect();
         let kept = chunks.iter().zip(&refusals).filter(|(_, refusal)| refusal.is_none());
         let paths: Vec<&str> = kept.map(|(chunk, _)| chunk.path.as_str()).collect();
-        let (name, mut log) = (title(&paths), Log::new(&paths, options));
+        let name = title(&paths);
+        let mut log = Log::new(&paths, options);
         skipped.iter().for_each(|note| log.skip(&note.path, note.why));
-        let (mut files, mut inputs) = (Vec::new(), 0..);
+        let mut files = Vec::new();
+        let mut inputs = 0..;
         for (chunk, refusal) in chunks.iter().zip(refusals) {
             refusal.into_iter().for_each(|why| log.skip(&chunk.path, why));
             let input = refusal.is_none().then(|| inputs.next()).flatten();

@@ -66,8 +66,10 @@ impl Deeds {
     /// The acts to undo, in order: the last one before this moment, and those done together with
     /// it. Returned with the record of the first.
     pub(crate) fn last(&self, timeline: &Timeline) -> Option<(u64, Vec<Act>)> {
-        let (act, last, _) =
-            timeline.last_act().filter(|_| 0 < self.count && self.question().is_none())?;
+        if self.count == 0 || self.question().is_some() {
+            return None;
+        }
+        let (act, last, _) = timeline.last_act()?;
         let is_in = |acts: &&Vec<(u64, Act)>| {
             acts.iter().any(|(record, other)| *record == last && other == act)
         };

@@ -17,7 +17,8 @@ impl Playback {
     /// Performs acts at this moment, which can be undone together. In the past this starts a branch.
     pub fn act(&mut self, acts: impl IntoIterator<Item = Act>) -> Done {
         self.leave_passage();
-        let (mut done, mut refused) = (Vec::new(), None);
+        let mut done = Vec::new();
+        let mut refused = None;
         for act in acts {
             // Later acts of people stay, as a branch with this setting.
             let is_step = self.is_manual() || switches_manual(&act).is_some();

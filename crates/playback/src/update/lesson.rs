@@ -175,7 +175,9 @@ impl Playback {
     fn with_home_acts(&self, lesson: &Lesson) -> Scenario {
         let mut scenario = lesson.scenario.clone();
         let home = self.timeline.branches().get(self.home.0);
-        if let Some(home) = home.filter(|_| scenario.teaching.goals.is_empty()) {
+        if let Some(home) = home
+            && scenario.teaching.goals.is_empty()
+        {
             scenario.script = home.script().clone();
             scenario.end = scenario.end.max(scenario.last_named());
         }
@@ -208,7 +210,10 @@ impl Playback {
     /// True if all facts of the goal hold for the first time.
     pub fn reaches_goal(&mut self) -> bool {
         let Some(lesson) = self.lesson.as_ref().filter(|it| !it.is_closed) else { return false };
-        let Some(goal) = lesson.goal().filter(|_| lesson.reached.is_none()) else { return false };
+        if lesson.reached.is_some() {
+            return false;
+        }
+        let Some(goal) = lesson.goal() else { return false };
         let world = self.timeline.world();
         let holds = |aim| progress(aim, world, Language::ENGLISH).is_reached;
         if self.timeline.now() < goal.moment.at || !goal.aims.iter().all(holds) {
@@ -236,7 +241,8 @@ impl Playback {
     pub fn before_goal(&self) -> Option<Opening> {
         let mut lesson = self.lesson.clone()?;
         let moment = lesson.goal()?.moment;
-        let (place, script) = (lesson.place, &mut lesson.scenario.script);
+        let place = lesson.place;
+        let script = &mut lesson.scenario.script;
         if lesson.name.is_none() {
             // A link to a run in the middle of the task has the reader's acts too.
             script.acts.retain(|timed| Moment::from(timed) <= moment);

@@ -27,7 +27,10 @@ impl Playback {
     #[doc(hidden)]
     #[must_use]
     pub fn step_number(&self) -> Option<usize> {
-        let since = manual_since(self.timeline.world()).filter(|_| self.log.is_none())?;
+        if self.log.is_some() {
+            return None;
+        }
+        let since = manual_since(self.timeline.world())?;
         let steps = steps(self.history());
         let done = steps.partition_point(|(_, record)| *record <= self.record());
         Some(done.saturating_sub(

@@ -19,7 +19,10 @@ impl Playback {
     #[doc(hidden)]
     #[must_use]
     pub fn chosen_pins(&self) -> Option<&[Pin]> {
-        let (replaces, pins) = self.pins.as_ref().filter(|_| self.log.is_none())?;
+        if self.log.is_some() {
+            return None;
+        }
+        let (replaces, pins) = self.pins.as_ref()?;
         (*replaces == self.written_pins().map(|(moment, _)| moment)).then_some(pins)
     }
 

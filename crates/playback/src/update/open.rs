@@ -105,7 +105,7 @@ impl Opening {
             let written = || Lesson::written(&reading.text, &link.script, place);
             Lesson::open(&reading.name, place).or_else(written)
         });
-        let gone = link.lesson.as_ref().filter(|_| lesson.is_none());
+        let gone = if lesson.is_none() { link.lesson.as_ref() } else { None };
         let remark = gone.map(|reading| Remark::LessonGone(reading.name.clone()));
         let timeline = match &lesson {
             Some(lesson) => lesson.with(&link.script, link.moment),

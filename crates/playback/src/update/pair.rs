@@ -21,7 +21,8 @@ impl Playback {
     }
 
     pub(crate) fn begin_pair(&mut self, comparison: Comparison) -> Result<(), NotActed> {
-        let (now, record) = (self.timeline.now(), self.timeline.record());
+        let now = self.timeline.now();
+        let record = self.timeline.record();
         let begun = comparison.begin(&mut self.timeline).map(|since| {
             self.pair = self.pair_of(comparison, since);
             self.unnamed = self.timeline.beside().map(|(id, _)| id);
@@ -136,7 +137,8 @@ impl Playback {
         let Some(pair) = &self.pair else { return Ok(()) };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
         if self.timeline.now() < begins {
-            let (change, is_changed) = (pair.comparison.change, pair.is_changed);
+            let change = pair.comparison.change;
+            let is_changed = pair.is_changed;
             self.timeline.end_comparison();
             let from = Some(self.timeline.now());
             self.begin_pair(Comparison { from, change })?;

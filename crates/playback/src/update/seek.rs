@@ -81,7 +81,8 @@ impl Playback {
 
     /// Goes to the moment of a link, and reports if its run differs.
     pub(crate) fn start_seek_to_link(&mut self, link: ShareLink) -> Option<Remark> {
-        let (time, record) = (link.moment.time, link.moment.record);
+        let time = link.moment.time;
+        let record = link.moment.record;
         self.heading = Some(SeekTarget { time, record, link: Some(Box::new(link)) });
         self.advance_seek(Self::MAX_AT_ONCE)
     }

@@ -238,8 +238,10 @@ impl Playback {
 
     fn restored(visit: &Visit, own: Option<sim::Own>) -> Option<Self> {
         let kept = visit.branches.iter().map(SavedBranch::kept).collect::<Option<Vec<Kept>>>();
-        let mut kept =
-            kept.filter(|_| visit.engine == ENGINE_VERSION && visit.is_foreign == own.is_some())?;
+        if visit.engine != ENGINE_VERSION || visit.is_foreign != own.is_some() {
+            return None;
+        }
+        let mut kept = kept?;
         kept.iter_mut().for_each(|it| it.script.settings.own = own);
         let mut playback = Self::of(Timeline::restore(kept, BranchId(visit.current))?);
         if let Some(pair) = &visit.pair {
