@@ -175,7 +175,8 @@ impl Door {
         #[wasm_bindgen(unchecked_optional_param_type = "Options")] options: JsValue,
     ) -> Result<Self, JsError> {
         let playground = Playground::new(&self::options(&options)?).map_err(wrong)?;
-        let (playground, listeners) = (RefCell::new(playground), Listeners::default());
+        let playground = RefCell::new(playground);
+        let listeners = Listeners::default();
         Ok(Self { playground, listeners, numbered: Cell::new(0) })
     }
 
@@ -285,7 +286,8 @@ impl Door {
     #[wasm_bindgen(unchecked_return_type = "RunRecord[]")]
     pub fn records(&self, from: Option<f64>, until: Option<f64>) -> Result<JsValue, JsError> {
         let playground = self.playground.borrow();
-        let (from, until) = (from.unwrap_or(0.0), until.unwrap_or(playground.end()));
+        let from = from.unwrap_or(0.0);
+        let until = until.unwrap_or(playground.end());
         js(&playground.records(from, until).map_err(wrong)?)
     }
 

@@ -216,7 +216,8 @@ impl Playground {
     /// # Errors
     /// One of them is no time.
     pub fn records(&self, from: f64, until: f64) -> Result<Vec<RunRecord>, String> {
-        let (from, until) = (time(from)?, time(until)?);
+        let from = time(from)?;
+        let until = time(until)?;
         let records = self.timeline.records(from, until, Self::MAX_RETURNED);
         Ok(records.iter().map(|record| described::record(record, self.language)).collect())
     }
