@@ -50,7 +50,9 @@ pub const fn persistent(node: &Node) -> &Persistent {
 pub fn forget_unread(node: &mut Node) {
     let config = node.config;
     node.now = LocalTime(0);
-    node.last_contact = node.last_contact.filter(|_| config.pre_vote || config.stickiness);
+    if !config.pre_vote && !config.stickiness {
+        node.last_contact = None;
+    }
     node.durable.forget_truncation();
     match &mut node.role {
         Role::Follower(_) => {}

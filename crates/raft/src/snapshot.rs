@@ -56,7 +56,8 @@ impl Node {
         }
         let Some(last) = self.log().position(index) else { return };
         let Some((configured_at, configuration)) = self.configurations.as_of(index) else { return };
-        let (bytes, most) = (state.len() as u64, Snapshot::LONGEST);
+        let bytes = state.len() as u64;
+        let most = Snapshot::LONGEST;
         if most < bytes {
             out.fired(Fired::SnapshotTooLong { last, bytes, most });
             return;

@@ -68,7 +68,8 @@ impl Node {
     /// earlier, a crash could make it a candidate twice in one term, and it could count votes that were given to
     /// a longer log.
     pub(crate) fn request_votes(&mut self, out: &mut impl Out) {
-        let (id, is_durable) = (self.id, self.may_send_vote());
+        let id = self.id;
+        let is_durable = self.may_send_vote();
         let Role::Candidate(candidate) = &mut self.role else { return };
         let has_requested = candidate.tally.votes.contains(id);
         if !is_durable || has_requested {
@@ -95,7 +96,8 @@ impl Node {
         out: &mut impl Out,
     ) {
         let is_current = self.current_term() <= term;
-        let (is_voter, quorum) = (self.configurations.latest.is_voter(from), self.quorum());
+        let is_voter = self.configurations.latest.is_voter(from);
+        let quorum = self.quorum();
         let tally = match &mut self.role {
             Role::Candidate(candidate) if is_current && is_voter => &mut candidate.tally,
             Role::Candidate(_) | Role::Follower(_) | Role::PreCandidate(_) | Role::Leader(_) => {
@@ -115,7 +117,8 @@ impl Node {
     /// "If votes received from majority of servers: become leader".
     fn check_election_won(&mut self, out: &mut impl Out) {
         let Role::Candidate(Candidate { tally, .. }) = self.role else { return };
-        let (term, quorum) = (self.current_term(), self.quorum());
+        let term = self.current_term();
+        let quorum = self.quorum();
         let Some(votes) = tally.winning_votes(quorum) else { return };
         quorum.report_quorum_counts(Rule::WinsElection, tally.votes, votes, out);
         out.fired(Fired::WinsElection { term, votes, needed: quorum.majority() });

@@ -15,7 +15,8 @@ impl Node {
         if !self.config.check_quorum {
             return;
         }
-        let (term, quorum) = (self.current_term(), self.quorum());
+        let term = self.current_term();
+        let quorum = self.quorum();
         let Role::Leader(leader) = &mut self.role else { return };
         let mut active = core::mem::take(&mut leader.recent_active);
         active.insert(self.id);

@@ -91,7 +91,8 @@ impl Node {
     /// Rewrites the entries that a new leader learned from its voters, in its own term. Returns the initial
     /// `nextIndex`.
     pub(crate) fn adopt_paxos_entries(&mut self, out: &mut impl Out) -> Index {
-        let (term, previous) = (self.current_term(), self.commit_index);
+        let term = self.current_term();
+        let previous = self.commit_index;
         let Role::Candidate(candidate) = &mut self.role else {
             return self.log().last_index().next();
         };

@@ -84,7 +84,8 @@ impl Node {
         let Role::PreCandidate(candidate) = &self.role else { return };
         let quorum = self.quorum();
         if let Some(votes) = candidate.tally.winning_votes(quorum) {
-            let (term, needed) = (self.next_term(), quorum.majority());
+            let term = self.next_term();
+            let needed = quorum.majority();
             quorum.report_quorum_counts(Rule::WinsPreVote, candidate.tally.votes, votes, out);
             self.report_if_joint_majority_missing(candidate.tally, out);
             out.effect(Effect::Reset(Timer::Election));

@@ -56,7 +56,9 @@ impl Node {
             self.send(candidate, denial, out);
             return true;
         }
-        let Some(leader) = self.recent_leader().filter(|_| self.current_term() <= term) else {
+        let is_current = self.current_term() <= term;
+        let recent_leader = if is_current { self.recent_leader() } else { None };
+        let Some(leader) = recent_leader else {
             return false;
         };
         if may_disrupt {

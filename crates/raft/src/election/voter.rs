@@ -65,7 +65,8 @@ impl Node {
             // The vote is on disk already if the request is a retry.
             self.send_granted_vote(out);
         } else {
-            let (term, index) = (self.current_term(), self.log().last_index());
+            let term = self.current_term();
+            let index = self.log().last_index();
             out.fired(Fired::WaitsForDisk { term, index });
         }
     }

@@ -271,7 +271,8 @@ impl Log {
             0 => Entries::None,
             1 => self.entries.get(offset).cloned().map_or(Entries::None, Entries::One),
             _ => {
-                let (mut run, mut taken) = (Vec::with_capacity(count), 0);
+                let mut run = Vec::with_capacity(count);
+                let mut taken = 0;
                 for entry in self.entries.iter_from(offset).take(count) {
                     taken += entry.bytes();
                     if bytes < taken && !run.is_empty() {

@@ -43,7 +43,9 @@ impl Node {
             Ok(_) if is_learner => {}
             Ok(configuration) => self.append_configuration(configuration, None, out),
         }
-        let (target, round_start, rounds) = (self.log().last_index(), self.now, 0);
+        let target = self.log().last_index();
+        let round_start = self.now;
+        let rounds = 0;
         out.fired(Fired::BeginsCatchUp { server, target });
         if let Role::Leader(leader) = &mut self.role {
             leader.catch_up = Some(CatchUp { server, request, rounds, target, round_start });
@@ -86,7 +88,8 @@ impl Node {
             }
             Some(Err(_)) | None => {}
         }
-        let (target, round_start) = (self.log().last_index(), self.now);
+        let target = self.log().last_index();
+        let round_start = self.now;
         self.set_catch_up(Some(CatchUp { server, request, rounds, target, round_start }));
     }
 

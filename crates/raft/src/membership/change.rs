@@ -46,7 +46,8 @@ impl Node {
         change: &Change,
         out: &mut impl Out,
     ) -> Result<Configuration, Fired> {
-        let (index, term) = (self.configurations.index, self.current_term());
+        let index = self.configurations.index;
+        let term = self.current_term();
         if self.commit_index < index && !self.config.skips_disabled(Rule::OneChangeAtATime, out) {
             return Err(Fired::OneChangeAtATime { index });
         }
@@ -67,7 +68,8 @@ impl Node {
         request: Option<RequestId>,
         out: &mut impl Out,
     ) {
-        let (index, term) = (self.log().last_index().next(), self.current_term());
+        let index = self.log().last_index().next();
+        let term = self.current_term();
         out.fired(Fired::AppendsConfiguration { index, term });
         let before = self.configurations.latest;
         let Role::Leader(leader) = &mut self.role else { return };
@@ -124,7 +126,8 @@ impl Node {
     /// Acts on a committed configuration: removes peers that are no members, and lets a removed
     /// leader step down.
     pub(crate) fn on_configuration_committed(&mut self, out: &mut impl Out) {
-        let (index, configuration) = (self.configurations.index, self.configurations.latest);
+        let index = self.configurations.index;
+        let configuration = self.configurations.latest;
         // The first configuration is in no entry.
         if index == Index::ZERO || self.commit_index < index {
             return;
@@ -159,7 +162,8 @@ impl Node {
     /// Leaves the joint configuration once it is committed. Not during a leadership transfer: the
     /// new entry would overtake the target's request for votes.
     pub(crate) fn leave_joint(&mut self, out: &mut impl Out) {
-        let (index, configuration) = (self.configurations.index, self.configurations.latest);
+        let index = self.configurations.index;
+        let configuration = self.configurations.latest;
         let is_transferring = !matches!(self.role, Role::Leader(Leader { transfer: None, .. }));
         if is_transferring || !configuration.auto_leave || self.commit_index < index {
             return;

@@ -50,7 +50,8 @@ impl Node {
         candidate: NodeId,
         out: &mut impl Out,
     ) -> Option<Fired> {
-        let (rule, latest) = (Rule::VotesForStrangers, self.configurations.latest);
+        let rule = Rule::VotesForStrangers;
+        let latest = self.configurations.latest;
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
         (!are_voters && self.config.skips_disabled(rule, out)).then_some(Fired::Disregards { rule })
     }

@@ -56,7 +56,8 @@ impl Progress {
     /// before `next_index`.
     pub(crate) const fn new(id: NodeId, next_index: Index) -> Self {
         let match_index = Index::ZERO;
-        let (in_flight_from, sent_commit) = (next_index, Index::ZERO);
+        let in_flight_from = next_index;
+        let sent_commit = Index::ZERO;
         Self {
             id,
             next_index,

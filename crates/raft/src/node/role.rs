@@ -117,8 +117,8 @@ impl Following {
     #[inline]
     pub(crate) fn due_acknowledgement(&self, written: Index) -> Option<Acknowledgement> {
         let match_index = self.matched.min(written);
-        let (is_fully_durable, is_new) =
-            (match_index == self.matched, self.acknowledged < match_index);
+        let is_fully_durable = match_index == self.matched;
+        let is_new = self.acknowledged < match_index;
         self.acknowledgement_due.then_some(Acknowledgement {
             match_index,
             is_fully_durable,

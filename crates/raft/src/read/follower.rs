@@ -29,7 +29,10 @@ impl Node {
         let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
         // A client may retry with the same id, and each request gets its own response.
         let is_waiting = |read: &Forwarded| read.id == id && read.index.is_none();
-        let Some(position) = reads.iter().position(is_waiting).filter(|_| !stale) else { return };
+        if stale {
+            return;
+        }
+        let Some(position) = reads.iter().position(is_waiting) else { return };
         match (index, reads.get_mut(position)) {
             (Some(_), Some(read)) => read.index = index,
             (Some(_) | None, _) => {
@@ -42,7 +45,8 @@ impl Node {
     /// Serves the reads whose index is applied. A read without an answer for an election timeout is
     /// given up, and can be repeated.
     pub(crate) fn serve_forwarded_reads(&mut self, out: &mut impl Out) {
-        let (applied, now) = (self.last_applied, self.now);
+        let applied = self.last_applied;
+        let now = self.now;
         let leader = self.leader();
         let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
         let timeout = self.config.election_timeout;

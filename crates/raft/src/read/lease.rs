@@ -14,7 +14,8 @@ impl Node {
     /// server that answered grants a vote. Requires leader stickiness.
     pub(super) fn has_lease(&self, out: &mut impl Out) -> bool {
         let Role::Leader(Leader { reads, .. }) = &self.role else { return false };
-        let Some(round_start) = reads.confirmed_at.filter(|_| self.config.stickiness) else {
+        let confirmed_at = if self.config.stickiness { reads.confirmed_at } else { None };
+        let Some(round_start) = confirmed_at else {
             return false;
         };
         let LocalSpan(timeout) = self.config.election_timeout;

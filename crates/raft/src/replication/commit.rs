@@ -23,8 +23,8 @@ impl Node {
         }
 
         // "… and log[N].term == currentTerm: …" A smaller N cannot help, because terms only grow along a log.
-        let (entry_term, current_term) =
-            (self.log().term_at(index).unwrap_or_default(), self.current_term());
+        let entry_term = self.log().term_at(index).unwrap_or_default();
+        let current_term = self.current_term();
         if entry_term != current_term && !self.config.skips_disabled(Rule::OldTermNotCounted, out) {
             return out.fired(Fired::OldTermNotCounted {
                 index,
@@ -43,8 +43,8 @@ impl Node {
     #[inline]
     pub(crate) fn majority_match_index(&self, disabled: RuleSet) -> Option<Index> {
         let Role::Leader(leader) = &self.role else { return None };
-        let (quorum, matches) =
-            (self.quorum_with_disabled(disabled), self.match_indexes(leader, disabled));
+        let quorum = self.quorum_with_disabled(disabled);
+        let matches = self.match_indexes(leader, disabled);
         let index = if disabled.is_empty() {
             quorum.committed_index(matches)
         } else {
@@ -67,7 +67,8 @@ impl Node {
     /// Fires the rule of a commit, with the number of replicas.
     fn report_commit(&self, index: Index, out: &mut impl Out) {
         let Role::Leader(leader) = &self.role else { return };
-        let (quorum, matches) = (self.quorum(), self.match_indexes(leader, self.config.off));
+        let quorum = self.quorum();
+        let matches = self.match_indexes(leader, self.config.off);
         let replicas: NodeSet =
             matches.filter(|(_, matched)| index <= *matched).map(|(id, _)| id).collect();
         let copies = replicas.and(quorum.voters).len() as u32;

@@ -170,7 +170,8 @@ impl Node {
     /// nothing before the term is on disk.
     #[inline]
     pub(crate) fn send_acknowledgement(&mut self, pending: Pending, out: &mut impl Out) {
-        let (term, is_term_durable) = (self.current_term(), self.term_is_durable());
+        let term = self.current_term();
+        let is_term_durable = self.term_is_durable();
         let leader_counts_responses = self.config.check_quorum || !self.round().is_none();
         let durable_index = self.acknowledgeable_index();
         let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role else {

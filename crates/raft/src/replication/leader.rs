@@ -19,7 +19,8 @@ impl Node {
     /// transfer, redirect the client (§8).
     pub(crate) fn propose(&mut self, request: Request, out: &mut impl Out) {
         let index = self.log().last_index().next();
-        let (term, leader) = (self.current_term(), self.leader_hint());
+        let term = self.current_term();
+        let leader = self.leader_hint();
         let Role::Leader(Leader { proposals, transfer: None, .. }) = &mut self.role else {
             out.fired(Fired::RefusesClient { leader });
             out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));

@@ -152,9 +152,11 @@ impl Sender<'_> {
         let offset = outgoing.offset.min(state.len() as u64);
         let rest = state.get(offset as usize..).unwrap_or(&[]);
         let count = (self.config.snapshot_chunk.max(1) as usize).min(rest.len());
-        let (data, done) = (rest.get(..count).unwrap_or(rest).into(), count == rest.len());
+        let data = rest.get(..count).unwrap_or(rest).into();
+        let done = count == rest.len();
         out.fired(Fired::SendsSnapshot { to: peer.id, last: *last, offset });
-        let (last, configuration) = (*last, *configuration);
+        let last = *last;
+        let configuration = *configuration;
         let about = SnapshotInfo { last, configuration, configured_at: *configured_at }.into();
         self.send(peer.id, Body::InstallSnapshotRequest { about, offset, data, done }, out);
     }

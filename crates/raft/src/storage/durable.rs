@@ -100,7 +100,8 @@ impl Durable {
 
     /// The entries of `log` that were not requested to be written, which are now.
     pub(crate) fn next_batch(&mut self, log: &Log) -> Entries {
-        let (previous, last) = (self.requested_index, log.last_index());
+        let previous = self.requested_index;
+        let last = log.last_index();
         let count = last.0.saturating_sub(previous.0) as usize;
         let batch = core::mem::take(&mut self.unwritten);
         self.requested_index = last;
