@@ -52,13 +52,14 @@ pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explain
         Some(old) => {
             let describe =
                 |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
-            let (line, values) =
-                (language.part("both", rule.id(), 0), template(None, fired, language).1);
+            let line = language.part("both", rule.id(), 0);
+            let values = template(None, fired, language).1;
             values.with("old", describe(old)).with("new", describe(new)).fill(line)
         }
         None => {
             let server = record.followed.server.map(|server| server.to_string());
-            let (reason, server) = (&explained.reason, server.unwrap_or_default());
+            let reason = &explained.reason;
+            let server = server.unwrap_or_default();
             crate::say!(language, "not-itself", reason = reason, server = server)
         }
     };
@@ -97,7 +98,8 @@ fn sentence(server: NodeId, (line, values): (&str, Values)) -> String {
 fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'static str, Values) {
     let fired = &record.map_or(*fired, |it| with_real_term(*fired, it));
     let mut values = Values::default();
-    let (mut is_missing, mut numbers) = (false, Vec::new());
+    let mut is_missing = false;
+    let mut numbers = Vec::new();
     fired.operands(&mut |name, operand| match operand {
         Operand::Nothing => is_missing = true,
         Operand::Number(number) => {
@@ -138,7 +140,8 @@ fn with_real_term(fired: Fired, record: &Record) -> Fired {
 
 /// The line that replaces a rule's usual one in this record.
 fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'static str> {
-    let (rule, all) = (fired.rule(), &record.followed.rules);
+    let rule = fired.rule();
+    let all = &record.followed.rules;
     if rule == Rule::StaleRequest && record.followed.sent.is_empty() {
         return Some(crate::say!(language, "stale-ignored"));
     }

@@ -125,12 +125,17 @@ impl InitialReader {
 
     /// Sets the initial state, and returns the errors of lines that do not fit the others.
     pub(crate) fn finish(self, settings: &mut Settings) -> Vec<ParseError> {
-        let (servers, leader) = (settings.all(), self.rows.iter().find(|it| it.is_leader));
+        let servers = settings.all();
+        let leader = self.rows.iter().find(|it| it.is_leader);
         let check = |(id, kind, [at_server, at_value]): &(NodeId, InitialLine, [ParseError; 2])| {
             let row = &self.rows[usize::from(id.number()) - 1];
             let within = |value: u8, least: usize, most: usize| {
                 let expected = phrase!("wants-log-index-within", least = least, most = most);
-                Some((at_value, expected)).filter(|_| !(least..=most).contains(&value.into()))
+                if !(least..=most).contains(&value.into()) {
+                    Some((at_value, expected))
+                } else {
+                    None
+                }
             };
             let (error, expected) = match (kind, leader) {
                 _ if !servers.contains(*id) => (at_server, verb::a_server(servers)),

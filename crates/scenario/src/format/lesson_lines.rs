@@ -198,7 +198,8 @@ impl LessonReader {
         let language = language(&mut words);
         let goals = &mut self.teaching.goals;
         if goals.last().is_none_or(|last| last.moment != moment) {
-            let (text, reason) = (Text::default(), Text::default());
+            let text = Text::default();
+            let reason = Text::default();
             goals.push(Goal { moment, text, aims: Vec::new(), reason });
             self.aimless.push(Some(error.with_found(phrase!("found-none"))));
         }
@@ -266,7 +267,8 @@ fn begun<'a>(
 
 /// The answers of a line if all its words are servers, numbers, yes or no; none of a phrase.
 fn plain(words: &Words<'_>, servers: NodeSet) -> Result<Vec<Choice>, ParseError> {
-    let (mut ahead, mut found) = (words.clone(), Vec::new());
+    let mut ahead = words.clone();
+    let mut found = Vec::new();
     while let Some(word) = ahead.item() {
         let is = |name: &str| word.text.eq_ignore_ascii_case(name);
         if is("yes") {

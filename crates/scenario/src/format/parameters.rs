@@ -86,7 +86,9 @@ pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
 /// The first of them that cannot be.
 pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
     let first = format!("raft-scenario {TEXT_VERSION}\n");
-    let (mut lines, mut at, mut seen) = (Vec::new(), Time::ZERO, Vec::new());
+    let mut lines = Vec::new();
+    let mut at = Time::ZERO;
+    let mut seen = Vec::new();
     for (name, value) in pairs {
         let shown = format!("{}={value}", name.replace(' ', "."));
         let name = name.trim().to_ascii_lowercase();

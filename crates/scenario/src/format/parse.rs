@@ -99,7 +99,8 @@ pub(crate) struct Parsed {
 /// Reads a scenario for its warnings; none if it has a mistake.
 pub(crate) fn parse_for_warnings(text: &str) -> Option<Parsed> {
     let mut reader = read(text).ok()?;
-    let (readings, initial) = (core::mem::take(&mut reader.readings), reader.initial.clone());
+    let readings = core::mem::take(&mut reader.readings);
+    let initial = reader.initial.clone();
     Some(Parsed { scenario: reader.finish().ok()?, readings, initial })
 }
 
@@ -170,7 +171,8 @@ fn first_line(mut words: Words<'_>) -> Result<(), ParseError> {
     if !begins {
         let error = words.error(words.peek(), phrase!("wants-first-line"));
         let with = format!("{FIRST} {TEXT_VERSION}\n");
-        let (column, length) = (1, 0);
+        let column = 1;
+        let length = 0;
         return Err(error.with_correction(Correction { column, length, with }));
     }
     let word = words.peek();
@@ -325,7 +327,8 @@ impl Reader {
 
     /// Reads a line, and notes if it takes two numbers for one.
     fn noting_line(&mut self, words: Words<'_>) -> Result<(), ParseError> {
-        let (line, joined) = (words.line(), RefCell::new(None));
+        let line = words.line();
+        let joined = RefCell::new(None);
         self.line(words.noting(&joined))?;
         if let Some(value) = joined.into_inner() {
             self.readings.push((line, phrase!("warn-joined", value = value)));
@@ -599,7 +602,8 @@ impl Reader {
 fn in_order(error: ParseError, last: Time) -> ParseError {
     let Some(correction) = error.correction() else { return error };
     let is_early = value::span(&correction.with).is_some_and(|span| span.0 < last.0);
-    match correction.with.strip_suffix("ms").filter(|_| is_early) {
+    let milliseconds = if is_early { correction.with.strip_suffix("ms") } else { None };
+    match milliseconds {
         Some(number) => {
             let correction = Correction { with: format!("{number}s"), ..correction.clone() };
             let hint = phrase!("hint-write", word = correction.with);

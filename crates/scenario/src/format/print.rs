@@ -179,7 +179,8 @@ fn wrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
 
 /// The number of bytes of `text` that fit into one line: whole words, and at least one.
 fn fitting(text: &str) -> usize {
-    let (mut wide, mut fits) = (0, 0);
+    let mut wide = 0;
+    let mut fits = 0;
     for word in breakable(text) {
         wide += word.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>();
         if WIDTH < wide && 0 < fits {

@@ -15,7 +15,8 @@ use sim::Setting;
 /// The mistakes of the text.
 pub fn tidy(text: &str) -> Result<String, Mistakes> {
     let scenario = parse_all(text)?;
-    let (mut tidied, mut gap) = (String::new(), false);
+    let mut tidied = String::new();
+    let mut gap = false;
     for line in text.trim_start_matches('\u{feff}').lines() {
         let line = line.trim();
         if line.is_empty() {
@@ -48,7 +49,8 @@ fn spelled(line: &str) -> String {
     let is_comment = |at: &usize| canonical(head, &line[..*at]) == canonical(head, &line[..start]);
     let start =
         line[..start].match_indices(" //").map(|it| it.0 + 1).find(is_comment).unwrap_or(start);
-    let (text, remark) = (line[..start].trim_end(), &line[start..]);
+    let text = line[..start].trim_end();
+    let remark = &line[start..];
     let text = if text.is_empty() { String::new() } else { canonical(head, text) };
     match (text.is_empty(), remark.is_empty()) {
         (true, _) => remark.to_owned(),

@@ -100,7 +100,8 @@ fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
         (verdicts[*place].at, scenario.expects[*place].claim.at().is_none())
     });
     for place in order {
-        let (claim, verdict) = (&scenario.expects[place].claim, &mut verdicts[place]);
+        let claim = &scenario.expects[place].claim;
+        let verdict = &mut verdicts[place];
         while let Some(record) = play.step(verdict.at) {
             let time = record.time;
             broke.extend(record.followed.violations.iter().map(|broken| (time, broken.property)));
@@ -177,7 +178,7 @@ fn against(fact: &Fact, world: &World) -> Result<(), String> {
             let is = found.standing() == *role && term.is_none_or(|term| term == current);
             let text = standing(found.standing());
             let server = found.node().id();
-            is.then_some(()).ok_or(format!("{server} is {text} in term {current}"))
+            if is { Ok(()) } else { Err(format!("{server} is {text} in term {current}")) }
         }
         Fact::Has { server, key, value } => {
             let found = stored(known(*server)?, key)?;
@@ -244,7 +245,8 @@ fn logs_equal(world: &World) -> Result<(), String> {
     let mut members = world.servers().iter().filter(|it| members.contains(it.node().id()));
     let Some(first) = members.next() else { return Ok(()) };
     for other in members {
-        let (ours, theirs) = (first.node().log(), other.node().log());
+        let ours = first.node().log();
+        let theirs = other.node().log();
         let last = ours.last_index().max(theirs.last_index());
         let differs = |index: &Index| ours.entry(*index) != theirs.entry(*index);
         // Entries that a snapshot replaced were committed: no log can differ there.

@@ -50,7 +50,8 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
         voters.contains(node.id()) && entries.any(|(_, entry)| is_put(&entry.payload, key, value))
     };
     let on = world.servers().iter().filter(has).count();
-    let (of, needed) = (voters.len(), voters.majority());
+    let of = voters.len();
+    let needed = voters.majority();
     let stands = match on {
         0 => String::new(),
         _ => say!(language, "aim-copies", on = on, of = of, needed = needed),

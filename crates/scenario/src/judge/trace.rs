@@ -36,7 +36,8 @@ pub fn trace(scenario: &Scenario) -> String {
     let mut quiet = 0;
     while play.step(scenario.end).is_some() {
         let record = play.world().record();
-        let (time, printed) = (record.time, sim::internal::printed_in(play.world(), record.number));
+        let time = record.time;
+        let printed = sim::internal::printed_in(play.world(), record.number);
         // A reader who goes to a note sees all that happens at its time done, so that comes first.
         while let Some(note) = notes.next_if(|note| note.moment.at < time) {
             write_skipped(&mut text, &mut quiet);
@@ -68,7 +69,8 @@ pub fn trace(scenario: &Scenario) -> String {
     if play.is_exhausted() {
         let _ = writeln!(text, "stopped at the record limit, before {}", scenario.end);
     }
-    let (digest, number) = (play.world().digest(), play.world().record().number);
+    let digest = play.world().digest();
+    let number = play.world().record().number;
     let _ = writeln!(text, "digest {digest} after {number} records");
     text
 }
@@ -93,7 +95,8 @@ fn is_quiet(record: &Record) -> bool {
 
 /// `[ 110.532ms]`: milliseconds, and microseconds only where there are some.
 fn clock(time: Time) -> String {
-    let (ms, us) = (time.0 / 1_000, time.0 % 1_000);
+    let ms = time.0 / 1_000;
+    let us = time.0 % 1_000;
     let clock = if us == 0 { alloc::format!("{ms}ms") } else { alloc::format!("{ms}.{us:03}ms") };
     alloc::format!("[{clock:>width$}]", width = TIMES - 2)
 }
@@ -111,7 +114,8 @@ fn write_record(f: &mut String, record: &Record) -> fmt::Result {
     }
     for fired in &record.followed.rules {
         let explained = explain_in(record, fired, Language::ENGLISH);
-        let (reason, consequence) = (explained.reason, explained.consequence);
+        let reason = explained.reason;
+        let consequence = explained.consequence;
         let section = explained.section;
         writeln!(f, "{:REASONS$}{reason:REASON$} -> {consequence:CONSEQUENCE$} {section}", "")?;
     }
@@ -158,7 +162,8 @@ fn write_action(f: &mut String, record: &Record) -> fmt::Result {
                 write_message(f, message)
             }
             (Event::Hold(_), Some(message)) => {
-                let (to, name) = (who(message.to), message.body.name());
+                let to = who(message.to);
+                let name = message.body.name();
                 writeln!(f, "{to}is frozen and queues {name} from {}", message.from)
             }
             (Event::Hold(id), None) => writeln!(f, "{:4}hold {id}", ""),

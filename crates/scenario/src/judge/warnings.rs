@@ -29,13 +29,15 @@ pub struct Warning {
 /// The warnings about a scenario's actions, in their order.
 #[must_use]
 pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
-    let (mut play, mut all) = (Play::new(&scenario.script, MAX_RECORDS), Vec::new());
+    let mut play = Play::new(&scenario.script, MAX_RECORDS);
+    let mut all = Vec::new();
     let mut written = scenario.script.acts.iter().enumerate().peekable();
     while written.peek().is_some()
         && let Some(record) = play.step(scenario.end)
     {
         let Action::Act(act) = &record.action else { continue };
-        let (act, refusal) = (act.clone(), refusal_in(record, language));
+        let act = act.clone();
+        let refusal = refusal_in(record, language);
         let Some((position, timed)) = written.next() else { break };
         let names_role = matches!(timed.act, Act::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(&id));
         let idle = refusal
@@ -57,7 +59,10 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
     };
     let is_replaced = world.server(*id)?.disk().durable().replaced;
     let is_silent = is_replaced && !world.settings().raft.off.contains(Rule::LostItsIdentity);
-    let next = world.next_server().filter(|_| is_silent)?;
+    if !is_silent {
+        return None;
+    }
+    let next = world.next_server()?;
     Some(say!(language, "stays-silent", server = id, next = next))
 }
 

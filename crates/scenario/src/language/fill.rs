@@ -31,7 +31,8 @@ pub fn fill(template: &str, values: &[(&str, &dyn Display)]) -> String {
 /// Appends a part. A Chinese template has spaces around a value for the case that it is Latin; they are dropped if
 /// it is Chinese too.
 fn push(filled: &mut String, part: &str) {
-    let (before, after) = (filled.trim_end_matches(' '), part.trim_start_matches(' '));
+    let before = filled.trim_end_matches(' ');
+    let after = part.trim_start_matches(' ');
     // The separators of a line's parts, such as ` | `, keep their spaces.
     let is_sign = |it: char| it.is_ascii_punctuation();
     let is_kept = before.is_empty()

@@ -113,7 +113,8 @@ impl Word {
         let place = |form: &'static str| {
             let form = form.to_ascii_lowercase();
             let is_whole = |at: &usize| {
-                let (before, after) = (&lower[..*at], &lower[at + form.len()..]);
+                let before = &lower[..*at];
+                let after = &lower[at + form.len()..];
                 // In Korean a particle follows.
                 let ends = !form.is_ascii() || !is_letter(after.chars().next());
                 form.starts_with(is_unspaced) || !is_letter(before.chars().next_back()) && ends

@@ -26,7 +26,9 @@ pub(super) struct Index {
 impl Index {
     pub(super) const fn of(text: &'static str) -> Self {
         let text = text.as_bytes();
-        let (mut lines, mut count, mut at) = ([(0, 0, 0); MAX], 0, 0);
+        let mut lines = [(0, 0, 0); MAX];
+        let mut count = 0;
+        let mut at = 0;
         assert!(matches!(text, [.., b'\n']), "the files of a language end with a line break");
         while at < text.len() {
             let start = at;
@@ -69,7 +71,8 @@ impl Index {
 
     /// The total length of one side of all lines, each with a line break.
     pub(super) const fn length(&self, side: Side) -> usize {
-        let (mut length, mut line) = (0, 0);
+        let mut length = 0;
+        let mut line = 0;
         while line < self.count {
             (length, line) = (length + self.side(line, side).len() + 1, line + 1);
         }
@@ -81,8 +84,10 @@ impl Index {
         &self,
         side: Side,
     ) -> ([u8; LENGTH], [u32; STARTS]) {
-        let (mut joined, mut starts) = ([b'\n'; LENGTH], [0; STARTS]);
-        let (mut written, mut line) = (0, 0);
+        let mut joined = [b'\n'; LENGTH];
+        let mut starts = [0; STARTS];
+        let mut written = 0;
+        let mut line = 0;
         while line < self.count {
             if line % STRIDE == 0 {
                 starts[line / STRIDE] = written as u32;

@@ -86,7 +86,8 @@ impl Lines {
     pub(super) fn read(text: &str) -> Result<Self, &'static str> {
         let lines = text.lines().filter(|line| !line.starts_with('#'));
         let lines: Vec<(&str, &str)> = lines.filter_map(|line| line.split_once(": ")).collect();
-        let (mut values, mut starts) = (String::new(), Vec::new());
+        let mut values = String::new();
+        let mut starts = Vec::new();
         for (place, key) in keys().enumerate() {
             let (_, value) = lines.iter().find(|(other, _)| *other == key).ok_or(key)?;
             starts.extend((place % STRIDE == 0).then_some(values.len() as u32));
@@ -129,7 +130,8 @@ const SLOTS: usize = 2 * MAX;
 
 /// A hash table of the English keys, for the compiler alone: each slot has a line's position plus 1, or 0.
 static TABLE: &[u16; SLOTS] = &{
-    let (mut table, mut place) = ([0; SLOTS], 0);
+    let mut table = [0; SLOTS];
+    let mut place = 0;
     while place < ENGLISH.count {
         let mut at = slot(ENGLISH.key(place));
         while table[at] != 0 {

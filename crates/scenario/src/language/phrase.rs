@@ -47,7 +47,8 @@ pub(crate) struct Mismatch {
 impl Mismatch {
     /// The mistake, to follow a position: `expected a number from 1 to 25, found "26"`.
     pub(crate) fn say(&self, language: Language) -> String {
-        let (expected, found) = (self.expected.say(language), self.found.say(language));
+        let expected = self.expected.say(language);
+        let found = self.found.say(language);
         crate::say!(language, "mistake", expected = expected, found = found)
     }
 }

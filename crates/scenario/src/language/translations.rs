@@ -6,7 +6,8 @@ use alloc::vec::Vec;
 
 /// Each English text with its translation, both as single lines.
 pub(super) fn pairs(scenarios: &str, code: &str) -> Vec<[String; 2]> {
-    let (mut all, mut previous) = (Vec::<[String; 2]>::new(), ("", false));
+    let mut all = Vec::<[String; 2]>::new();
+    let mut previous = ("", false);
     for line in scenarios.lines().filter(|it| !it.starts_with('#')) {
         let mut words = line.split_whitespace().peekable();
         let Some(keyword) = words.next() else { continue };

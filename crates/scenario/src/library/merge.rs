@@ -13,7 +13,8 @@ pub(crate) fn merge<'a>(text: &str, code: &str, translations: &'a str) -> Result
     let is_ours =
         |line: &&str| Some(*line) == title || is_translated(line) || !line.starts_with("title ");
     let own = translations.lines().skip_while(|line| Some(*line) != title).take_while(is_ours);
-    let (mut merged, mut rest) = (String::new(), text.split_inclusive('\n'));
+    let mut merged = String::new();
+    let mut rest = text.split_inclusive('\n');
     for line in own.filter(|line| !line.is_empty() && !line.starts_with('#')) {
         if is_translated(line) {
             merged.extend([line, "\n"]);

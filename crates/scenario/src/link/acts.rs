@@ -65,8 +65,9 @@ pub(super) struct Acts<'a> {
 fn likely(number: u64, down: bool, divided: bool) -> u32 {
     numbered(number).map_or(1, |verb| {
         let Prior { weight, while_down, while_divided, .. } = verb.usual;
-        let while_down = while_down.filter(|_| down);
-        while_down.or(while_divided.filter(|_| divided)).unwrap_or(weight)
+        let while_down = if down { while_down } else { None };
+        let while_divided = if divided { while_divided } else { None };
+        while_down.or(while_divided).unwrap_or(weight)
     })
 }
 
@@ -347,7 +348,7 @@ impl<'a> Acts<'a> {
     fn message(&mut self, known: Option<MessageId>) -> Result<MessageId, LinkError> {
         let (from, to) = self.way(known.map(|id| (id.from, id.to)))?;
         let number = self.message.code(self.coder, known.map_or(0, |id| u64::from(id.number)))?;
-        let number = u32::try_from(number).ok().filter(|_| from != to);
+        let number = if from != to { u32::try_from(number).ok() } else { None };
         let number = number.ok_or(bad("a message that no server ever sent"))?;
         Ok(MessageId { from, to, number })
     }

@@ -21,7 +21,9 @@ pub(super) fn encode(bytes: &[u8]) -> String {
 
 pub(super) fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
     let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut word, mut bits, mut count) = (0_u32, 0, 0);
+    let mut word = 0_u32;
+    let mut bits = 0;
+    let mut count = 0;
     for (place, letter) in text.chars().enumerate() {
         count = place + 1;
         word = word << 6 | value(letter).ok_or(LinkError::NotBase64 { at: count })?;

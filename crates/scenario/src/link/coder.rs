@@ -177,7 +177,7 @@ impl<'a> Reader<'a> {
 
     /// Everything was read.
     pub(super) fn finish(self) -> Result<(), LinkError> {
-        self.bytes.is_empty().then_some(()).ok_or(LinkError::Trailing)
+        if self.bytes.is_empty() { Ok(()) } else { Err(LinkError::Trailing) }
     }
 }
 
@@ -212,14 +212,16 @@ impl<const SIZE: usize> Tree<SIZE> {
     /// For numbers of `depth` bits, 2^`depth` being at most `SIZE`; each is as likely at first as
     /// its weight says.
     pub(super) fn new(depth: u32, weight: impl Fn(u64) -> u32) -> Self {
-        let (mut nodes, mut weights) = ([Bit::NEW; SIZE], [0; SIZE]);
+        let mut nodes = [Bit::NEW; SIZE];
+        let mut weights = [0; SIZE];
         let leaves = 1_usize << depth;
         for node in (1..leaves).rev() {
             let below = |child: usize| match child.checked_sub(leaves) {
                 Some(number) => weight(number as u64),
                 None => weights[child],
             };
-            let (zero, one) = (below(2 * node), below(2 * node + 1));
+            let zero = below(2 * node);
+            let one = below(2 * node + 1);
             nodes[node] = Bit::weighing(zero, one);
             weights[node] = zero + one;
         }

@@ -119,7 +119,8 @@ impl Comparison {
     /// Reads the words after `compare`.
     pub(crate) fn parse(words: &mut Words<'_>) -> Result<Self, ParseError> {
         let from = if words.take("from") { Some(expect::time(words)?) } else { None };
-        let (start, first) = (words.clone(), words.peek());
+        let start = words.clone();
+        let first = words.peek();
         let change = Change::parse(words)?;
         if from.is_some() && !change.is_live() {
             return Err(start.error(first, phrase!("wants-live-setting")));

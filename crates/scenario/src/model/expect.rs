@@ -103,7 +103,8 @@ impl Fact {
     pub fn examples() -> Vec<Self> {
         let server = NodeId::new(1).into_iter();
         let of = |server: NodeId| {
-            let (key, value) = (String::from("x"), String::from("1"));
+            let key = String::from("x");
+            let value = String::from("1");
             let standing = RoleKind::Leader;
             [
                 Self::Stands { server, standing, term: None },
@@ -295,7 +296,7 @@ fn about_server(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseEr
         return Ok(Fact::HasNo { server, key: verb::text(words, &verb::a_key())? });
     }
     let key = verb::text(words, &verb::a_key())?;
-    words.value(&phrase!("wants-equals"), |word| (word == "=").then_some(()))?;
+    words.value(&phrase!("wants-equals"), |word| if word == "=" { Some(()) } else { None })?;
     Ok(Fact::Has { server, key, value: verb::text(words, &verb::a_value())? })
 }
 

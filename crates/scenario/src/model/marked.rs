@@ -43,7 +43,8 @@ impl Marked {
         let first = ahead.item();
         let name = first.map_or("", |it| it.text).to_ascii_lowercase();
         if value::server(&name).is_some() {
-            let (id, word) = (server(words)?, words.item());
+            let id = server(words)?;
+            let word = words.item();
             let index = word.and_then(|it| value::number(it.text)).filter(|it| 0 < *it);
             let index = index.ok_or_else(|| words.error(word, phrase!("wants-index")))?;
             return Ok(Self::Entry(id, Index(index)));

@@ -102,14 +102,15 @@ fn row<'a>(
     separator: char,
 ) -> Result<Line<'a>, NoTable> {
     // Further cells continue a log in the last column: `S1,3,1,1,2` under `server,term,log`.
-    let (cells, last) = (cells(text, separator), columns.last().filter(|it| **it == Column::Log));
+    let cells = cells(text, separator);
+    let last = columns.last().filter(|it| **it == Column::Log);
     let is_list = |it: &Column| [Column::Log, Column::Entry].contains(it);
     let is_short = cells.len() < columns.iter().rposition(|it| !is_list(it)).map_or(0, |it| it + 1);
     if is_short || last.is_none() && cells.iter().skip(columns.len()).any(|it| !it.is_empty()) {
         return Err(NoTable::Cells(number));
     }
-    let (mut line, mut lists) =
-        (Line { number, text, separator: "|", ..Line::default() }, Vec::new());
+    let mut line = Line { number, text, separator: "|", ..Line::default() };
+    let mut lists = Vec::new();
     for (place, cell) in cells.iter().copied().enumerate() {
         let value = Some(cell.trim_matches(['"', '*', '`']))
             .filter(|it| !it.is_empty() && !is_among(it, BLANKS));

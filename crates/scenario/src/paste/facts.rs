@@ -67,7 +67,8 @@ impl<'a> Facts<'a> {
             self.ignored.extend([first.text, denied.text]);
             return Some(2);
         }
-        let (is_leader, is_down) = (first.is("leader 리더 领导者"), first.is(DOWN));
+        let is_leader = first.is("leader 리더 领导者");
+        let is_down = first.is(DOWN);
         (self.is_leader, self.is_down) = (self.is_leader || is_leader, self.is_down || is_down);
         (is_leader || is_down || first.is(FOLLOWERS) || first.is(FILLERS)).then_some(1)
     }
@@ -76,8 +77,9 @@ impl<'a> Facts<'a> {
     pub(super) fn read_remark(&mut self, mut tokens: &[Token<'a>]) {
         while let Some(first) = tokens.first() {
             let length = self.read_fact(tokens).filter(|_| !first.is("s"));
-            self.ignored
-                .extend(Some(first.text).filter(|_| length.is_none() && first.kind != Kind::Mark));
+            if length.is_none() && first.kind != Kind::Mark {
+                self.ignored.push(first.text);
+            }
             tokens = &tokens[length.unwrap_or(1)..];
         }
     }
@@ -86,8 +88,9 @@ impl<'a> Facts<'a> {
     pub(super) fn read_label(&mut self, all: &[Token<'a>]) {
         let is_plural = all.first().is_some_and(|it| it.is(PLURALS));
         // The tokens since the last name, and the position of the first role.
-        let (mut place, mut between, mut role) =
-            (usize::from(is_plural), Vec::<Token<'_>>::new(), None);
+        let mut place = usize::from(is_plural);
+        let mut between = Vec::<Token<'_>>::new();
+        let mut role = None;
         while let Some(token) = all.get(place) {
             let follows_word = all[..place].iter().any(|it| it.kind != Kind::Mark) && !is_plural;
             if let Some((name, length)) =
@@ -115,7 +118,9 @@ impl<'a> Facts<'a> {
                 place += length;
             } else {
                 let is_joint = token.kind == Kind::Mark || token.is("and to through");
-                self.ignored.extend(Some(token.text).filter(|_| !is_joint));
+                if !is_joint {
+                    self.ignored.push(token.text);
+                }
                 between.push(*token);
                 place += 1;
             }
@@ -165,24 +170,29 @@ impl<'a> Facts<'a> {
 
 /// The name at the start of some tokens, and its number of tokens.
 fn name(tokens: &[Token<'_>]) -> Option<(Name, usize)> {
-    let number = |it: &Token<'_>| it.text.parse().ok().filter(|_| it.kind != Kind::Entry);
+    let number = |it: &Token<'_>| if it.kind == Kind::Entry { None } else { it.text.parse().ok() };
     let letter = |it: &Token<'_>, next: Option<&Token<'_>>| match it.text.as_bytes() {
         [letter] if it.kind == Kind::Word && next.is_none_or(|it| it.kind != Kind::Argument) => {
             Some(Name::Letter(letter.to_ascii_lowercase()))
         }
         _ => None,
     };
-    let (first, second) = (tokens.first()?, tokens.get(1));
+    let first = tokens.first()?;
+    let second = tokens.get(1);
     let after_noun = second.and_then(|second| match number(second) {
         Some(number) if first.is(NOUNS) || first.is(PREFIXES) => Some(Name::Number(number)),
         Some(_) => first.is(FOLLOWERS).then_some(Name::Role),
-        None => letter(second, tokens.get(2)).filter(|_| first.is(NOUNS)),
+        None => {
+            if first.is(NOUNS) {
+                letter(second, tokens.get(2))
+            } else {
+                None
+            }
+        }
     });
     let alone = || {
-        number(first)
-            .filter(|_| first.kind == Kind::Number)
-            .map(Name::Number)
-            .or_else(|| letter(first, second))
+        let number = if first.kind == Kind::Number { number(first) } else { None };
+        number.map(Name::Number).or_else(|| letter(first, second))
     };
     after_noun.map(|it| (it, 2)).or_else(|| alone().map(|it| (it, 1)))
 }

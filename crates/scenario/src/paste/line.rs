@@ -54,7 +54,8 @@ pub(super) fn has_contents(text: &str) -> bool {
 
 /// True if the token at this position is an entry or a blank. A dash that touches a word or a number is neither.
 fn is_cell(all: &[Token<'_>], place: usize) -> bool {
-    let (token, next) = (&all[place], all.get(place + 1));
+    let token = &all[place];
+    let next = all.get(place + 1);
     let touches = place
         .checked_sub(1)
         .is_some_and(|it| all[it].kind != Kind::Mark && all[it].end() == token.start)
@@ -89,7 +90,8 @@ fn label_length(all: &[Token<'_>]) -> (usize, bool) {
 impl<'a> Line<'a> {
     /// Reads a line of a table without named columns.
     pub(super) fn of(number: usize, text: &'a str) -> Self {
-        let (mut line, all) = (Self { number, text, ..Self::default() }, tokens(text));
+        let mut line = Self { number, text, ..Self::default() };
+        let all = tokens(text);
         let all = &all[usize::from(all.first().is_some_and(|it| it.is("|")))..];
         // A comment is a title.
         let is_comment = all.first().is_some_and(|it| it.is("# //"))
@@ -102,7 +104,7 @@ impl<'a> Line<'a> {
             .first()
             .zip(label.last())
             .map_or("", |(first, last)| &text[first.start..last.end()]);
-        line.separator = rest.first().filter(|_| has_separator).map_or("", |it| it.text);
+        line.separator = if has_separator { rest.first().map_or("", |it| it.text) } else { "" };
         line.facts.read_label(if is_comment { &[] } else { label });
         line.read_list(text, &rest[usize::from(has_separator)..]);
         // The first number in `S1 term 1 1 2` may be the server's term or an entry's.
@@ -116,9 +118,12 @@ impl<'a> Line<'a> {
 
     /// Reads the entries and the remarks among them.
     pub(super) fn read_list(&mut self, text: &'a str, all: &[Token<'a>]) {
-        let (mut place, mut gap, mut cells) = (0, String::new(), Vec::new());
+        let mut place = 0;
+        let mut gap = String::new();
+        let mut cells = Vec::new();
         while let Some(token) = all.get(place) {
-            let (rest, next) = (&all[place..], all.get(place + 1));
+            let rest = &all[place..];
+            let next = all.get(place + 1);
             let is_term = |it: &[Token<'_>]| matches!(it, [t, term, ..] if t.is("t") && term.kind == Kind::Argument);
             let opens_remark = token.is("(")
                 && next.is_some_and(|it| it.kind == Kind::Word)
@@ -208,9 +213,12 @@ impl<'a> Line<'a> {
     /// The role and the servers of a line such as `leader: S1` or `down = S2, S3`, which has no log.
     pub(super) fn statement(&self) -> Option<Facts<'a>> {
         let Facts { is_leader, is_down, ref names, .. } = self.facts;
-        let (_, rest) =
-            self.text.split_once(self.separator).filter(|_| !self.separator.is_empty())?;
-        let (all, mut facts) = (tokens(rest), Facts::default());
+        if self.separator.is_empty() {
+            return None;
+        }
+        let (_, rest) = self.text.split_once(self.separator)?;
+        let all = tokens(rest);
+        let mut facts = Facts::default();
         facts.read_label(&all);
         let is_named = all.first().is_some_and(|it| it.kind == Kind::Word)
             && facts.ignored.is_empty()

@@ -67,7 +67,8 @@ fn ordinary(it: char) -> char {
 
 /// The different readings that are tables, or else the first one's error.
 fn choose<'a>(readings: impl Iterator<Item = Reading<'a>>) -> Pasted {
-    let (mut all, mut error) = (Vec::<TableReading>::new(), None);
+    let mut all = Vec::<TableReading>::new();
+    let mut error = None;
     for reading in readings {
         match rows::table(reading) {
             Ok(new) if all.iter().all(|it| it.rows != new.rows) => all.push(new),

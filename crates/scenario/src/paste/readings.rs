@@ -53,7 +53,8 @@ pub(super) fn unnamed<'a>(
     });
     let with_variants = |it: Reading<'a>| {
         let [index_first, term_first] = [0, 1].map(|index_at| it.paired(index_at));
-        let (joined, plain) = (it.joined(is_csv), Some(it.clone()));
+        let joined = it.joined(is_csv);
+        let plain = Some(it.clone());
         [index_first, term_first, joined, plain, it.numbered(), it.by_digits(), it.indexed()]
     };
     Ok(all.into_iter().flat_map(with_variants).flatten().collect())
@@ -93,13 +94,18 @@ fn is_heading(line: &Line<'_>) -> bool {
 
 /// The first skipped line that may be an empty log, in a table without labels.
 fn empty_row(lines: &[Line<'_>], skipped: &[(usize, &str)]) -> Option<usize> {
-    let (first, last) = (lines.first()?.number, lines.last()?.number);
+    let first = lines.first()?.number;
+    let last = lines.last()?.number;
     let may_be_row = |(number, text): &&(usize, &str)| {
         let is_border = text.contains("---") || text.contains("===");
         let has_cells = text.contains(['|', '\t', '-']) || text.contains("{}");
         !is_border && (has_cells || (first..last).contains(number))
     };
-    skipped.iter().find(may_be_row).filter(|_| lines.iter().all(is_unlabelled)).map(|it| it.0)
+    if lines.iter().all(is_unlabelled) {
+        skipped.iter().find(may_be_row).map(|it| it.0)
+    } else {
+        None
+    }
 }
 
 fn is_index_label(label: &str) -> bool {
@@ -137,8 +143,8 @@ impl Reading<'_> {
     /// The reading without its index header; both ways if the first line may also be a log.
     fn without_header(self) -> Result<Vec<Self>, NoTable> {
         let (first, others) = self.lines.split_first().ok_or(NoTable::Empty)?;
-        let (start, are_labelled) =
-            (counts_from(first.cells.iter().copied()), !others.iter().any(is_unlabelled));
+        let start = counts_from(first.cells.iter().copied());
+        let are_labelled = !others.iter().any(is_unlabelled);
         let may_be_header = 2 <= first.cells.len()
             && start.is_some()
             && !others.is_empty()
@@ -154,13 +160,16 @@ impl Reading<'_> {
         if is_header {
             return rest.map(|it| vec![it]).ok_or(NoTable::Start(first.number));
         }
-        Ok([self].into_iter().chain(rest.filter(|_| may_be_header)).collect())
+        let rest = if may_be_header { rest } else { None };
+        Ok([self].into_iter().chain(rest).collect())
     }
 
     /// The reading in which a line without a label continues the one before, if that is open or labels are used.
     fn joined(&self, is_csv: bool) -> Option<Self> {
         let are_labelled = !is_unlabelled(self.lines.first()?);
-        let (mut lines, mut doubt, mut is_open) = (Vec::<Line<'_>>::new(), None, false);
+        let mut lines = Vec::<Line<'_>>::new();
+        let mut doubt = None;
+        let mut is_open = false;
         for line in &self.lines {
             match lines.last_mut().filter(|_| is_unlabelled(line) && (are_labelled || is_open)) {
                 Some(last) => {
@@ -272,7 +281,7 @@ impl Reading<'_> {
             lines.iter().enumerate().find(|(place, it)| is_wrapped(it) || !is_in_place(*place, it));
         let reading = self.with_doubt(odd.map(|(_, it)| it.number));
         let is_distinct = lines.windows(2).all(|it| number(&it[0]) < number(&it[1]));
-        let last = lines.last().and_then(number).filter(|_| are_numbered && is_distinct);
+        let last = if are_numbered && is_distinct { lines.last().and_then(number) } else { None };
         let row = |wanted| {
             lines.iter().find(|it| number(it) == Some(wanted)).cloned().unwrap_or_default()
         };

@@ -28,7 +28,8 @@ fn row(
     (first_index, padding): (usize, usize),
     doubts: &mut Vec<Doubt>,
 ) -> Result<InitialRow, NoTable> {
-    let (facts, mut cells) = (&line.facts, line.cells.clone());
+    let facts = &line.facts;
+    let mut cells = line.cells.clone();
     // A server that is down and shows no log may have any.
     let is_hidden =
         facts.is_down && cells.is_empty() && line.gaps.iter().all(|it| !it.contains('['));

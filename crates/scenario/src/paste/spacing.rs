@@ -17,7 +17,10 @@ pub(super) struct Spacing {
 impl Spacing {
     /// The spacing of a line with these cells; none without any, or with tabs or bars.
     pub(super) fn of(line: usize, text: &str, cells: &[Token<'_>]) -> Option<Self> {
-        let before = &text[..cells.first().filter(|_| !text.contains(['\t', '|']))?.start];
+        if text.contains(['\t', '|']) {
+            return None;
+        }
+        let before = &text[..cells.first()?.start];
         let widths = cells.windows(2).map(|it| it[1].start - it[0].end());
         Some(Self {
             line,
@@ -31,8 +34,9 @@ impl Spacing {
 /// The first line with room for another term, between its terms or before them.
 pub(super) fn first_gap(lines: &[Spacing]) -> Option<usize> {
     let least = |of: fn(&Spacing) -> usize| lines.iter().map(of).min().unwrap_or(0);
-    let (gap, column, padding) =
-        (least(|it| it.gaps.0), least(|it| it.column), least(|it| it.padding));
+    let gap = least(|it| it.gaps.0);
+    let column = least(|it| it.column);
+    let padding = least(|it| it.padding);
     let has_room = |it: &&Spacing| {
         gap.saturating_mul(2) < it.gaps.1 || gap < (it.column - column).min(it.padding - padding)
     };
@@ -51,7 +55,8 @@ pub(super) fn is_misaligned(header: &str, row: &str) -> bool {
             .map(|it| (it.0, it.1))
             .collect::<Vec<_>>()
     };
-    let (headings, cells) = (spans(header), spans(row));
+    let headings = spans(header);
+    let cells = spans(row);
     let is_off = |(place, cell): (usize, &(usize, usize))| match headings.get(place) {
         Some(heading) => heading.1 <= cell.0 || cell.1 <= heading.0,
         None => cells[..place].last().is_some_and(|last| last.1 + 2 < cell.0),

@@ -84,7 +84,8 @@ fn encloses(line: &str, mark: char) -> bool {
 /// The tokens of a line, without decorations.
 pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
     let decorations: Vec<char> = DECORATIONS.into_iter().filter(|it| encloses(line, *it)).collect();
-    let (mut all, mut start) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut start = 0;
     while let Some(first) = line[start..].chars().next() {
         let rest = &line[start..];
         let run = |from: usize, continues: &dyn Fn(char) -> bool| {

@@ -80,7 +80,7 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
     let row = |words: &[&str]| {
         table.iter().find(|(names, _)| names.split_whitespace().any(|it| words.contains(&it)))
     };
-    let limit = limit(line, &found).filter(|_| !is_expectation);
+    let limit = if is_expectation { None } else { limit(line, &found) };
     let is_known = limit.is_some() || row(&[&found]).is_some();
     // An error about a number, such as a limit or a server that does not exist, says enough by itself.
     let is_about_number = found.parse::<u64>().is_ok()
@@ -92,7 +92,7 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
         return error;
     }
     // General examples help only with a line whose kind is unknown.
-    let general = table.last().filter(|_| is_expectation || error.column == 1);
+    let general = if is_expectation || error.column == 1 { table.last() } else { None };
     let examples =
         row(&words).or(general).map(|it| phrase!("hint-examples", examples = it.1.join("; ")));
     match limit.or(examples) {
@@ -105,7 +105,8 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
 fn limit(line: &str, found: &str) -> Option<Phrase> {
     let code = line.to_ascii_lowercase();
     let words: Vec<&str> = code.split_whitespace().collect();
-    let (first, has) = (*words.first()?, |word| words.contains(&word));
+    let first = *words.first()?;
+    let has = |word| words.contains(&word);
     let takes_one_server = ["crash", "restart", "pause", "resume", "kill", "start", "stop", "wipe"]
         .into_iter()
         .any(has);

@@ -109,7 +109,8 @@ impl ParseError {
     #[must_use]
     pub fn say(&self, language: Language) -> String {
         let Mismatch { expected, found, .. } = &self.more.said;
-        let (expected, found) = (expected.say(language), found.say(language));
+        let expected = expected.say(language);
+        let found = found.say(language);
         crate::say!(language, "mistake-told", expected = expected, found = found)
     }
 

@@ -71,7 +71,8 @@ const GUESSES: &[(&str, &str)] = &[
 pub(crate) fn rewrites(line: &str) -> impl Iterator<Item = Rewrite> {
     let code = line[..comment(line).unwrap_or(line.len())].trim();
     let mut all = alloc::vec![Rewrite { line: code.into(), is_certain: true }];
-    let (mut expanded, mut returned) = (0, 0);
+    let mut expanded = 0;
+    let mut returned = 0;
     core::iter::from_fn(move || {
         returned += 1;
         while all.len() <= returned {
@@ -161,7 +162,8 @@ fn is_data(before: &[&str]) -> bool {
 /// The number of words that a pattern matches at this position, and their replacement.
 fn replaced((pattern, with): (&str, &str), words: &[&str], at: usize) -> Option<(usize, String)> {
     let pattern = if at == 0 { pattern.trim_start_matches("^ ") } else { pattern };
-    let (mut count, mut any) = (0, "");
+    let mut count = 0;
+    let mut any = "";
     for part in pattern.split(' ') {
         let word = *words.get(at + count)?;
         if part == "$" {
@@ -181,7 +183,10 @@ fn punctuation(words: &[&str], at: usize) -> Option<(usize, String)> {
         let (key, value) = word.split_once("==").or_else(|| word.split_once('='))?;
         return Some((1, format!("{key} = {value}").trim().into()));
     }
-    let (name, value) = word.split_once([':', '=']).filter(|_| at < 2)?;
+    if 2 <= at {
+        return None;
+    }
+    let (name, value) = word.split_once([':', '='])?;
     name.starts_with(char::is_alphabetic).then(|| (1, format!("{name} {value}").trim_end().into()))
 }
 
@@ -211,7 +216,8 @@ fn setting(words: &[&str], at: usize) -> Option<(usize, String)> {
         };
         // `off` is the second word of `rules off`, and no name.
         let mut named = Setting::ALL.iter().filter(is_named).filter(|_| typed != "off");
-        let (only, other) = (named.next()?, named.next());
+        let only = named.next()?;
+        let other = named.next();
         other.is_none().then(|| (count, only.name.into()))
     })
 }

@@ -18,7 +18,9 @@ const UNITS: [(&str, u64); 5] = [
 /// `400ms`, `1.5s`, `250us`, also `1s500ms`, `.5s` and `2MIN`: nothing finer than a microsecond.
 #[must_use]
 pub fn span(word: &str) -> Option<Span> {
-    let (mut rest, mut total, mut last) = (word, 0_u64, u64::MAX);
+    let mut rest = word;
+    let mut total = 0_u64;
+    let mut last = u64::MAX;
     while !rest.is_empty() {
         let (number, after) = rest.split_at(rest.find(|sign| !is_of_number(sign))?);
         let (name, after) = after.split_at(after.find(is_of_number).unwrap_or(after.len()));
@@ -63,7 +65,8 @@ pub(crate) struct Percent(pub(crate) u32);
 
 impl fmt::Display for Percent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, part) = (self.0 / PPM_OF_PERCENT, self.0 % PPM_OF_PERCENT);
+        let whole = self.0 / PPM_OF_PERCENT;
+        let part = self.0 % PPM_OF_PERCENT;
         if part == 0 {
             return write!(f, "{whole}%");
         }
@@ -85,7 +88,10 @@ pub(crate) fn factor(word: &str) -> Option<u32> {
 /// A number of decimal digits only.
 pub(crate) fn number<T: TryFrom<u64>>(word: &str) -> Option<T> {
     let digits = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
-    T::try_from(word.parse().ok().filter(|_| digits)?).ok()
+    if !digits {
+        return None;
+    }
+    T::try_from(word.parse().ok()?).ok()
 }
 
 /// `S3` or `s3`; `leader` and `follower` name the server with that role at the time.

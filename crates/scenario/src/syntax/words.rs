@@ -160,7 +160,8 @@ impl<'a> Words<'a> {
         if let Some(value) = read(word.text) {
             return Ok(value);
         }
-        let (mut ahead, mut joined) = (self.clone(), String::from(word.text));
+        let mut ahead = self.clone();
+        let mut joined = String::from(word.text);
         let is_digit = |it: char| it.is_ascii_digit();
         let mut joins_numbers = false;
         for _ in 1..MAX_PIECES {
@@ -278,7 +279,8 @@ impl<'a> Words<'a> {
             text: &self.text[first.start..last.start + last.text.len()],
             start: first.start,
         };
-        let (with, shown) = (new[head..new.len() - tail].join(" "), line.replace('\n', "; "));
+        let with = new[head..new.len() - tail].join(" ");
+        let shown = line.replace('\n', "; ");
         let is_one_word =
             head + tail + 1 == old.len() && new.len() == old.len() && !line.contains('\n');
         let hint = if is_one_word { with.clone() } else { shown };
