@@ -13,7 +13,8 @@ pub(crate) fn put_number(bytes: &mut Vec<u8>, mut number: u64) {
 
 /// Reads one off the front.
 pub(crate) fn number(bytes: &mut &[u8]) -> Option<u64> {
-    let (mut number, mut shift) = (0_u64, 0);
+    let mut number = 0_u64;
+    let mut shift = 0;
     loop {
         let (byte, rest) = bytes.split_first()?;
         *bytes = rest;

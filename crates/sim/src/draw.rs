@@ -103,8 +103,10 @@ impl Draws {
 /// call a function that multiplies two of them.
 const fn share(word: u64, whole: u64) -> u64 {
     const LOW: u64 = 0xffff_ffff;
-    let (high, low) = (word >> 32, word & LOW);
-    let (whole_high, whole_low) = (whole >> 32, whole & LOW);
+    let high = word >> 32;
+    let low = word & LOW;
+    let whole_high = whole >> 32;
+    let whole_low = whole & LOW;
     let carried = high * whole_low + ((low * whole_low) >> 32);
     let middle = low * whole_high + (carried & LOW);
     high * whole_high + (carried >> 32) + (middle >> 32)

@@ -100,7 +100,8 @@ pub fn initial_commands(settings: &crate::Settings) -> Vec<(raft::LogPosition, c
     for id in settings.all().iter() {
         for (index, term) in (1..).zip(settings.start.log(id)) {
             let Some(command) = settings.start.command(id, index) else { continue };
-            let (term, index) = (raft::Term((*term).into()), raft::Index(index as u64));
+            let term = raft::Term((*term).into());
+            let index = raft::Index(index as u64);
             let entry = (raft::LogPosition { term, index }, command);
             if !all.contains(&entry) {
                 all.push(entry);

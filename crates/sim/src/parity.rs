@@ -275,7 +275,8 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Client => Value::Client(ClientId::new(1 + (draw(20) % 3) as u8)?),
             Kind::Request => Value::Request(RequestId(1 + draw(21) % (count + 1))),
             Kind::Asks => {
-                let (key, value) = ((draw(4) % 5).to_string(), count.to_string());
+                let key = (draw(4) % 5).to_string();
+                let value = count.to_string();
                 asks(&ClientAct::Append(key, value, Target::Leader))
             }
         })

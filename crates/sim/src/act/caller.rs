@@ -36,7 +36,7 @@ impl CallerAct {
             Self::Unwatch(id) => {
                 let request = cluster.requests.find(*id).ok_or(Refusal::NoSuchRequest(*id))?;
                 let watches = matches!(request.life, RequestStatus::Watching(_));
-                watches.then_some(()).ok_or(Refusal::DoesNotWatch(*id))
+                if watches { Ok(()) } else { Err(Refusal::DoesNotWatch(*id)) }
             }
         }
     }

@@ -52,7 +52,7 @@ impl ClockAct {
             }
             Self::Align() | Self::Spread() => {
                 let several = 2 <= waiting(cluster).len();
-                several.then_some(()).ok_or(Refusal::TooFewTimers)
+                if several { Ok(()) } else { Err(Refusal::TooFewTimers) }
             }
         }
     }
@@ -107,7 +107,8 @@ fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.clock;
     how(&mut server.clock);
-    let (clock, jumped) = (server.clock, server.clock.jumped() - before.jumped());
+    let clock = server.clock;
+    let jumped = server.clock.jumped() - before.jumped();
     for timer in TIMERS {
         let Some(server) = cluster.server(id) else { return };
         let countdown = server.running().and_then(|running| running.runs(timer));

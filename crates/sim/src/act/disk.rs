@@ -47,7 +47,7 @@ impl DiskAct {
                 }
                 let log = &disk.durable().log;
                 let is_there = Index::ZERO < *index && log.entry(*index).is_some();
-                is_there.then_some(()).ok_or(Refusal::NotOnDisk(*id, *index))
+                if is_there { Ok(()) } else { Err(Refusal::NotOnDisk(*id, *index)) }
             }
         }
     }

@@ -43,11 +43,11 @@ impl LinkAct {
             Self::Partition(_) | Self::Heal() => Ok(()),
             Self::Cut(links) => {
                 let is_open = |(from, to)| !cluster.links.is_cut(from, to);
-                any(cluster, *links, is_open).then_some(()).ok_or(Refusal::NothingToCut)
+                if any(cluster, *links, is_open) { Ok(()) } else { Err(Refusal::NothingToCut) }
             }
             Self::Mend(links) => {
                 let is_cut = |(from, to)| cluster.links.is_cut(from, to);
-                any(cluster, *links, is_cut).then_some(()).ok_or(Refusal::NothingToMend)
+                if any(cluster, *links, is_cut) { Ok(()) } else { Err(Refusal::NothingToMend) }
             }
             Self::Turn(links, (dial, amount)) => {
                 if dial.section != Section::Network {
@@ -58,7 +58,7 @@ impl LinkAct {
                     let link = *cluster.links.of(from, to, &cluster.settings);
                     dial.get(&Settings { link, ..cluster.settings }) != *amount
                 };
-                any(cluster, *links, differs).then_some(()).ok_or(Refusal::SameDial(dial))
+                if any(cluster, *links, differs) { Ok(()) } else { Err(Refusal::SameDial(dial)) }
             }
         }
     }

@@ -52,7 +52,7 @@ impl MemberAct {
             Self::Remove(id) => {
                 server(cluster, *id)?;
                 let is_member = configuration.members().contains(*id);
-                is_member.then_some(()).ok_or(Refusal::NoMember(*id))
+                if is_member { Ok(()) } else { Err(Refusal::NoMember(*id)) }
             }
             Self::Become(members) => {
                 let [voters, learners] = told_apart(members).ok_or(Refusal::NotMembers)?;

@@ -40,7 +40,7 @@ const LONGEST: Span = Span(3_600_000_000);
 /// A time that an act may name.
 pub(super) fn sensible(span: Span) -> Result<(), Refusal> {
     let is_sensible = Span::ZERO < span && span <= LONGEST;
-    is_sensible.then_some(()).ok_or(Refusal::NoSuchSpan)
+    if is_sensible { Ok(()) } else { Err(Refusal::NoSuchSpan) }
 }
 
 impl MessageAct {
@@ -68,7 +68,7 @@ impl MessageAct {
             Self::Deliver(id) => {
                 moves(cluster.flight(*id)?)?;
                 let connects = cluster.connects(id.from, id.to);
-                connects.then_some(()).ok_or(Refusal::WayIsCut(id.from, id.to))
+                if connects { Ok(()) } else { Err(Refusal::WayIsCut(id.from, id.to)) }
             }
             Self::DropAll(several) | Self::DuplicateAll(several) => {
                 some(cluster, &|flight| several.has(flight))
@@ -169,13 +169,14 @@ fn arrives(cluster: &Cluster, flight: &InFlight) -> bool {
 
 fn some(cluster: &Cluster, is_one: &dyn Fn(&InFlight) -> bool) -> Result<(), Refusal> {
     let is_any = cluster.queue.messages().any(is_one);
-    is_any.then_some(()).ok_or(Refusal::NoneOnTheirWay)
+    if is_any { Ok(()) } else { Err(Refusal::NoneOnTheirWay) }
 }
 
 fn delay(cluster: &mut Cluster, mut flight: InFlight, by: Span, consequences: &mut Consequences) {
     flight.arrives_at = flight.arrives_at + by;
     // A message that will be lost halfway is not halfway yet, because it now takes longer.
-    let (id, ends_at) = (flight.id, flight.ends_at());
+    let id = flight.id;
+    let ends_at = flight.ends_at();
     let arrives = flight.fate != Fate::LostHalfway;
     consequences.rerouted.push(Rerouted { id, ends_at, arrives });
     cluster.queue.send(flight);

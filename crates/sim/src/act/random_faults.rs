@@ -46,7 +46,7 @@ impl TroubleAct {
                 sensible(*every)?;
                 let wished = RandomFaults { every: *every, faults: *faults };
                 let is_new = cluster.random_faults != Some(wished) && faults.is_proper();
-                is_new.then_some(()).ok_or(Refusal::SameTrouble)
+                if is_new { Ok(()) } else { Err(Refusal::SameTrouble) }
             }
             Self::Calm() => cluster.random_faults.map(|_| ()).ok_or(Refusal::NoTrouble),
         }

@@ -57,7 +57,7 @@ impl ServerAct {
             Self::CrashTorn(id) => {
                 running(cluster, *id)?;
                 let is_writing = server(cluster, *id)?.disk.is_syncing();
-                is_writing.then_some(()).ok_or(Refusal::NothingToSync(*id))
+                if is_writing { Ok(()) } else { Err(Refusal::NothingToSync(*id)) }
             }
             Self::Restart(id) => match server(cluster, *id)?.status {
                 Status::Up(_) => Err(Refusal::Up(*id)),
@@ -81,13 +81,15 @@ impl ServerAct {
                     return Err(Refusal::NotInPaxos);
                 }
                 let can = server(cluster, *id)?.node.can_compact();
-                can.then_some(()).ok_or(Refusal::NothingToCompact(*id))
+                if can { Ok(()) } else { Err(Refusal::NothingToCompact(*id)) }
             }
             Self::Transfer(id) => {
                 running(cluster, *id)?;
                 let leader = cluster.leader().ok_or(Refusal::NoLeader)?;
                 awake(cluster, leader)?;
-                (leader != *id).then_some(()).ok_or(Refusal::Leads(*id))?;
+                if leader == *id {
+                    return Err(Refusal::Leads(*id));
+                }
                 match server(cluster, leader)?.node.role() {
                     Role::Leader(leads) if leads.transfer.is_some() => {
                         Err(Refusal::HandsOver(leader))
@@ -166,7 +168,8 @@ fn pause(cluster: &mut Cluster, id: NodeId) {
 /// each as an event of its own. A timer that expired meanwhile follows them, unless one of them
 /// resets it.
 fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
-    let (now, config) = (cluster.now, cluster.config(id));
+    let now = cluster.now;
+    let config = cluster.config(id);
     let Some(running) = cluster.running_mut(id) else { return };
     let Some(frozen) = running.frozen.take() else { return };
     cluster.step_server(id, Input::Settings(config), consequences);

@@ -33,7 +33,8 @@ impl SettingAct {
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let Self::Set((setting, amount)) = self;
-        let (before, was_manual) = (cluster.settings.config(), cluster.settings.manual);
+        let before = cluster.settings.config();
+        let was_manual = cluster.settings.manual;
         setting.set(&mut cluster.settings, *amount);
         if cluster.settings.manual != was_manual {
             cluster.switch_manual();

@@ -247,7 +247,8 @@ fn second_vote(
     last: Option<SentVote>,
     (term, candidate): SentVote,
 ) -> Option<Violation> {
-    let (property, other) = (Property::OneVotePerTerm, Some(candidate));
+    let property = Property::OneVotePerTerm;
+    let other = Some(candidate);
     last.filter(|(in_term, first)| *in_term == term && *first != candidate).map(|_| Violation {
         property,
         server,
@@ -282,7 +283,10 @@ impl Checks {
 
     /// The term of the committed entry at this index.
     pub(crate) fn committed_term(&self, index: Index) -> Option<Term> {
-        let committed = self.committed.get(place(index)).filter(|_| Index::ZERO < index)?;
+        if index == Index::ZERO {
+            return None;
+        }
+        let committed = self.committed.get(place(index))?;
         Some(committed.term)
     }
 
@@ -306,8 +310,8 @@ impl Checks {
 
     /// True if the entry that was written at this position is committed.
     pub(crate) fn is_committed(&self, LogPosition { term, index }: LogPosition) -> bool {
-        let Some(committed) = self.committed.get(place(index)).filter(|_| Index::ZERO < index)
-        else {
+        let committed = if index == Index::ZERO { None } else { self.committed.get(place(index)) };
+        let Some(committed) = committed else {
             return false;
         };
         committed.term == term
@@ -413,7 +417,8 @@ impl Checks {
         broken: &mut Vec<Violation>,
     ) {
         for (property, index) in violated_between(before, after) {
-            let (server, term) = (node.id(), after.term);
+            let server = node.id();
+            let term = after.term;
             broken.push(Violation { property, server, other: None, term, index });
         }
         if after.standing == RoleKind::Leader
@@ -446,7 +451,8 @@ impl Checks {
             self.unhashed += usize::from(missing.is_some());
         }
         if let Some((index, by)) = missing {
-            let (property, other) = (Property::LeaderCompleteness, Some(by));
+            let property = Property::LeaderCompleteness;
+            let other = Some(by);
             broken.push(Violation { property, server: leader, other, term, index });
         }
     }
@@ -455,7 +461,9 @@ impl Checks {
     /// the last entry that was committed in an earlier term speak for all before it.
     fn missing(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
         let mut last = self.committed_through();
-        while let Some(committed) = self.committed.get(place(last)).filter(|_| Index::ZERO < last) {
+        while let Some(committed) = self.committed.get(place(last))
+            && Index::ZERO < last
+        {
             if committed.learned_in < term {
                 return (!log.holds(last, committed.term)).then_some((last, committed.by));
             }
@@ -523,7 +531,8 @@ impl Checks {
         others: &[Server],
         broken: &mut Vec<Violation>,
     ) {
-        let (by, learned_in) = (node.id(), node.current_term());
+        let by = node.id();
+        let learned_in = node.current_term();
         let log = node.log();
         let Some(term) = log.term_at(index) else { return };
         if let Some(known) = self.committed.get(place(index)) {

@@ -42,7 +42,8 @@ impl Cluster {
 
     fn schedule_sync(&mut self, id: NodeId) {
         let Some(server) = self.server(id) else { return };
-        let (server_key, disk) = (u64::from(id.number()), &server.disk);
+        let server_key = u64::from(id.number());
+        let disk = &server.disk;
         let Span(duration) =
             self.draws.within(Purpose::DiskSync, server_key, disk.syncs(), self.settings.disk_sync);
         let slowdown = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
@@ -75,7 +76,8 @@ impl Cluster {
         if !server.disk.is_syncing() {
             return Err(Refusal::NothingToSync(id));
         }
-        let (writes, rewrites) = (server.disk.syncing(), server.disk.rewrites());
+        let writes = server.disk.syncing();
+        let rewrites = server.disk.rewrites();
         self.queue.stop(id, Alarm::Sync);
         for _ in 0..writes {
             let disk = self.servers.get_mut(slot).map(|server| &mut server.disk);

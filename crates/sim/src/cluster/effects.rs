@@ -57,7 +57,8 @@ impl Cluster {
         // A server in `own` runs the user's program instead of `raft::Node::step`.
         match (self.settings.own, &mut server.status) {
             (Some(own), Status::Up(running)) if own.servers.contains(id) => {
-                let (note, memory) = (results.note.take(), &mut running.memory);
+                let note = results.note.take();
+                let memory = &mut running.memory;
                 own.program.step(memory, &mut server.node, input, note.as_deref(), &mut output);
             }
             _ => server.node.step(now, input, &mut output),
@@ -92,7 +93,8 @@ impl Cluster {
         output: &mut StepOutput,
         consequences: &mut Consequences,
     ) {
-        let (record, time) = (self.record_number, self.now);
+        let record = self.record_number;
+        let time = self.now;
         if !output.printed.is_empty() || output.fault.is_some() {
             let console = Arc::make_mut(self.console.get_or_insert_default());
             output
@@ -201,7 +203,8 @@ impl Cluster {
                 let before = core::mem::replace(&mut running.machine, machine.unwrap_or_default());
                 running.is_uncacheable = true;
                 if self.requests.is_watched(id) {
-                    let (after, index) = (running.machine.store(), server.node.last_applied());
+                    let after = running.machine.store();
+                    let index = server.node.last_applied();
                     let changes = differences(before.store(), after, index);
                     self.notify_watchers(id, &changes, consequences);
                 }
@@ -221,11 +224,13 @@ impl Cluster {
         let Some(server) = self.servers.get_mut(slot) else { return responses };
         let Status::Up(running) = &mut server.status else { return responses };
         let Consequences { rules, violations, .. } = &mut *consequences;
-        let (node, off) = (&server.node, server.node.config().off);
-        let (is_watched, mut changes) = (self.requests.is_watched(node.id()), Vec::new());
+        let node = &server.node;
+        let off = server.node.config().off;
+        let is_watched = self.requests.is_watched(node.id());
+        let mut changes = Vec::new();
         // An optimization: a restarted server reuses its state machine instead of applying the whole log again.
         let is_from_start = first == Index(1) && !is_watched && off.is_empty();
-        let cached = server.cached_machine.as_ref().filter(|_| is_from_start);
+        let cached = if is_from_start { server.cached_machine.as_ref() } else { None };
         let cached = cached.and_then(|cached| cached.after(node.log(), last));
         let first = cached.map_or(first, |(machine, through)| {
             running.machine = machine;
@@ -237,7 +242,7 @@ impl Cluster {
             let Some(asked) = Asked::decode(bytes) else { continue };
             // The cache holds no sessions, and it relies on Log Matching, which a disabled rule can violate.
             running.is_uncacheable |= !matches!(asked, Asked::Command(_)) || !off.is_empty();
-            let command = asked.command().filter(|_| is_watched);
+            let command = if is_watched { asked.command() } else { None };
             let held = command.map(|command| Held::of_command(running.machine.store(), command));
             let Applied { response, executed } = running.machine.apply(index, &asked, off, rules);
             if let Some(held) = held {
@@ -303,7 +308,8 @@ impl Cluster {
             // `other` is this server if it has applied the write by now, so that only its read index was stale.
             let has_write = known <= server.node.last_applied();
             let (server, term) = (server.node.id(), server.node.current_term());
-            let (property, other) = (Property::ReadsAreCurrent, has_write.then_some(server));
+            let property = Property::ReadsAreCurrent;
+            let other = has_write.then_some(server);
             consequences.violations.push(Violation { property, server, other, term, index: known });
         }
         outcome
@@ -320,7 +326,9 @@ impl Cluster {
 
     /// Adds a delivered message to the statistics.
     pub(crate) fn count_arrival(&mut self, flight: &InFlight) {
-        let (id, after, now) = (flight.id, self.now.since(flight.sent_at), self.now);
+        let id = flight.id;
+        let after = self.now.since(flight.sent_at);
+        let now = self.now;
         let Some(from) = self.index_of(id.from) else { return };
         if let Some(sender) = self.servers.get_mut(from) {
             sender.tally.count_arrived(after);

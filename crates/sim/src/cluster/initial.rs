@@ -33,7 +33,8 @@ impl Cluster {
     /// Gives the servers their initial logs. The checks take these entries as written.
     #[inline(never)]
     pub(super) fn load_initial_logs(&mut self) {
-        let (all, config) = (self.all(), self.settings.config());
+        let all = self.all();
+        let config = self.settings.config();
         for server in &mut self.servers {
             let id = server.node.id();
             let disk = self.settings.start.disk(id, all);
@@ -46,8 +47,8 @@ impl Cluster {
     /// Applies the committed entries, and makes the leader lead. Neither is a record.
     #[inline(never)]
     pub(super) fn load_initial_roles(&mut self) {
-        let (rows, unrecorded) =
-            (self.settings.start.rows(self.settings.servers), &mut Consequences::default());
+        let rows = self.settings.start.rows(self.settings.servers);
+        let unrecorded = &mut Consequences::default();
         let next_index =
             |id: NodeId| Some(Index(rows.get(usize::from(id.number()) - 1)?.next_index?.into()));
         let probes_from_start = PROBES_FROM_START <= self.settings.revision;

@@ -18,12 +18,17 @@ impl Cluster {
     pub(crate) fn oldest(&self, id: MessageId) -> Option<MessageId> {
         let is_on_link = |it: &&InFlight| (it.id.from, it.id.to) == (id.from, id.to);
         let all = self.queue.messages().filter(is_on_link);
-        all.min_by_key(|it| (it.sent_at, it.id.number)).map(|it| it.id).filter(|_| id.number == 0)
+        if id.number == 0 {
+            all.min_by_key(|it| (it.sent_at, it.id.number)).map(|it| it.id)
+        } else {
+            None
+        }
     }
 
     /// Handles a change of the setting.
     pub(crate) fn switch_manual(&mut self) {
-        let (now, since) = (self.now, self.manual.since);
+        let now = self.now;
+        let since = self.manual.since;
         self.manual = Manual { since: now, released: Vec::new() };
         if self.settings.manual {
             return;
@@ -36,7 +41,11 @@ impl Cluster {
             let mut arrives_at = it.arrives_at + by;
             // Older messages have waited longer, and must not be overtaken because of that.
             let in_order = self.links.of(it.id.from, it.id.to, &self.settings).in_order;
-            let ends = self.index_of(it.id.from).zip(self.index_of(it.id.to)).filter(|_| in_order);
+            let ends = if in_order {
+                self.index_of(it.id.from).zip(self.index_of(it.id.to))
+            } else {
+                None
+            };
             if let Some(link) = ends.and_then(|(row, column)| self.traffic.link_mut(row, column)) {
                 arrives_at = arrives_at.max(link.last_arrival);
                 link.last_arrival = arrives_at;

@@ -29,7 +29,8 @@ impl Cluster {
     pub(crate) fn rewrite_disk(&mut self, recovery: Recovery, consequences: &mut Consequences) {
         let Some(slot) = self.index_of(recovery.server) else { return };
         let Some(server) = self.servers.get(slot) else { return };
-        let (last, off) = (server.recovered_index(recovery.style), self.settings.raft.off);
+        let last = server.recovered_index(recovery.style);
+        let off = self.settings.raft.off;
         let configuration = Configuration::of([recovery.server].into_iter().collect());
         let committed = self.checks.committed_through();
         self.checks.on_recovery(&server.node, last, &self.servers, &mut consequences.violations);
@@ -49,7 +50,9 @@ impl Cluster {
         (server.cached_machine, server.commit_at_crash) = (None, last);
         // A real recovery takes longer than any message is in flight.
         consequences.cut_off = self.queue.drop_all(&|it| it.id.to == recovery.server);
-        let (record, time, former) = (self.record_number, self.now, self.all());
+        let record = self.record_number;
+        let time = self.now;
+        let former = self.all();
         self.recoveries.push(PastRecovery { record, time, recovery, former });
     }
 

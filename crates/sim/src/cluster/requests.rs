@@ -52,7 +52,8 @@ impl Cluster {
         operation: ClientOperation,
         consequences: &mut Consequences,
     ) -> RequestId {
-        let (now, record) = (self.now, self.record_number);
+        let now = self.now;
+        let record = self.record_number;
         let last_acknowledged_write = self.durability.acknowledged();
         let id = self.requests.add(|id| RequestLife {
             id,
@@ -96,7 +97,9 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let Some(attempt) = self.requests.find(previous) else { return };
-        let (client, operation, serial) = (attempt.client, attempt.wish.clone(), attempt.serial);
+        let client = attempt.client;
+        let operation = attempt.wish.clone();
+        let serial = attempt.serial;
         let first = attempt.again.unwrap_or(previous);
         let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
         let id = self.record_request(client, target, server, operation, consequences);
@@ -128,7 +131,9 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let Some(request) = self.requests.get_pending(id) else { return };
-        let (client, server, target) = (request.client, request.server, request.target);
+        let client = request.client;
+        let server = request.server;
+        let target = request.target;
         let serial = request.serial;
         if let ClientOperation::Command(command) = &request.wish
             && self.settings.clients.sessions == 0
@@ -268,7 +273,8 @@ impl Cluster {
         else {
             return Vec::new();
         };
-        let (client, serial) = (request.client, request.serial);
+        let client = request.client;
+        let serial = request.serial;
         let is_session = request.wish == ClientOperation::Session;
         consequences.settled.push((id, outcome));
         match (end, is_session) {

@@ -27,7 +27,8 @@ impl Cluster {
         if let Some(note) = note {
             self.attach_note(id, note);
         }
-        let (link, bytes) = (*self.links.of(from, to, &self.settings), bytes_of(&message));
+        let link = *self.links.of(from, to, &self.settings);
+        let bytes = bytes_of(&message);
         let lost = self.chance(Purpose::Loss, id, link.loss_ppm) || !self.connects(from, to);
         let arrives_at = self.arrival_time(id, (row, column), &link, bytes);
         let fate = if lost { Fate::LostHalfway } else { Fate::Arrives };
@@ -59,7 +60,8 @@ impl Cluster {
         link: &Link,
         bytes: u32,
     ) -> Time {
-        let (who, count) = (link_key(id), u64::from(id.number));
+        let who = link_key(id);
+        let count = u64::from(id.number);
         let takes = self.draws.within(Purpose::Latency, who, count, link.latency);
         let is_slow = self.chance(Purpose::Tail, id, link.tail_ppm);
         let Some(traffic) = self.traffic.link_mut(ends.0, ends.1) else { return self.now + takes };
@@ -91,7 +93,8 @@ impl Cluster {
         let (Some(row), Some(column)) = (self.index_of(from), self.index_of(to)) else { return };
         let Some(traffic) = self.traffic.link_mut(row, column) else { return };
         traffic.copies += 1;
-        let (id, count) = (MessageId::copy(from, to, traffic.copies), u64::from(traffic.copies));
+        let id = MessageId::copy(from, to, traffic.copies);
+        let count = u64::from(traffic.copies);
         let range = self.links.of(from, to, &self.settings).latency;
         let Span(later) = self.draws.within(Purpose::Copy, link_key(id), count, range);
         let arrives_at = match flight.fate {

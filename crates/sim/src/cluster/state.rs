@@ -220,7 +220,9 @@ impl Cluster {
             !settings.link.in_order
                 || self.traffic.clear_at() <= self.now + settings.link.latency.most
         };
-        consequences.violations.extend(broken.filter(|_| is_clear()));
+        if broken.is_some() && is_clear() {
+            consequences.violations.extend(broken);
+        }
     }
 
     /// The network hands a message to the server it is addressed to.
@@ -295,7 +297,8 @@ impl Cluster {
         let Some(position) = self.index_of(id) else { return };
         let Some(server) = self.servers.get_mut(position) else { return };
         let before = server.summary();
-        let (mut output, mut results) = (core::mem::take(&mut self.output), StepResults::default());
+        let mut output = core::mem::take(&mut self.output);
+        let mut results = StepResults::default();
         change(&mut server.node, &mut output);
         for effect in output.effects.drain(..) {
             self.perform_effect(id, position, &before, effect, &mut results, consequences);

@@ -18,7 +18,8 @@ impl Cluster {
             Timer::Heartbeat => self.settings.heartbeat,
             Timer::Election => {
                 server.elections_drawn += 1;
-                let (server_key, count) = (u64::from(id.number()), server.elections_drawn);
+                let server_key = u64::from(id.number());
+                let count = server.elections_drawn;
                 let range = self.settings.election_timeout;
                 self.draws.within(Purpose::ElectionTimeout, server_key, count, range)
             }

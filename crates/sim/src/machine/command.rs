@@ -139,7 +139,8 @@ impl Command {
         let text = |bytes: &[u8]| core::str::from_utf8(bytes).ok().map(String::from);
         let (kind, mut rest) = bytes.split_first()?;
         if *kind == b'q' {
-            let (first, last) = (Index(number(&mut rest)?), Index(number(&mut rest)?));
+            let first = Index(number(&mut rest)?);
+            let last = Index(number(&mut rest)?);
             return Some(Self::Query { first, last });
         }
         let key = text(counted(&mut rest)?)?;

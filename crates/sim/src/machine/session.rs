@@ -152,11 +152,14 @@ impl<R: Clone> Sessions<R> {
     ) -> Option<Self> {
         let mut sessions = Sorted::new();
         while !bytes.is_empty() {
-            let (at, used_at) = (Index(number(&mut bytes)?), Index(number(&mut bytes)?));
-            let (lowest_open, count) = (number(&mut bytes)?, number(&mut bytes)?);
+            let at = Index(number(&mut bytes)?);
+            let used_at = Index(number(&mut bytes)?);
+            let lowest_open = number(&mut bytes)?;
+            let count = number(&mut bytes)?;
             let mut responses = Sorted::new();
             for _ in 0..count {
-                let (serial, done_at) = (number(&mut bytes)?, Index(number(&mut bytes)?));
+                let serial = number(&mut bytes)?;
+                let done_at = Index(number(&mut bytes)?);
                 responses.insert(serial, (done_at, response(&mut bytes)?));
             }
             sessions.insert(at, Session { used_at, lowest_open, responses });

@@ -266,7 +266,9 @@ impl Search {
         if done(record).is_some() {
             remember(&mut self.faults, Step::of(world, None));
         }
-        if let Some(id) = record.followed.request.filter(|_| self.scope.is_of_reads()) {
+        if let Some(id) = record.followed.request
+            && self.scope.is_of_reads()
+        {
             remember(&mut self.asked, (id, Step::of(world, None)));
         }
         let Some(server) = record.followed.server.and_then(|id| world.server(id)) else { return };

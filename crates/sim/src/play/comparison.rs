@@ -29,7 +29,8 @@ impl Timeline {
     ) -> Result<(), NotActed> {
         let fixed = changes.iter().find(|(setting, _)| setting.change == Mutability::NewRun);
         let mut script = self.branch().script().clone();
-        let (branch, beside) = match self.now().0.checked_sub(1).filter(|_| !from_start) {
+        let just_before = if from_start { None } else { self.now().0.checked_sub(1) };
+        let (branch, beside) = match just_before {
             None => {
                 for (setting, amount) in changes {
                     setting.set(&mut script.settings, *amount);
@@ -46,7 +47,8 @@ impl Timeline {
                 let sets = changes.iter().map(|change| Act::from(SettingAct::Set(*change)));
                 let here = script.acts.partition_point(|timed| timed.at < at);
                 script.acts.splice(here..here, sets.map(|act| TimedAction { at, after: 0, act }));
-                let (mut run, mut recent) = (self.run.clone(), self.recent.clone());
+                let mut run = self.run.clone();
+                let mut recent = self.recent.clone();
                 self.seek(Time(before));
                 let branch = self.branch_from_here(script);
                 core::mem::swap(&mut self.run, &mut run);

@@ -36,7 +36,8 @@ enum Trail {
 impl Trail {
     /// The mark of a request; none if it was refused or changed no log.
     fn of(request: &RequestLife) -> Option<Self> {
-        let (has, said) = (NodeSet::EMPTY, NodeSet::EMPTY);
+        let has = NodeSet::EMPTY;
+        let said = NodeSet::EMPTY;
         match (&request.wish, request.entry) {
             (ClientOperation::Command(_) | ClientOperation::Session, Some(at)) => {
                 Some(Self::Entry { at, has, said })

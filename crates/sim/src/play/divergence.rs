@@ -161,7 +161,10 @@ impl DivergenceSearch {
 
     fn add_record(&mut self, side: usize, record: Record) {
         let server = record.followed.server.filter(|server| !self.parted.contains(*server));
-        let Some(server) = server.filter(|_| decisions(&record).next().is_some()) else { return };
+        if decisions(&record).next().is_none() {
+            return;
+        }
+        let Some(server) = server else { return };
         let position = usize::from(server.number());
         for made in &mut self.made {
             if made.len() <= position {

@@ -59,7 +59,8 @@ impl Figures {
     /// The figures of a run that is at this moment of its branch.
     #[must_use]
     pub fn of(branch: &Branch, world: &World, since: &Baseline) -> Self {
-        let (now, from) = (world.now(), since.time);
+        let now = world.now();
+        let from = since.time;
         let history = branch.history();
         let candidacies = history.changes().iter().filter(|change| {
             from <= change.time && change.time <= now && change.to == RoleKind::Candidate
@@ -89,7 +90,8 @@ impl Figures {
 
 /// The time without a leader between two moments.
 fn leaderless(branch: &Branch, from: Time, to: Time) -> Span {
-    let (mut since, mut sum) = (Some(from), Span::ZERO);
+    let mut since = Some(from);
+    let mut sum = Span::ZERO;
     for lead in branch.history().leads().iter().take_while(|lead| lead.time <= to) {
         match (lead.leader, since) {
             (Some(_), Some(begin)) => {

@@ -71,7 +71,8 @@ impl Recovery {
             |it: &Property| Property::FIGURE_3.contains(it) && *it != Property::LeaderCompleteness;
         violated.find(diverges).map_or(Ok(()), |it| Err(NoCost::Diverged(it)))?;
 
-        let (checks, disk) = (&world.cluster.checks, server.disk.durable());
+        let checks = &world.cluster.checks;
+        let disk = server.disk.durable();
         let kept_through = server.recovered_index(self.style);
         let shared = checks.committed_prefix(&disk.log, kept_through);
         let committed = checks.committed_through();
@@ -81,7 +82,7 @@ impl Recovery {
             replay(disk, kept_through, off, &mut |index, request, applied| {
                 let is_forced = shared < index && applied.executed;
                 let command = request.command().filter(|it| is_write(it, &applied.response));
-                let write = command.filter(|_| is_forced).cloned();
+                let write = if is_forced { command.cloned() } else { None };
                 let serial = request.serial().map(identity);
                 forced.extend(write.map(|command| (serial, AffectedWrite { index, command })));
             });

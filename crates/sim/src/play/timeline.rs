@@ -99,7 +99,9 @@ impl Timeline {
         }
         // A branch may not have played its first own action yet.
         let is_to_come = |(_, shared): &(BranchId, usize)| *shared < kept.script.acts.len();
-        if let Some((id, shared)) = parent.filter(is_to_come).filter(|_| branch.parent.is_none()) {
+        if let Some((id, shared)) = parent.filter(is_to_come)
+            && branch.parent.is_none()
+        {
             (branch.parent, branch.shared) = (Some((id, branch.end, branch.last_record)), shared);
         }
         self.record().min(last)
@@ -425,7 +427,8 @@ impl Timeline {
 
     /// A branch that leaves this one now. Its script has the same acts up to now.
     pub(super) fn branch_from_here(&self, script: Script) -> Branch {
-        let (now, record) = (self.now(), self.record());
+        let now = self.now();
+        let record = self.record();
         let old = self.branch();
         let is_past = |run: &Run| run.world().record().number <= record && run.world().now() <= now;
         Branch {

@@ -87,7 +87,8 @@ impl History {
     pub(crate) fn starting_with(servers: &[Server]) -> Self {
         let mut history = Self::default();
         for it in servers.iter().filter(|it| it.standing() != RoleKind::Follower) {
-            let (server, term) = (it.node().id(), it.node().current_term());
+            let server = it.node().id();
+            let term = it.node().current_term();
             let (from, to) = (RoleKind::Follower, it.standing());
             history.add(RoleChange {
                 record: 0,
@@ -225,7 +226,9 @@ impl History {
         if let (Action::Act(act), Some(refusal)) = (&record.action, record.refused)
             && self.left_out.len() < Self::MAX_CHANGES
         {
-            let (number, time, act) = (record.number, record.time, act.clone());
+            let number = record.number;
+            let time = record.time;
+            let act = act.clone();
             self.left_out.push(LeftOut { record: number, time, act, refusal });
         }
         let mut mark = |mark| {

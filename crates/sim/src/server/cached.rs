@@ -19,7 +19,8 @@ pub(crate) struct CachedMachine {
 impl CachedMachine {
     /// Caches the state of a server that stops, unless the cache has a later one. A compacted log clears the cache.
     pub(crate) fn keep(kept: &mut Option<Self>, node: &Node, machine: &StateMachine) {
-        let (log, through) = (node.log(), node.last_applied());
+        let log = node.log();
+        let through = node.last_applied();
         let is_whole = log.compacted().index == Index::ZERO;
         let before = kept.take().filter(|kept| is_whole && through < kept.through);
         let now = || Self { machine: machine.clone(), log: log.clone(), through };

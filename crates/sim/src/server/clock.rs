@@ -18,7 +18,8 @@ pub struct Clock {
 
 impl Default for Clock {
     fn default() -> Self {
-        let (since, showed) = (Time::ZERO, LocalTime(0));
+        let since = Time::ZERO;
+        let showed = LocalTime(0);
         Self { since, showed, rate_ppm: Self::USUAL, jumped: 0 }
     }
 }
@@ -77,9 +78,11 @@ impl Clock {
 /// `span · by / of`, and whether there is a remainder. Without 128-bit numbers, which WebAssembly
 /// lacks: the remainder of a division by `of` is small enough to be multiplied.
 const fn times(span: u64, by: u32, of: u32) -> (u64, bool) {
-    let (by, of) = (by as u64, of as u64);
-    let (whole, rest) = (span / of, span % of * by);
-    (whole.wrapping_mul(by).wrapping_add(rest / of), rest % of != 0)
+    let by = by as u64;
+    let of = of as u64;
+    let whole = span / of;
+    let rest = span % of * by;
+    (whole.wrapping_mul(by).wrapping_add(rest / of), !rest.is_multiple_of(of))
 }
 
 #[cfg(test)]

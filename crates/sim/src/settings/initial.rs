@@ -173,7 +173,10 @@ impl InitialLogs {
         let mut table = Self::default();
         let details = &mut table.details;
         for (place, it) in rows.iter().enumerate() {
-            let id = NodeId::new(place as u8 + 1).filter(|_| place < SERVERS && it.is_valid())?;
+            if SERVERS <= place || !it.is_valid() {
+                return None;
+            }
+            let id = NodeId::new(place as u8 + 1)?;
             details.labels[place] = details.add_text(&it.label)?;
             for (position, (term, command)) in it.entries.iter().enumerate() {
                 table.logs[place][position] = *term;

@@ -160,7 +160,7 @@ impl Setting {
     #[must_use]
     pub fn next_server(servers: NodeSet) -> Option<NodeId> {
         let next = servers.len() as u8 + 1;
-        NodeId::new(next).filter(|_| next <= Self::MAX_SERVERS)
+        if next <= Self::MAX_SERVERS { NodeId::new(next) } else { None }
     }
 
     /// All of them, in the order in which they are listed.
@@ -265,7 +265,7 @@ impl Setting {
     /// What it may be, if not.
     pub fn check(&self, amount: Amount) -> Result<(), OutOfBounds> {
         let Self { name, bounds, .. } = *self;
-        bounds.hold(amount).then_some(()).ok_or(OutOfBounds { setting: name, bounds })
+        if bounds.hold(amount) { Ok(()) } else { Err(OutOfBounds { setting: name, bounds }) }
     }
 }
 

@@ -108,7 +108,8 @@ impl Settings {
     /// Only then does Raft promise a leader.
     #[must_use]
     pub fn is_timely(&self) -> bool {
-        let (link, sync) = (&self.link, self.disk_sync);
+        let link = &self.link;
+        let sync = self.disk_sync;
         let round = 2 * link.latency.most.0 + 2 * sync.most.0;
         let is_usual = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
         let SpanRange { least: Span(least), most: Span(max) } = self.election_timeout;

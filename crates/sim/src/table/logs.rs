@@ -119,7 +119,8 @@ impl Logs {
     /// The vote that a candidate gets from a server in a new term.
     #[must_use]
     pub fn vote(&self, candidate: NodeId, voter: NodeId) -> Vote {
-        let (own, theirs) = (key(self.of(voter)), key(self.of(candidate)));
+        let own = key(self.of(voter));
+        let theirs = key(self.of(candidate));
         match own.0.cmp(&theirs.0) {
             Ordering::Less => Vote::LowerTerm,
             Ordering::Equal if own.1 <= theirs.1 => Vote::NotLonger,

@@ -111,7 +111,7 @@ impl Logs {
         };
         // A server with an unknown log may have led in the place of one whose term is too low.
         let too_low =
-            || refuted(given.limits).filter(|_| !given.has_unknown).map(Flaw::TermsTooLow);
+            || if given.has_unknown { None } else { refuted(given.limits).map(Flaw::TermsTooLow) };
         refuted(&of_leader).map(no_winner).or_else(too_low).map_or(Ok(None), Err)
     }
 
@@ -120,7 +120,10 @@ impl Logs {
     #[must_use]
     pub fn failed_election(&self, flaw: Flaw) -> Option<(NodeId, Self)> {
         let (Flaw::NoWinner(term) | Flaw::NeedsLaterTerm(term)) = flaw else { return None };
-        let leader = self.most_up_to_date().filter(|_| term == self.highest())?;
+        if term != self.highest() {
+            return None;
+        }
+        let leader = self.most_up_to_date()?;
         let before = self.before(leader, term, &self.copies_of(leader, self.servers()));
         (!before.can_win(leader, self.servers())).then_some((leader, before))
     }

@@ -42,7 +42,8 @@ impl Table {
     /// The start of a run.
     #[must_use]
     pub fn initial(settings: &Settings) -> Self {
-        let (start, all) = (&settings.start, settings.all());
+        let start = &settings.start;
+        let all = settings.all();
         let log = |id| start.log(id).iter().copied().map(u64::from).collect();
         let pairs =
             all.iter().flat_map(|a| all.iter().filter(move |b| a < *b).map(move |b| [a, b]));
@@ -133,7 +134,8 @@ impl Table {
             ..Constraints::default()
         };
         let history = logs.history_until(u64::MAX, given)?;
-        let (servers, highest) = (logs.servers(), logs.highest());
+        let servers = logs.servers();
+        let highest = logs.highest();
         if let Some(id) =
             servers.iter().find(|id| logs.of(*id).last().is_some_and(|last| self.term(*id) < *last))
         {
@@ -164,7 +166,8 @@ impl Table {
     /// own term once a majority has it (§5.4.2), and every later leader then has it too. The present
     /// leader has committed nothing past its own `commitIndex`, if that is stated.
     fn commit_points(&self, (id, index): (NodeId, usize)) -> impl Iterator<Item = &[u64]> {
-        let (logs, own) = (&self.logs, self.logs.of(id).get(..index));
+        let logs = &self.logs;
+        let own = self.logs.of(id).get(..index);
         let extensions = logs.0.iter().filter(move |log| own.is_some_and(|it| log.starts_with(it)));
         let prefixes = extensions.flat_map(move |log| {
             (index..=log.len())

@@ -99,7 +99,7 @@ impl Monitor {
         self.0.leaders.retain(|(led, _)| term <= *led);
         let mut committed = Chunked::default();
         for it in self.0.committed.iter_from(0) {
-            let by = NodeId::new(1).filter(|_| it.learned_in < term);
+            let by = if it.learned_in < term { NodeId::new(1) } else { None };
             let old = by.map(|by| Committed { learned_in: Term(0), by, ..it.clone() });
             committed.push(old.unwrap_or_else(|| it.clone()));
         }
