@@ -10,7 +10,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let [program, folder] = &arguments[..] else {
         return Err("expected a program and a folder".into());
     };
-    let (bytes, main) = (std::fs::read(program)?, folder.join("main.wasm"));
+    let bytes = std::fs::read(program)?;
+    let main = folder.join("main.wasm");
     let mut options = Options::new(&bytes);
     (options.output_dir, options.main_out_path, options.link_name) = (folder, &main, "./parts.js");
     let mut downloads = Vec::from_iter(transform(options)?.prefetch_map);
