@@ -181,7 +181,8 @@ impl File {
         let place = self.spans.partition_point(|span| span.first <= line).checked_sub(1);
         let Some(span) = place.map(|place| self.spans[place]) else { return (None, line + 1) };
         let input = span.source.map(|source| &self.inputs[self.sources[source as usize].input]);
-        let path = input.filter(|_| 1 < self.inputs.len()).map(|input| input.path.as_str());
+        let path =
+            if 1 < self.inputs.len() { input.map(|input| input.path.as_str()) } else { None };
         (path, span.number + (line - span.first))
     }
 

@@ -112,7 +112,7 @@ impl Details for Trace {
             starts.take(3).map(value).find(|value| Written::read(value).is_some())
         };
         let first = text.trim_start_matches(['[', ' ']).split([' ', ']']).next();
-        let leading = first.filter(|_| Written::at_start(text).is_some());
+        let leading = if Written::at_start(text).is_some() { first } else { None };
         // In JSON, the word that has the time may begin with the last word of a message.
         if let Some(field) = text.contains("{\"").then(field).flatten() {
             return Some(field);

@@ -90,7 +90,8 @@ impl Log {
     /// Parses the log of a cluster again, with other options. More text can follow.
     #[must_use]
     pub fn resume(trace: &Trace, options: Options) -> Self {
-        let (old, mut log) = (&trace.file, Self::empty(options));
+        let old = &trace.file;
+        let mut log = Self::empty(options);
         for (place, source) in old.sources.iter().enumerate() {
             log.add_source(&source.path, source.label.clone(), source.input);
             log.file().sources[place].decoder = source.decoder.clone();
@@ -223,7 +224,8 @@ impl Log {
         let Self { file, reader, options, left_out, lines, stored, .. } = self;
         let file = Arc::make_mut(file);
         let Source { path, input, above: carried, .. } = &file.sources[source];
-        let (path, carried) = (path.clone(), carried.clone());
+        let path = path.clone();
+        let carried = carried.clone();
         let is_named = 1 < file.inputs.len() || file.inputs[*input].path != path;
         if stored.replace(source) != Some(source) && is_named {
             file.push(&format!("==> {path} <==\n"), None, 0);
@@ -232,7 +234,9 @@ impl Log {
             file.text.reserve(text.len());
         }
         reader.parts.select(source);
-        let (mut above, mut count, before) = (carried.as_str(), 0, reader.reports.len());
+        let mut above = carried.as_str();
+        let mut count = 0;
+        let before = reader.reports.len();
         for whole in text.split_inclusive('\n') {
             let line = whole.trim_end_matches(['\n', '\r']);
             let mut is_kept = !options.discards_others;

@@ -25,7 +25,8 @@ fn read(text: &str, without: &str) -> String {
     for trace in log.clusters() {
         sentence += &format!("  cluster {}: {:?}\n", trace.name().unwrap_or("-"), trace.status());
         for moment in (1..=trace.records()).filter_map(|record| trace.moment(record)) {
-            let (name, state) = (trace.server_name(moment.server).unwrap_or("?"), moment.state);
+            let name = trace.server_name(moment.server).unwrap_or("?");
+            let state = moment.state;
             sentence += &format!(
                 "    line {}: {name} {:?} {}\n",
                 moment.line + 1,
@@ -50,11 +51,13 @@ fn every_format_has_a_sample_that_needs_its_patterns() {
     let mut files: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
     files.sort();
     assert_eq!(files.len(), Format::all().count());
-    let (mut all, mut unneeded) = (String::new(), Vec::new());
+    let mut all = String::new();
+    let mut unneeded = Vec::new();
     for file in files {
         let name = file.file_stem().expect("a name").to_string_lossy();
         let sample = fs::read_to_string(format!("{FOLDER}/tests/samples/{name}.log")).expect(&name);
-        let (found, patterns) = (read(&sample, ""), fs::read_to_string(&file).expect("patterns"));
+        let found = read(&sample, "");
+        let patterns = fs::read_to_string(&file).expect("patterns");
         unneeded.extend((found == read(&sample, &patterns)).then(|| name.clone().into_owned()));
         all += &format!("{name}\n{found}");
     }

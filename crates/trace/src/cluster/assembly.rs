@@ -145,7 +145,8 @@ impl Assembly {
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
         let mut spare = MAX_MISSING;
         for members in members(reader, events, context.assumed.contains(&Assumption::OneRun)) {
-            let (number, is_part) = (members.number as usize, members.is_part);
+            let number = members.number as usize;
+            let is_part = members.is_part;
             let last =
                 members.events.last().map(|it| reader.reports[it.place as usize].cluster as usize);
             let before = self.traces.len();
@@ -188,10 +189,11 @@ impl Assembly {
             if !is_one {
                 runs::mark_repeated_election(events, &reader.reports);
             }
-            let silent = reader
-                .silent
-                .get(&number)
-                .filter(|_| self.products.is_empty() && starts.len() == 1);
+            let silent = if self.products.is_empty() && starts.len() == 1 {
+                reader.silent.get(&number)
+            } else {
+                None
+            };
             let roster = speakers.roster(reader, events, silent.map_or(&[], Vec::as_slice))?;
             let mut trace =
                 Trace { names: roster.named.clone(), name: name.clone(), ..Trace::empty() };
@@ -303,7 +305,8 @@ impl Growing {
         let last = id.and_then(|id| trace.life(id).last()).map(|it| it.state.term);
         let falls = report.own_term().is_some_and(|term| last.is_none_or(|last| term < last));
         let ahead = report.server.and_then(|it| self.ahead.get(&it)).unwrap_or(&0);
-        let (time, end) = (event.time - ahead - self.start, trace.end().0 as i64);
+        let time = event.time - ahead - self.start;
+        let end = trace.end().0 as i64;
         let is_new = report.server.is_some() && id.is_none()
             || report.vote.flatten().is_some_and(|it| !roster.knows(it));
         let may_start_run = runs::is_election(&report)

@@ -65,7 +65,9 @@ impl Builder {
         (report, event, naming): (&Report, &Event, Naming),
     ) {
         let id = |slot: Option<Slot>| self.roster.id(slot?);
-        let (time, server, peer) = (Time(event.time as u64), id(report.server), id(report.peer));
+        let time = Time(event.time as u64);
+        let server = id(report.server);
+        let peer = id(report.peer);
         self.note_symptom(trace, context, report, time);
         let Some(server) = server.filter(|it| usize::from(it.number()) < self.servers.len()) else {
             return;
@@ -80,7 +82,8 @@ impl Builder {
             && old.standing != RoleKind::Leader
             && report.symptom.is_some_and(|it| denies.contains(&it));
         let without_role = is_vague.then(|| Report { standing: None, ..report.clone() });
-        let (report, record) = (without_role.as_ref().unwrap_or(report), trace.records() + 1);
+        let report = without_role.as_ref().unwrap_or(report);
+        let record = trace.records() + 1;
         // A server that has logged a start would log the next one too.
         let infers_starts = !context.assumed.contains(&Assumption::NoRestart)
             && !self.servers[number].0.logs_starts;
@@ -140,17 +143,21 @@ impl Builder {
         let leader = name(report.leader);
         let quote = Quote { line: report.line, time };
         let statement = report.symptom.filter(|_| !is_own).map(|symptom| {
-            let leader = leader.filter(|_| symptom.shows_leader());
+            let leader = if symptom.shows_leader() { leader } else { None };
             // A late heartbeat is reported once per follower, but says nothing about them.
-            let peer = name(report.peer).filter(|_| symptom != Symptom::Slow);
-            let (error, is_free_form) = (report.error, report.origin == Origin::General);
+            let peer = if symptom != Symptom::Slow { name(report.peer) } else { None };
+            let error = report.error;
+            let is_free_form = report.origin == Origin::General;
             Statement { symptom, error, quote, server, reporter, peer, leader, is_free_form }
         });
         let followed = report.named_leader().and_then(|it| self.roster.id(it));
         let period = self.outages.findings(&mut trace.outages);
         for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {
             let is_hearsay = report.symptom == Some(Symptom::DeniedLeader);
-            if let Some(leader) = leader.filter(|_| server.is_some() && !is_hearsay) {
+            if let Some(leader) = leader
+                && server.is_some()
+                && !is_hearsay
+            {
                 end_failures(findings, leader, server);
             }
             if let Some((follower, leader)) = reporter.zip(followed) {
@@ -280,7 +287,8 @@ fn mark(history: &mut History, before: Option<&Moment>, now: &Moment) {
         Some(before) if !starts => before.state.standing,
         Some(_) | None => RoleKind::Down,
     };
-    let (to, term) = (state.standing, state.term);
+    let to = state.standing;
+    let term = state.term;
     let old_term = before.map(|before| before.state.term);
     let mut mark = |mark| add_marker(history, Marker { record, time, mark });
     if starts && before.is_some() {
@@ -296,7 +304,7 @@ fn mark(history: &mut History, before: Option<&Moment>, now: &Moment) {
         mark(Mark::Commit(server));
     }
     if from != to || old_term != Some(term) {
-        let edge = Edge::between(from, to).filter(|_| before.is_some() || starts);
+        let edge = if before.is_some() || starts { Edge::between(from, to) } else { None };
         add_change(history, RoleChange { record, time, server, from, to, term, edge });
     }
 }

@@ -191,7 +191,10 @@ impl Checks {
         }
         let old = before.map_or(State::UNKNOWN, |before| before.state);
         self.never_falls(&old, now, proof);
-        let Some(log) = proof.log.filter(|_| !self.is_paxos) else { return };
+        if self.is_paxos {
+            return;
+        }
+        let Some(log) = proof.log else { return };
         if let Some(source) = proof.leader_log {
             self.only_appends(entries, (&old, source), now);
         }
@@ -215,7 +218,8 @@ impl Checks {
         sources: &[(Support, Fact)],
         cause: Option<Cause>,
     ) {
-        let (server, term) = (now.server, now.state.term);
+        let server = now.server;
+        let term = now.state.term;
         let (mut all, mut assumptions): (Vec<Evidence>, Vec<_>) = Default::default();
         let stated = sources.iter().map(|(source, fact)| (source.record, *fact));
         for (record, fact) in evidence.iter().copied().flatten().chain(stated) {
@@ -255,7 +259,8 @@ impl Checks {
             .first((None, now.state.term), First { server: now.server, record: now.record, term });
         // A server that forgot its term can win the same election twice.
         let start = self.start_between(now.server, first.record, now.record);
-        let start = start.filter(|_| first.server == now.server && basis != Basis::Description);
+        let start =
+            if first.server == now.server && basis != Basis::Description { start } else { None };
         if first.server != now.server || start.is_some() {
             let about = (Property::ElectionSafety, Some(first.server), Index(0));
             let evidence =
@@ -298,7 +303,10 @@ impl Checks {
             (old.applied, new.applied, Fact::Applies),
         ];
         for ((old, new, fact), source) in indexes.into_iter().zip(proof.indexes) {
-            let Some(source) = source.filter(|_| Index(0) < old.max(new)) else { continue };
+            if old.max(new) == Index(0) {
+                continue;
+            }
+            let Some(source) = source else { continue };
             self.judge(Property::CommitNeverFalls);
             if new < old {
                 let evidence = [Some((now.record, fact(new)))];
@@ -348,7 +356,7 @@ impl Checks {
         let evidence =
             [(record, held(entries, first, index)), (now.record, held(entries, log, index))]
                 .map(Some);
-        let cause = Some(Cause::WrongTruncation).filter(|_| terms[0] != terms[1]);
+        let cause = if terms[0] != terms[1] { Some(Cause::WrongTruncation) } else { None };
         let about = (Property::LogMatching, server, entries.last(other));
         self.report(now, about, &evidence, &[], cause);
     }
@@ -366,11 +374,12 @@ impl Checks {
         let both = commit.min(Index(self.committed.len() as u64));
         if let Some(theirs) = both.0.checked_sub(1).map(|place| self.committed[place as usize]) {
             let ours = entries.up_to(entry, both);
-            let divergence = entries.parting(theirs.entry, ours).filter(|_| theirs.entry != ours);
+            let divergence =
+                if theirs.entry != ours { entries.parting(theirs.entry, ours) } else { None };
             if let Some(index) = divergence {
                 let first = self.committed[index.0 as usize - 1];
-                let (theirs, ours) =
-                    (held(entries, first.entry, index), held(entries, state.log, index));
+                let theirs = held(entries, first.entry, index);
+                let ours = held(entries, state.log, index);
                 let line = |record, log: Support, held| {
                     Some((record, if log.record == record { held } else { Fact::Commits(index) }))
                 };
@@ -382,7 +391,9 @@ impl Checks {
         }
         for index in both.0 + 1..=commit.0 {
             if let Some(entry) = entries.at(state.log, Index(index)) {
-                let (term, record, server) = (state.term, now.record, now.server);
+                let term = state.term;
+                let record = now.record;
+                let server = now.server;
                 self.committed.push(Committed { entry, term, record, server, log });
             }
         }

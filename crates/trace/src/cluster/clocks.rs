@@ -62,7 +62,10 @@ fn apart(ours: &Events, theirs: &Events) -> Option<i64> {
         shared.collect()
     };
     let apart: Vec<i64> = ours.0.iter().zip(&theirs.0).flat_map(of_kind).collect();
-    let middle = median(apart.iter().copied()).filter(|_| FEWEST <= apart.len())?;
+    if apart.len() < FEWEST {
+        return None;
+    }
+    let middle = median(apart.iter().copied())?;
     let spread = median(apart.iter().map(|apart| (apart - middle).abs()))?;
     (spread <= middle.abs() / 4 || middle.abs() < LEAST).then_some(middle)
 }

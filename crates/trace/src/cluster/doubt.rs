@@ -69,8 +69,8 @@ impl Doubts {
         naming: Naming,
     ) {
         let Some(server) = report.server else { return };
-        let (is_product, is_event) =
-            (report.origin == Origin::Product, report.basis == Basis::Event);
+        let is_product = report.origin == Origin::Product;
+        let is_event = report.basis == Basis::Event;
         self.witnesses.push(Witness {
             server,
             stream,
@@ -110,7 +110,8 @@ impl Doubts {
         else {
             return Vec::new();
         };
-        let (property, term) = (broken.violation.property, broken.violation.term);
+        let property = broken.violation.property;
+        let term = broken.violation.term;
         let are_rivals = property == Property::ElectionSafety && one.server != other.server;
         let is_early = term <= BOOTSTRAP;
         // Two wins of a term are a violation whichever servers won.
@@ -145,7 +146,8 @@ impl Doubts {
         let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
         let (one, other) = (one.server, other.server);
         let known = |from: Slot| {
-            let (mut all, mut next) = (Vec::from([from]), 0);
+            let mut all = Vec::from([from]);
+            let mut next = 0;
             while let Some(server) = all.get(next).copied() {
                 for ((a, b), ()) in
                     self.links.iter().filter(|((a, b), ())| *a == server || *b == server)

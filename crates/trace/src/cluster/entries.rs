@@ -51,7 +51,8 @@ pub(crate) struct Entries {
 impl Entries {
     pub(crate) fn new() -> Self {
         let holder = (None, 0);
-        let (before, far) = (Place::EMPTY, Place::EMPTY);
+        let before = Place::EMPTY;
+        let far = Place::EMPTY;
         let none = Written { index: Index(0), term: Term(0), command: 0..0, holder, before, far };
         Self {
             all: Vec::from([none]),
@@ -102,7 +103,8 @@ impl Entries {
         while one != other {
             divergence = Some(self.last(one));
             // Entries of the same index skip as many, so both come to the same index again.
-            let (ours, theirs) = (self.get(one), self.get(other));
+            let ours = self.get(one);
+            let theirs = self.get(other);
             let is_beyond = ours.far == theirs.far;
             (one, other) =
                 if is_beyond { (ours.before, theirs.before) } else { (ours.far, theirs.far) };
@@ -155,7 +157,7 @@ impl Entries {
         text: &str,
     ) -> Place {
         let is_unknown = log != Place::EMPTY && self.get(log).term == Term(0);
-        let known = self.first(self.last(log).next(), term).filter(|_| is_unknown);
+        let known = if is_unknown { self.first(self.last(log).next(), term) } else { None };
         known.unwrap_or_else(|| self.append(log, term, command, text))
     }
 

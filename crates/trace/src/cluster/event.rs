@@ -69,7 +69,8 @@ pub(crate) fn sort(events: &mut [Event]) {
 fn keep_own_order(events: &mut [Event], reader: &Reader) {
     // The last time of each server as written, and the latest one.
     let mut clocks: Sorted<(u32, Option<Slot>), (i64, i64)> = Sorted::new();
-    let (mut changes, mut steps) = (Vec::new(), 0);
+    let mut changes = Vec::new();
+    let mut steps = 0;
     for (place, event) in events.iter().enumerate() {
         let report = &reader.reports[event.place as usize];
         let (last, latest) =

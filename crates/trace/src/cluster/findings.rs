@@ -106,7 +106,7 @@ impl Finding {
     #[must_use]
     pub fn refused(&self) -> Option<&str> {
         let name = if self.symptom == Symptom::DeniedLeader { &self.reporter } else { &self.peer };
-        name.as_deref().filter(|_| self.symptom.shows_leader())
+        if self.symptom.shows_leader() { name.as_deref() } else { None }
     }
 
     /// The server that refused the vote, if the line names it.
@@ -119,7 +119,7 @@ impl Finding {
     #[must_use]
     pub fn lost_leader(&self) -> Option<&str> {
         let is_other = self.symptom == Symptom::LostLeader && self.peer != self.reporter;
-        self.peer.as_deref().filter(|_| is_other)
+        if is_other { self.peer.as_deref() } else { None }
     }
 
     /// True if the symptom may have held at this time: no line has to repeat it, or one did shortly before.
@@ -178,7 +178,8 @@ impl Statement<'_> {
             it.symptom == symptom && is_pair(it) && it.leader.as_deref() == self.leader
         };
         if let Some(known) = findings.iter_mut().find(is_same) {
-            known.error = self.error.or(known.error.filter(|_| !known.is_over));
+            let lasting_error = if known.is_over { None } else { known.error };
+            known.error = self.error.or(lasting_error);
             known.add(self.quote, scope);
             known.is_lasting |= is_lasting;
         } else if symptom < Symptom::Reachable {

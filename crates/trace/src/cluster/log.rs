@@ -43,8 +43,11 @@ impl KnownLog {
         // Programs that print the whole log print mostly what they printed before.
         let before = self.whole.as_ref().and_then(|range| slice(range).strip_suffix(']'));
         let goes_on = |before: &&str| {
-            let rest =
-                sentence.strip_prefix(*before).filter(|_| 1 < before.len() && from.is_none());
+            let rest = if 1 < before.len() && from.is_none() {
+                sentence.strip_prefix(*before)
+            } else {
+                None
+            };
             rest.is_some_and(|rest| rest.trim_start().starts_with([',', ']']))
         };
         let same = before.map(str::trim_end).filter(goes_on);

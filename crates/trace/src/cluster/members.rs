@@ -36,8 +36,8 @@ impl Products {
             return true;
         }
         let has = |name: Slot| self.has_role.get(name.place()).is_some_and(|it| *it);
-        let (is_known, is_elsewhere) =
-            (report.server.is_some_and(has), !has(reader.parts.stream(report.source)));
+        let is_known = report.server.is_some_and(has);
+        let is_elsewhere = !has(reader.parts.stream(report.source));
         if report.origin == Origin::Record {
             return is_known || is_elsewhere || states_role(report);
         }
@@ -134,7 +134,8 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     let mut pairs: Vec<(Slot, Slot)> = Vec::new();
     for report in events.iter().map(report).filter(|it| it.basis == Basis::Event && !it.is_word) {
         let has_state = report.standing.is_some() || report.term.term().is_some();
-        let pair = report.server.zip(report.writer.filter(is_container)).filter(|_| has_state);
+        let pair =
+            if has_state { report.server.zip(report.writer.filter(is_container)) } else { None };
         pairs.extend(pair.filter(|pair| pairs.len() < MAX_PAIRS && !pairs.contains(pair)));
     }
     let differs = |(one, by): &(Slot, Slot)| {
@@ -162,7 +163,10 @@ fn by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     for event in events {
         let it = report(event);
         let acts = matches!(it.basis, Basis::Event | Basis::State) && it.standing.is_some();
-        if let Some((server, term)) = it.server.zip(it.own_term()).filter(|_| acts && !it.is_word) {
+        if let Some((server, term)) = it.server.zip(it.own_term())
+            && acts
+            && !it.is_word
+        {
             let (_, servers) = files.entry(stream(event), || (term, Vec::new()));
             servers.extend(
                 (servers.len() < MAX_PAIRS && !servers.contains(&server)).then_some(server),

@@ -137,9 +137,9 @@ impl Outages {
         if old.and_then(|old| old.term).zip(new.term).is_some_and(|(old, new)| new < old) {
             return;
         }
-        let same = self.leader.filter(|_| old.is_none());
+        let same = if old.is_none() { self.leader } else { None };
         // A follower may know its leader by another name, such as its address.
-        let known = same.and_then(|it| it.server).filter(|_| new.server != Some(reporter));
+        let known = if new.server != Some(reporter) { same.and_then(|it| it.server) } else { None };
         self.leader = Some(Current { server: known.or(new.server), ..new });
         let is_same = same.is_some();
         // A line that tells of a new term and names its leader shows no time without one.
@@ -305,7 +305,8 @@ impl Outages {
         peer: Option<NodeId>,
         (old, now): (&State, &Moment),
     ) -> Option<Opening> {
-        let (new, leader) = (&now.state, self.leader);
+        let new = &now.state;
+        let leader = self.leader;
         let term = leader.and_then(|leader| leader.term);
         let is_leader = leader.is_some_and(|it| it.server == Some(now.server));
         // A positive result means that the line is from a term after the leader's.

@@ -156,7 +156,11 @@ impl Sources {
         let goes_on = matches!(report.standing, None | Some(RoleKind::Candidate));
         let alone = term.map(|term| (term, here.assuming(true, Assumption::Unchanged)));
         let is_alone = !says_more && report.basis == Basis::Event;
-        self.alone = if is_alone { alone.or(self.alone) } else { self.alone.filter(|_| goes_on) };
+        if is_alone {
+            self.alone = alone.or(self.alone);
+        } else if !goes_on {
+            self.alone = None;
+        }
         self.greatest = self.greatest.max(term.unwrap_or_default());
         if report.standing != Some(RoleKind::Leader) {
             return None;
@@ -175,7 +179,8 @@ impl Sources {
         (old, now): (&State, &Moment),
         is_complete: bool,
     ) -> Proof {
-        let (new, is_record) = (&now.state, report.origin == Origin::Record);
+        let new = &now.state;
+        let is_record = report.origin == Origin::Record;
         let support = Support::certain(now.record);
         let leads = new.standing == RoleKind::Leader;
         let here = Source { support, index: event.index, time: event.time, term: new.term, leads };
@@ -192,8 +197,11 @@ impl Sources {
         };
         let term = self.term.filter(|it| it.term == new.term).map(|it| it.support);
         let states_term = report.own_term().is_some_and(|term| Term(0) < term);
-        let carried =
-            term.filter(|_| is_record).map(|it| it.assuming(!is_complete, Assumption::Unchanged));
+        let carried = if is_record {
+            term.map(|it| it.assuming(!is_complete, Assumption::Unchanged))
+        } else {
+            None
+        };
         // "To begin an election, a follower … votes for itself" (§5.2).
         let is_candidacy = report.basis == Basis::State
             && new.standing == RoleKind::Candidate
@@ -219,7 +227,7 @@ impl Sources {
             let before = source.filter(is_before);
             *proof = before
                 .map(|it| it.support.assuming(is_fresh || !is_up(&it), Assumption::NoRestart));
-            *source = Some(here).filter(|_| !now.starts);
+            *source = if now.starts { None } else { Some(here) };
         }
         if report.log.is_some() {
             let led = |it: &Source| is_complete || it.leads && it.term == new.term;
@@ -247,13 +255,16 @@ impl Sources {
         // A crash may lose a term that was not yet on the disk, but not one in which the server led.
         let is_down = now.state.standing == RoleKind::Down;
         if now.starts && report.symptom.is_none() || is_down {
-            self.term = self.led.filter(|_| !is_complete);
+            self.term = if is_complete { None } else { self.led };
         }
         if is_down {
             return None;
         }
         // A request for votes may be printed long after it was sent.
-        let term = report.own_term().filter(|_| report.basis != Basis::Asks)?;
+        if report.basis == Basis::Asks {
+            return None;
+        }
+        let term = report.own_term()?;
         if term == Term(0) {
             // The server has not read its disk yet, or it is a new one.
             let before = self.term.as_mut()?;

@@ -85,7 +85,8 @@ struct Future {
 
 /// Marks the weak boundaries, and returns the position at which each run after the first starts.
 pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize> {
-    let (mut run, mut starts) = (Run::default(), Vec::new());
+    let mut run = Run::default();
+    let mut starts = Vec::new();
     let mut budget = AHEAD + 8 * events.len();
     for place in 0..events.len() {
         let report = &reports[events[place].place as usize];
@@ -107,8 +108,8 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
                 let start =
                     start_of(events, place, reports).max(starts.last().map_or(1, |it| it + 1));
                 let pause = events[start].time - events[start - 1].time;
-                let (all, stated) =
-                    (run.last.values().count(), run.restarted(&future, Restart::Stated));
+                let all = run.last.values().count();
+                let stated = run.restarted(&future, Restart::Stated);
                 let is_rerun = future.leads_again && stated == all;
                 if is_rerun || (is_lower || is_reset) && run.ends(&future, term, pause, is_reset) {
                     starts.push(start);
@@ -165,7 +166,8 @@ fn start_of(events: &[Event], place: usize, reports: &[Report]) -> usize {
     let has_no_term = |at: &usize| reports[events[*at].place as usize].own_term().is_none();
     let first =
         (place.saturating_sub(AHEAD / 10).max(1)..place).rev().take_while(has_no_term).last();
-    let (range, mut seen) = (first.unwrap_or(place)..=place, Sorted::default());
+    let range = first.unwrap_or(place)..=place;
+    let mut seen = Sorted::default();
     let is_start =
         |at: &usize| Restart::of(&reports[events[*at].place as usize]) == Some(Restart::Stated);
     let starts = range.clone().rev().filter(is_start);
@@ -209,7 +211,8 @@ impl Run {
                 future.leads_again = true;
                 future.has_rival |= self.leaders.iter().any(|it| it.0 == term && it.1 != server);
             }
-            if let Some(last) = self.last.get(&server).filter(|_| seen.insert(server, ()).is_none())
+            if let Some(last) = self.last.get(&server)
+                && seen.insert(server, ()).is_none()
             {
                 // A server that was silent in the first terms of a new run may appear with a high one.
                 let is_new =
@@ -231,7 +234,8 @@ impl Run {
 
     /// True if the evidence suffices to start a new run with this term.
     fn ends(&self, future: &Future, term: Term, pause: i64, is_reset: bool) -> bool {
-        let (is_blank, is_alone) = (term == Term(0), self.last.values().count() == 1);
+        let is_blank = term == Term(0);
+        let is_alone = self.last.values().count() == 1;
         match future.fallen {
             0 => {
                 let starts_anew = is_blank && (1 < future.blank || PAUSE <= pause);

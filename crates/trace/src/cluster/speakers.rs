@@ -104,7 +104,8 @@ impl Speakers {
         reports: impl Iterator<Item = &'a Report>,
         reader: &Reader,
     ) -> Result<Self, Limit> {
-        let (mut speakers, mut usages) = (Self::default(), Vec::new());
+        let mut speakers = Self::default();
+        let mut usages = Vec::new();
         for usage in reports.map(Usage::of) {
             // A small cluster has so few usages that comparing them all is faster than a search.
             let is_known = usages.len() <= 8 && usages.contains(&usage);
@@ -145,7 +146,8 @@ impl Speakers {
             let kinds = || subjects.acting.iter().map(|slot| Kind::of(names.get(*slot)));
             let is_one =
                 kinds().enumerate().all(|(place, kind)| !kinds().take(place).any(|it| it == kind));
-            let own = subjects.acting.first().filter(|_| is_one && 1 < subjects.acting.len());
+            let own =
+                if is_one && 1 < subjects.acting.len() { subjects.acting.first() } else { None };
             if let Some(own) = own {
                 for other in &subjects.acting {
                     aliases.insert(*other, *own);
@@ -197,7 +199,7 @@ impl Speakers {
         Usage {
             server: None,
             is_word: false,
-            writer: usage.writer.filter(|_| !self.has_names),
+            writer: if self.has_names { None } else { usage.writer },
             ..usage
         }
     }
@@ -251,8 +253,9 @@ impl Speakers {
         report.peer = report.peer.map(|peer| self.server(peer));
         report.vote = report.vote.map(|vote| vote.map(|vote| self.server(vote)));
         if subject.is_some() && subject != own {
-            report.leader =
-                subject.filter(|_| report.standing == Some(RoleKind::Leader)).or(report.leader);
+            if report.standing == Some(RoleKind::Leader) {
+                report.leader = subject.or(report.leader);
+            }
             (report.standing, report.vote, report.log) = (None, None, None);
             (report.commit, report.applied) = (Number::default(), Number::default());
             report.basis = Basis::Mention;
@@ -369,7 +372,8 @@ fn is_same(one: &str, other: &str) -> Option<bool> {
     let ((first, one), (second, other)) = (numbered(one), numbered(other));
     let (one, other) = one.zip(other)?;
     let word = |name: &str| name.trim_end_matches(['-', '_', ' ', '#']).to_ascii_lowercase();
-    let (first, second) = (word(first), word(second));
+    let first = word(first);
+    let second = word(second);
     let is_noun = |word: &str| is_one_of(word, &NOUNS);
     let is_bare = first.is_empty() || second.is_empty();
     let comparable = first == second || is_bare || is_noun(&first) && is_noun(&second);

@@ -93,7 +93,10 @@ impl Times {
     }
 
     fn guess(stamps: impl Iterator<Item = Written>, unit: Option<Unit>) -> Self {
-        let (mut all, mut count, mut fractions, mut anchor) = (0, 0, false, None);
+        let mut all = 0;
+        let mut count = 0;
+        let mut fractions = false;
+        let mut anchor = None;
         let (mut range, mut first_cyclic): (Option<(Stamp, Stamp)>, Option<Stamp>) = (None, None);
         for written in stamps {
             all += 1;
@@ -109,7 +112,7 @@ impl Times {
             }
         }
         // One kind of time counts: numbers since a start cannot be compared with dates.
-        let range = range.filter(|_| all <= 2 * count);
+        let range = if all <= 2 * count { range } else { None };
         Self {
             unit: range.map(|(least, max)| unit.unwrap_or(Unit::of(least, max, count, fractions))),
             is_unit_guessed: unit.is_none() && range.is_some_and(|(least, _)| !least.is_unix()),
@@ -144,11 +147,13 @@ impl Times {
     /// anchor, and at most three quarters after it.
     fn complete(&self, time: i64, cycle: Cycle) -> i64 {
         let Some(anchor) = self.anchor else {
-            let (length, first) = (cycle.microseconds(), self.first_cyclic.unwrap_or(time));
+            let length = cycle.microseconds();
+            let first = self.first_cyclic.unwrap_or(time);
             let is_near = |it: &i64| (it - first).abs() < length / 4;
             return [time - length, time + length].into_iter().find(is_near).unwrap_or(time);
         };
-        let (day, earliest) = (DAY as i64 * SECOND, (anchor - cycle.microseconds() / 4).max(0));
+        let day = DAY as i64 * SECOND;
+        let earliest = (anchor - cycle.microseconds() / 4).max(0);
         let (year, ..) = civil((earliest / day) as u64);
         let (_, month, date) = civil((time / day) as u64);
         let later_by = |cycles: u8| match cycle {
@@ -162,7 +167,8 @@ impl Times {
 
     /// True if the timestamps fall more often than they rise, apart from midnight and restarts.
     fn mostly_fall<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
-        let (mut before, mut balance) = (None, 0);
+        let mut before = None;
+        let mut balance = 0;
         for here in reports.filter_map(|report| self.written(report)) {
             let before = before.replace(here).unwrap_or(here);
             let is_restart = here < before / 2 && SHORT < before - here;
@@ -188,7 +194,8 @@ impl Times {
         }
         let Some(stream) = &mut self.streams[name.place()] else { return 0 };
         let Some(written) = written else { return stream.last + stream.shift };
-        let owner = report.server.filter(|_| !report.is_word).or(report.writer).unwrap_or(name);
+        let server = if report.is_word { None } else { report.server };
+        let owner = server.or(report.writer).unwrap_or(name);
         let known = self.clocks[owner.place()].filter(|clock| clock.stream == name);
         // A new server runs on the clock of the last line, unless its lines start a concatenated file.
         let is_earlier =

@@ -249,7 +249,7 @@ impl Trace {
     pub fn nearest(&self) -> Option<(u32, String)> {
         let unread = self.file.unread.iter().filter(|_| self.leaders.is_empty());
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
-        let first = lines.first().filter(|_| self.order.is_empty());
+        let first = if self.order.is_empty() { lines.first() } else { None };
         suggest(&lines, !self.order.is_empty()).or(first.map(|(line, _)| (*line, String::new())))
     }
 

@@ -60,7 +60,8 @@ impl Format {
     pub fn all() -> impl Iterator<Item = Self> {
         FILES.iter().map(|text| {
             let mut comments = text.lines().filter_map(|line| line.strip_prefix("# "));
-            let (programs, source) = (comments.next(), comments.next());
+            let programs = comments.next();
+            let source = comments.next();
             Self { programs: programs.unwrap_or(""), source: source.unwrap_or(""), text }
         })
     }
@@ -185,7 +186,8 @@ impl Patterns {
         line: &'a str,
         print: &'a str,
     ) -> impl Iterator<Item = (u16, Captured<'a>)> {
-        let (mut places, mut present) = (Vec::<(u16, u64)>::new(), 0);
+        let mut places = Vec::<(u16, u64)>::new();
+        let mut present = 0;
         let words = start(line, MAX_MATCHED)
             .split(|it: char| !it.is_ascii_alphanumeric())
             .filter(|word| 1 < word.len());

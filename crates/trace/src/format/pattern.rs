@@ -413,7 +413,8 @@ impl Pattern {
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
         let texts = (0..).zip(&self.parts).filter_map(|(place, part)| Some((place, part.text()?)));
         texts.flat_map(|(place, text)| {
-            let (first, last) = (place == 0, self.parts[place + 1..].iter().all(Part::is_constant));
+            let first = place == 0;
+            let last = self.parts[place + 1..].iter().all(Part::is_constant);
             let end = text.len();
             let place = |word: &str| word.as_ptr() as usize - text.as_ptr() as usize;
             // A word at the edge may go on in the line.

@@ -66,7 +66,8 @@ fn draft(line: &str) -> Option<String> {
         return None;
     }
     let places = [Some(server), Some(role), term].into_iter().flatten();
-    let (first, last) = (places.clone().min()?, places.max()?);
+    let first = places.clone().min()?;
+    let last = places.max()?;
     let mut text = String::new();
     for (place, word) in words.iter().enumerate().take(last + 1).skip(first.saturating_sub(1)) {
         if !text.is_empty() {
@@ -86,7 +87,8 @@ fn draft(line: &str) -> Option<String> {
 /// True if the pattern finds few servers, and terms that mostly rise on each of them.
 fn is_plausible(pattern: &Pattern, lines: &[(u32, &str)]) -> bool {
     let mut servers: Vec<(&str, u64)> = Vec::new();
-    let (mut matches, mut falls) = (0, 0);
+    let mut matches = 0;
+    let mut falls = 0;
     for fields in lines.iter().filter_map(|(_, line)| pattern.fields(line)) {
         let value = |field| fields.iter().find(|(it, _)| *it == field).map(|(_, value)| *value);
         let Some(server) = value(Field::Server).map(|server| server.0) else { return false };

@@ -27,10 +27,14 @@ pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
 /// Takes the fields of the spans in which Rust's `tracing` puts a line, such as `raft{id=1}: ready`, and
 /// returns the text behind them.
 pub(crate) fn spans<'a>(line: &'a str, values: &mut Values<'a>) -> (bool, &'a str) {
-    let (mut rest, mut found) = (line, false);
+    let mut rest = line;
+    let mut found = false;
     while let Some((before, inner)) = rest.split_once('{') {
         let is_name = before.ends_with(|it: char| it.is_ascii_alphanumeric() || it == '_');
-        let Some((fields, behind)) = inner.split_once('}').filter(|_| is_name) else { break };
+        if !is_name {
+            break;
+        }
+        let Some((fields, behind)) = inner.split_once('}') else { break };
         let Some(behind) = behind.strip_prefix(':') else { break };
         values.take_all(&mut Pairs::of(fields));
         (rest, found) = (behind, true);
@@ -66,7 +70,8 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     }
     // `Aug 19 02:15:31 cp-2 etcd[877]: …`
     let mut words = line.get(time.end..)?.split_whitespace();
-    let (host, program) = (words.next()?, words.next().unwrap_or_default());
+    let host = words.next()?;
+    let program = words.next().unwrap_or_default();
     let has_pid = program.ends_with("]:") && program.contains('[');
     let is_program = (has_pid || is_syslog_without_pid(&line[time.clone()], host, program))
         && !host.contains(['[', ':']);

@@ -73,8 +73,12 @@ impl Message {
         is_sent: bool,
         names: &mut Names,
     ) -> Option<Self> {
-        let (mut other, mut refuses, mut arrives) = (None, false, true);
-        let (mut name, mut term, mut ends) = (None, None, None);
+        let mut other = None;
+        let mut refuses = false;
+        let mut arrives = true;
+        let mut name = None;
+        let mut term = None;
+        let mut ends = None;
         for (key, value) in value.members()? {
             let is = |known: &str| key.eq_ignore_ascii_case(known);
             if is(if is_sent { "to" } else { "from" }) {

@@ -251,7 +251,8 @@ impl Reader {
             return self.read_all(line, values, servers);
         }
         let is_record = !is_prose && values.print.is_none() && values.says(&[Field::Role]);
-        if let Some(print) = print.filter(|_| !is_record)
+        if !is_record
+            && let Some(print) = print
             && let Some(result) = self.take_print(line, values, print)
         {
             return result;
@@ -280,9 +281,13 @@ impl Reader {
 
     /// Remembers the server that writes a line about Raft which says nothing of its own state.
     fn notice(&mut self, line: Line<'_>, values: &Values<'_>, print: Option<&str>) {
-        let Some(print) = print.filter(|_| self.noticed < MAX_NOTICED) else { return };
+        if MAX_NOTICED <= self.noticed {
+            return;
+        }
+        let Some(print) = print else { return };
         self.noticed += 1;
-        let named = values.get(Field::Server).filter(|_| values.is_structured).map(Value::text);
+        let named =
+            if values.is_structured { values.get(Field::Server).map(Value::text) } else { None };
         let name = named.or_else(|| Some(prose::speaker(print, Date::range(print))?.0));
         let name = name.or(writer_of(line)).map(|name| self.names.slot(name));
         let group = values.group.map(|(_, group)| self.names.slot(group.text()));
@@ -328,7 +333,8 @@ impl Reader {
             return self.take_of(line, values, basis, None);
         }
         // `[S1] role=leader term=2`.
-        let (mut values, text) = (values.clone(), line.text);
+        let mut values = values.clone();
+        let text = line.text;
         match prose::speaker(text, Date::range(text)) {
             Some((name, false)) => values.set(Field::Server, Some(Value(name))),
             Some((name, true)) => values.perhaps = Some(Value(name)),
@@ -361,20 +367,25 @@ impl Reader {
             None => Date::of_line(line.text),
         };
         let mut slot = |name: Option<&str>| name.map(|name| self.names.slot(name));
-        let (server, writer) = (slot(server), slot(writer));
+        let server = slot(server);
+        let writer = slot(writer);
         let vote = values.get(Field::Vote).map(|vote| slot(Some(vote.text()).filter(is_name)));
         let leader = slot(values.leader.map(Value::text).filter(is_name));
         let peer = slot(values.peer.filter(is_name));
         let group = slot(values.group.map(|(_, group)| group.text()));
-        if let Some(writer) = writer.filter(|_| line.text.contains(" | ")) {
+        if let Some(writer) = writer
+            && line.text.contains(" | ")
+        {
             self.parts.add_prefix(writer);
         }
         let above = self.above(line.text, stamp);
         let stamp = stamp.or(above.stamp).or_else(|| Date::of_line(first_of_two(line)));
         let group = group.or(above.group);
-        let writer = writer
-            .or(self.parts.writer())
-            .filter(|_| server.is_none() || is_word || basis != Basis::State);
+        let writer = if server.is_none() || is_word || basis != Basis::State {
+            writer.or(self.parts.writer())
+        } else {
+            None
+        };
         let (term, term_of) = above.term_of(numbered(Field::Term), server);
         let report = Report {
             line: line.number,
@@ -418,7 +429,7 @@ impl Reader {
     /// Appends a report, and counts it if it changes its server's role or term.
     fn add(&mut self, report: Report) {
         let states = report.standing.is_some() || report.own_term().is_some();
-        if let Some(name) = report.server.or(report.writer).filter(|_| states) {
+        if states && let Some(name) = report.server.or(report.writer) {
             self.last.resize(self.names.len(), Default::default());
             let now = (report.standing, report.term);
             self.changes +=
@@ -440,8 +451,11 @@ impl Reader {
 
     /// The line to which an indented one without a time belongs.
     fn above(&mut self, line: &str, stamp: Option<Written>) -> Above {
-        let above =
-            self.parts.current().above.filter(|_| stamp.is_none() && line.starts_with([' ', '\t']));
+        let above = if stamp.is_none() && line.starts_with([' ', '\t']) {
+            self.parts.current().above
+        } else {
+            None
+        };
         above.unwrap_or_default()
     }
 
@@ -452,10 +466,13 @@ impl Reader {
         server: Option<Slot>,
         term: Option<Term>,
     ) -> bool {
-        let Some(server) = server.filter(|_| values.has_messages()) else { return false };
+        if !values.has_messages() {
+            return false;
+        }
+        let Some(server) = server else { return false };
         let before = self.messages.len();
         let report = self.reports.len() as u32;
-        let named = |way| values.message.filter(|_| values.is_sending == Some(way));
+        let named = |way| if values.is_sending == Some(way) { values.message } else { None };
         for (value, way) in
             [(values.sent.or(named(true)), true), (values.received.or(named(false)), false)]
         {

@@ -223,7 +223,8 @@ impl Parts {
         };
         // The places at which the clock begins anew. Without tests they are restarts of servers.
         let restarts = |place: &usize| {
-            let (before, here) = (&reports[place - 1], &reports[*place]);
+            let before = &reports[place - 1];
+            let here = &reports[*place];
             let stamps = number(before).zip(number(here));
             before.source == here.source
                 && stamps.is_some_and(|(before, it)| it.is_far_below(before))
@@ -248,7 +249,8 @@ impl Parts {
                 let next = borders.get(borders.partition_point(|border| *border <= place));
                 let end = next.into_iter().chain(restarts.get(number + 1)).copied().min();
                 self.tests.push(None);
-                let (test, end) = (self.tests.len() as u32 - 1, end.unwrap_or(reports.len()));
+                let test = self.tests.len() as u32 - 1;
+                let end = end.unwrap_or(reports.len());
                 self.set_test(&mut of[place..end], test);
             }
         }

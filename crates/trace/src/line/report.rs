@@ -68,12 +68,12 @@ pub(crate) enum Origin {
 impl Report {
     /// The term of the server itself, unless the line may state another one.
     pub(crate) fn own_term(&self) -> Option<Term> {
-        self.term.term().filter(|_| !matches!(self.basis, Basis::Mention | Basis::Begins))
+        if !matches!(self.basis, Basis::Mention | Basis::Begins) { self.term.term() } else { None }
     }
 
     /// The leader that the line names, unless that is only the reason for refusing a vote: such a leader may be dead.
     pub(crate) fn named_leader(&self) -> Option<Slot> {
-        self.leader.filter(|_| !self.symptom.is_some_and(Symptom::shows_leader))
+        if self.symptom.is_some_and(Symptom::shows_leader) { None } else { self.leader }
     }
 
     /// True if the line reports a symptom and nothing about its server's state.

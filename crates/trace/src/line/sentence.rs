@@ -147,14 +147,18 @@ impl Reader {
         let time = values.get(Field::Time).filter(|it| !is_duration(it));
         all.set(Field::Time, time);
         // Beside a text for people, the fields say what it does not.
-        let own_term =
-            values.get(Field::Term).filter(|_| values.is_structured && all.symptom.is_none());
+        let own_term = if values.is_structured && all.symptom.is_none() {
+            values.get(Field::Term)
+        } else {
+            None
+        };
         all.set_weakly(Field::Term, own_term);
         let group = group_of(line, captured.iter().chain(&around));
         // A product prints the id of its installation on only some lines.
         let is_installation =
             (origin == Origin::Product || all.symptom.is_some()) && values.has_cluster_id();
-        all.group = group.map(|group| (0, group)).or(values.group.filter(|_| !is_installation));
+        let stated_group = if is_installation { None } else { values.group };
+        all.group = group.map(|group| (0, group)).or(stated_group);
         for (capture, value) in captured.into_iter().chain(around) {
             match capture {
                 Capture::Field(field) => all.put(field, 0, value),
@@ -228,7 +232,8 @@ impl Reader {
             return;
         };
         if self.addresses.values().nth(MAX_ADDRESSES).is_none() {
-            let (id, address) = (self.names.slot(id), self.names.slot(address));
+            let id = self.names.slot(id);
+            let address = self.names.slot(address);
             self.addresses.entry(id, || address);
         }
     }
@@ -257,9 +262,10 @@ impl Reader {
         around: Captured<'a>,
         event: Event<'a>,
     ) -> Result<(), Unread> {
-        let (fields, event) = (values.clone(), event.as_hearsay(self.parts.has_several()));
+        let fields = values.clone();
+        let event = event.as_hearsay(self.parts.has_several());
         (values.origin, values.is_loose) = (Origin::General, event.is_loose);
-        let own_term = values.get(Field::Term).filter(|_| values.is_structured);
+        let own_term = if values.is_structured { values.get(Field::Term) } else { None };
         values.symptom =
             event.stops.then_some(Symptom::Stop).or(event.starts.then_some(Symptom::Start));
         // Beside a refused vote or a failed connection, only certain fields are the server's own state.
@@ -277,7 +283,7 @@ impl Reader {
             Event { .. } => Basis::Event,
         };
         let subject = event.subject.map(Value);
-        values.set(Field::Server, subject.filter(|_| !event.is_word));
+        values.set(Field::Server, if event.is_word { None } else { subject });
         if !event.is_only_symptom() {
             values.set(Field::Term, event.term.map(Value).or(own_term));
             values.set(Field::Vote, event.vote.map(Value));
@@ -306,7 +312,9 @@ impl Reader {
             return Err(Unread::Nothing);
         }
         let wrote = self.complete(&mut values, &fields);
-        values.perhaps = values.perhaps.filter(|_| wrote.is_none());
+        if wrote.is_some() {
+            values.perhaps = None;
+        }
         if wrote.is_none() && !values.says(&[Field::Server]) {
             values.perhaps = subject.or(values.perhaps);
         }

@@ -116,6 +116,7 @@ fn voter_host(text: &str) -> Option<(&str, &str)> {
 /// The id, if there is one, and the address or name in a field.
 fn member(peer: Value<'_>) -> (Option<&str>, &str) {
     let field = |name: &str| Some(peer.members()?.find(|(key, _)| *key == name)?.1.text());
-    let (id, text) = (field("ID"), field("Address").unwrap_or(peer.text()));
+    let id = field("ID");
+    let text = field("Address").unwrap_or(peer.text());
     (id, text.trim_end_matches('}').rsplit(' ').next().unwrap_or(text))
 }

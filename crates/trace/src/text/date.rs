@@ -93,7 +93,8 @@ impl Date {
     /// The time of day at this place, whose day stands in the same word, or before it.
     fn with_day(words: &[&str], place: usize, own: &str, time: Stamp) -> Self {
         let before = |back: usize| place.checked_sub(back).map_or("", |place| words[place]);
-        let (one, two) = (before(1), before(2));
+        let one = before(1);
+        let two = before(2);
         let in_two = || month(two).zip(number(one)).or_else(|| month(one).zip(number(two)));
         let (back, day, is_of_glog) = None
             .or_else(|| Some((0, in_word(own)?, false)))
@@ -142,12 +143,15 @@ impl Date {
 fn in_word(word: &str) -> Option<Day> {
     let word = word.trim_end_matches(',');
     let mut parts = word.split(['-', '/', '.']);
-    let (one, two, year) = (parts.next()?, parts.next()?, number(parts.next()?));
+    let one = parts.next()?;
+    let two = parts.next()?;
+    let year = number(parts.next()?);
     if let Some(month) = month(two) {
         return Some((month, number(one)?, year));
     }
     // With points the day stands first, with strokes the month, unless there is no such month.
-    let (one, two) = (number(one)?, number(two)?);
+    let one = number(one)?;
+    let two = number(two)?;
     let day_first = word.contains('.') || 12 < one;
     let (month, day) = if day_first { (two, one) } else { (one, two) };
     Some((month, day, year.filter(|year| 1970 <= *year)))
@@ -173,7 +177,10 @@ fn number(word: &str) -> Option<u64> {
 /// The number of a month by its name.
 fn month(word: &str) -> Option<u64> {
     let is_name = word.bytes().all(|letter| letter.is_ascii_alphabetic());
-    let name = word.get(..3).filter(|_| is_name)?;
+    if !is_name {
+        return None;
+    }
+    let name = word.get(..3)?;
     let place = MONTHS.iter().position(|month| name.eq_ignore_ascii_case(month))?;
     Some(place as u64 + 1)
 }

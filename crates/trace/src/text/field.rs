@@ -227,7 +227,8 @@ pub(crate) fn role_word(word: &str) -> Option<RoleKind> {
         };
         same(word)
             || before(word, name).is_some_and(|start| {
-                let (last, first) = (start.bytes().last(), word.as_bytes()[start.len()]);
+                let last = start.bytes().last();
+                let first = word.as_bytes()[start.len()];
                 last.is_some_and(|it| !it.is_ascii_alphabetic() || it.is_ascii_lowercase())
                     && (first.is_ascii_uppercase() || last == Some(b'_'))
             })

@@ -47,7 +47,7 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     }
     let is_result =
         ["--- PASS", "--- FAIL", "--- SKIP"].iter().any(|begin| line.starts_with(begin));
-    if let Some((_, name)) = line.split_once(": ").filter(|_| is_result) {
+    if is_result && let Some((_, name)) = line.split_once(": ") {
         return Some(Heading::End(name.split(' ').next().unwrap_or(name)));
     }
     // `  ... Passed --  3.1  3  62`, as courses print it, and what stands behind a test's output.
@@ -98,7 +98,7 @@ fn test(line: &str) -> Option<Heading<'_>> {
     {
         let is_over =
             ["ok", "FAILED", "ignored"].iter().any(|end| rest.trim_start().starts_with(end));
-        return Some(Heading::Test(name)).filter(|_| !name.contains(' ') && !is_over);
+        return if !name.contains(' ') && !is_over { Some(Heading::Test(name)) } else { None };
     }
     if let Some(name) = line
         .strip_prefix("---- ")
@@ -109,7 +109,7 @@ fn test(line: &str) -> Option<Heading<'_>> {
     }
     // `test_elects (tests.Raft.test_elects) ... `, as Python's unittest writes it.
     if let Some((name, _)) = line.split_once(") ...").and_then(|(name, _)| name.split_once(" (")) {
-        return Some(Heading::Test(name)).filter(|_| !name.contains(' '));
+        return if name.contains(' ') { None } else { Some(Heading::Test(name)) };
     }
     // `* test elects a leader [L#10]`, as Elixir writes it with `--trace`.
     if let Some(name) = line.strip_prefix("* ").filter(|name| name.starts_with("test ")) {
@@ -119,7 +119,7 @@ fn test(line: &str) -> Option<Heading<'_>> {
     // `2/5 raft.test.elects...`, as Zig writes it.
     if let Some((_, name)) = line.split_once(' ').filter(|(count, _)| is_count(count)) {
         let name = name.split("...").next().unwrap_or(name);
-        return Some(Heading::Test(name)).filter(|_| name.contains("test"));
+        return if name.contains("test") { Some(Heading::Test(name)) } else { None };
     }
     let first = line.split(' ').next().unwrap_or_default();
     if first.contains(".py::") {

@@ -170,7 +170,9 @@ fn joined(text: &str) -> String {
 fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let object = line.trim_start_matches([' ', '[', ',']);
     let members = Value(object).members()?;
-    let (mut text, mut time, mut source) = (None, None, None);
+    let mut text = None;
+    let mut time = None;
+    let mut source = None;
     let mut is_known = false;
     for (name, value) in members {
         match name {
@@ -194,7 +196,10 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
         }
     }
     let is_known = is_known || source.is_some();
-    let text = text.filter(|_| is_known)?;
+    if !is_known {
+        return None;
+    }
+    let text = text?;
     // journald writes a message with control characters as an array of bytes.
     let piece = match text.elements() {
         Some(bytes) => {
@@ -223,7 +228,10 @@ fn prefixed(source: Option<&str>, time: Option<&str>, text: &str) -> String {
         line += source;
         line += " | ";
     }
-    if let Some(time) = time.filter(|_| !has_time && !is_heading) {
+    if let Some(time) = time
+        && !has_time
+        && !is_heading
+    {
         line += time;
         line.push(' ');
     }
@@ -263,13 +271,14 @@ impl Table {
                     && has_rows
             };
             let has_digit = line.bytes().any(|it| it.is_ascii_digit());
-            [',', ';', '\t'].into_iter().map(table).find(is_table).filter(|_| !has_digit)
+            if has_digit { None } else { [',', ';', '\t'].into_iter().map(table).find(is_table) }
         })
     }
 
     /// Each row as an object, or as its message with the time and the writer before it.
     fn rows(&mut self, text: &str) -> String {
-        let (mut number, header) = (0, core::mem::take(&mut self.header));
+        let mut number = 0;
+        let header = core::mem::take(&mut self.header);
         each_line(text, |line| {
             number += 1;
             if number <= header || line.is_empty() {
@@ -311,7 +320,8 @@ fn is_message(name: &str) -> bool {
 
 /// The cells of a row, each with true if it was in quotes.
 fn cells(line: &str, sign: char) -> Vec<(&str, bool)> {
-    let (mut cells, mut rest) = (Vec::new(), line);
+    let mut cells = Vec::new();
+    let mut rest = line;
     loop {
         let (cell, after) = match rest.strip_prefix('"') {
             Some(inner) => {

@@ -162,7 +162,8 @@ impl<'a> Iterator for Pairs<'a> {
                 self.has_words |= self.has_pairs && self.rest.contains(char::is_alphanumeric);
                 return None;
             };
-            let (before, after) = (&self.rest[..at], &self.rest[at + 1..]);
+            let before = &self.rest[..at];
+            let after = &self.rest[at + 1..];
             let length = before.bytes().rev().take_while(is_of_key).count();
             let (skipped, key) = before.split_at(before.len() - length);
             let end = if after.starts_with(['"', '\'', '{', '[']) {
@@ -195,7 +196,7 @@ impl<'a> Iterator for Pairs<'a> {
 
 /// The length of the port behind an IPv6 address that ends at `end`, with its colon: `[::1]:8300`.
 fn port_length(text: &str, end: usize) -> usize {
-    let port = text[end..].strip_prefix(':').filter(|_| text.starts_with('['));
+    let port = if text.starts_with('[') { text[end..].strip_prefix(':') } else { None };
     let digits = port.map_or(0, |it| it.bytes().take_while(u8::is_ascii_digit).count());
     digits + usize::from(0 < digits)
 }
@@ -219,7 +220,8 @@ pub(crate) fn end_of(text: &str) -> Option<usize> {
     match bytes.first()? {
         quote @ (b'"' | b'\'') => end_of_string(bytes, 0, *quote),
         b'{' | b'[' => {
-            let (mut depth, mut at) = (0_u32, 0);
+            let mut depth = 0_u32;
+            let mut at = 0;
             loop {
                 match bytes.get(at)? {
                     b'{' | b'[' => depth += 1,

@@ -246,21 +246,28 @@ pub(crate) fn days(year: u64, month: u64, day: u64) -> Option<u64> {
 
 /// Returns the year, month and day that lie so many days after 1970 began. It inverts [`days`].
 pub(crate) const fn civil(days: u64) -> (u64, u64, u64) {
-    let (era, day) = ((days + 719_468) / 146_097, (days + 719_468) % 146_097);
+    let era = (days + 719_468) / 146_097;
+    let day = (days + 719_468) % 146_097;
     let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
     let day = day - (365 * year + year / 4 - year / 100);
     let month = (5 * day + 2) / 153;
-    let (year, day) = (era * 400 + year, day - (153 * month + 2) / 5 + 1);
+    let year = era * 400 + year;
+    let day = day - (153 * month + 2) / 5 + 1;
     if month < 10 { (year, month + 3, day) } else { (year + 1, month - 9, day) }
 }
 
 /// Formats a Unix timestamp in milliseconds or a finer unit as a date.
 pub(crate) fn unix_date(number: u64) -> Option<String> {
-    let stamp = Some(Stamp::whole(number)).filter(|_| 100_000_000_000 <= number)?;
+    if number < 100_000_000_000 {
+        return None;
+    }
+    let stamp = Stamp::whole(number);
     let Stamp { whole, billionths } = stamp.in_seconds(Unit::of(stamp, stamp, 1, false));
     let ((year, month, day), time) = (civil(whole / DAY), whole % DAY);
-    let (hour, minute, second, micros) =
-        (time / 3_600, time / 60 % 60, time % 60, billionths / 1_000);
+    let hour = time / 3_600;
+    let minute = time / 60 % 60;
+    let second = time % 60;
+    let micros = billionths / 1_000;
     Some(alloc::format!(
         "{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{micros:06}Z"
     ))
@@ -280,8 +287,8 @@ fn date(text: &str) -> Option<(Stamp, &str)> {
     let (time, rest) = time_of_day(rest)?;
     let seconds = days * 86_400 + time.whole;
     let zone = |zone: &str| {
-        let (hours, minutes) =
-            (Value(zone.get(..2)?).number()?, zone.get(2..)?.trim_start_matches(':'));
+        let hours = Value(zone.get(..2)?).number()?;
+        let minutes = zone.get(2..)?.trim_start_matches(':');
         Some(hours * 3_600 + Value(minutes.get(..2)?).number()? * 60)
     };
     let whole = match rest.split_at_checked(1) {

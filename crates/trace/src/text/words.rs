@@ -14,7 +14,8 @@ pub(crate) struct Word<'a> {
 /// word; `term:2`, `peer=2` and `Follower->Leader` are two.
 pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
-    let (mut end, mut rest) = (0, text);
+    let mut end = 0;
+    let mut rest = text;
     while let Some(skipped) = rest.find(|it: char| it.is_alphanumeric()) {
         let begins = text.len() - rest.len() + skipped;
         let length = length(&text[begins..]);

@@ -79,7 +79,7 @@ impl<'a> Event<'a> {
 
     /// The server and the term, for a sentence that is known otherwise.
     pub(crate) fn details(self) -> impl Iterator<Item = (Capture, Value<'a>)> {
-        let subject = self.subject.filter(|_| !self.is_word);
+        let subject = if self.is_word { None } else { self.subject };
         let details = [(Field::Server, subject), (Field::Term, self.term)];
         details.into_iter().filter_map(|(field, it)| Some((Capture::Field(field), Value(it?))))
     }

@@ -80,7 +80,9 @@ impl<'a> Print<'a> {
         }
         let object = (verb + 1..rest.unwrap_or(count)).find(|it| !self.is(*it, SERVERS));
         let mut event = self.about(verb, verb);
-        if let Some(name) = object.filter(|_| event.subject.is_none() || event.is_word) {
+        if let Some(name) = object
+            && (event.subject.is_none() || event.is_word)
+        {
             (event.subject, event.is_word) = (Some(self.text(name)), false);
         }
         // Only with its role is the term certain to be the server's own.
@@ -88,7 +90,7 @@ impl<'a> Print<'a> {
         (is_follower || event.subject.is_some()).then_some(Event {
             starts: true,
             standing: is_follower.then_some(RoleKind::Follower),
-            term: event.term.filter(|_| is_follower),
+            term: if is_follower { event.term } else { None },
             ..event
         })
     }

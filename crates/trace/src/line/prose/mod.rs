@@ -92,7 +92,8 @@ pub(crate) fn is_common_word(word: &str) -> bool {
 pub(crate) fn tag(line: &str, time: Range<usize>) -> Option<&str> {
     let print = Print::of(line, time);
     let is_tag = |place: &usize| {
-        let (before, after) = (print.gap(*place), print.gap(place + 1));
+        let before = print.gap(*place);
+        let after = print.gap(place + 1);
         before.ends_with('[') && after.starts_with([']', '/']) && print.is_name(*place)
     };
     (0..print.words.len()).find(is_tag).map(|place| print.text(place))
@@ -176,7 +177,7 @@ impl<'a> Print<'a> {
         };
         let Some(state) = state.filter(|it| !is_weak(it)) else { return Some(other) };
         Some(Event {
-            peer_symptom: other.peer_symptom.filter(|_| state.subject == other.subject),
+            peer_symptom: if state.subject == other.subject { other.peer_symptom } else { None },
             ..state
         })
     }
@@ -192,11 +193,16 @@ impl<'a> Print<'a> {
             let standing = if is_early { RoleKind::PreCandidate } else { mention.standing };
             RoleMention { standing, ..mention }
         });
-        let won =
-            self.won().filter(|_| !is_before_vote && mention.is_none_or(|mention| mention.is_tag));
+        let won = if !is_before_vote && mention.is_none_or(|mention| mention.is_tag) {
+            self.won()
+        } else {
+            None
+        };
         let mention = won.or(mention);
-        let vote = self.vote().filter(|_| !is_before_vote);
-        if let Some((from, to)) = vote.filter(|_| mention.is_none_or(|mention| mention.is_tag)) {
+        let vote = if is_before_vote { None } else { self.vote() };
+        if let Some((from, to)) = vote
+            && mention.is_none_or(|mention| mention.is_tag)
+        {
             let standing = mention.map(|mention| mention.standing);
             let event = self.about(from, to);
             // The term of a column may be the one before the vote.
@@ -293,14 +299,18 @@ impl<'a> Print<'a> {
 
     /// The role at this place, if the print says that its server has it.
     fn role(&self, place: usize) -> Option<RoleMention> {
-        let (gap, next) = (self.gap(place), self.gap(place + 1));
+        let gap = self.gap(place);
+        let next = self.gap(place + 1);
         let is_alone =
             gap.ends_with(['[', '(', '/', '<']) && next.starts_with([']', ')', '>', '/']);
-        let letter = || self.letter(place).filter(|_| is_alone);
+        let letter = || if is_alone { self.letter(place) } else { None };
         let standing = field::role_word(self.text(place)).or_else(letter)?;
         let mention = |from, is_state, is_tag| {
-            Some(RoleMention { standing, from, to: place, is_state, is_tag })
-                .filter(|_| is_tag || !self.is_denied(place))
+            if is_tag || !self.is_denied(place) {
+                Some(RoleMention { standing, from, to: place, is_state, is_tag })
+            } else {
+                None
+            }
         };
         let is_role = |place: &usize| field::role_word(self.text(*place)).is_some();
         // `Candidate -> Leader`, `Candidate {term = 1} -> Leader`.
@@ -321,7 +331,9 @@ impl<'a> Print<'a> {
             return None;
         }
         let verb = (0..place).rev().find(|place| !self.is(*place, BETWEEN));
-        if let Some(verb) = verb.filter(|_| !gap.contains(['(', '{', ',', '/'])) {
+        if let Some(verb) = verb
+            && !gap.contains(['(', '{', ',', '/'])
+        {
             let has_to = self.has(verb + 1..place, "to into back as");
             if self.is(verb, BECOMES) || self.is(verb, CHANGES) && has_to {
                 return mention(verb, false, false);
@@ -335,7 +347,7 @@ impl<'a> Print<'a> {
                 // `[IS LEADER] no leader is available` is a failed check, and `who is leader` a question.
                 let is_refuted = self.is(place + 1, "no") && self.is(place + 2, "leader")
                     || self.is(from.wrapping_sub(1), "who which nobody someone anyone");
-                return mention(from, true, false).filter(|_| !is_hearsay && !is_refuted);
+                return if !is_hearsay && !is_refuted { mention(from, true, false) } else { None };
             }
         }
         // `[n2] leader in term 1`.
@@ -476,7 +488,7 @@ impl<'a> Print<'a> {
         let before = subject.map_or(0, |place| place + 1)..from;
         let term = self.term(to + 1..self.words.len()).or_else(|| {
             let is_own = !before.clone().any(|place| self.is_name(place));
-            self.term(before).filter(|_| is_own)
+            if is_own { self.term(before) } else { None }
         });
         Event {
             subject: subject.map(|place| self.text(place)),

@@ -49,7 +49,8 @@ impl Print<'_> {
     /// True if the word stands where Java's loggers print the thread, and does not mention a server:
     /// `[main-2] INFO Logger - `, `INFO [main-2] Logger - ` or `--- [main-2]`.
     fn is_thread(&self, place: usize) -> bool {
-        let (before, after) = (self.gap(place), self.gap(place + 1));
+        let before = self.gap(place);
+        let after = self.gap(place + 1);
         if !before.trim_end().ends_with('[') || !after.starts_with(']') {
             return false;
         }
@@ -92,7 +93,8 @@ impl Print<'_> {
 
     /// True if the word is a small number after a noun that is not in the vocabulary: `box 2`.
     pub(super) fn follows_noun(&self, place: usize) -> bool {
-        let (number, noun) = (self.text(place), place.wrapping_sub(1));
+        let number = self.text(place);
+        let noun = place.wrapping_sub(1);
         is_number(number)
             && number.len() <= 2
             && self.gap(place) == " "

@@ -28,7 +28,8 @@ impl<'a> Print<'a> {
         } else {
             // `append entries failed`.
             let start = (0..count).find(|it| self.is(*it, "failed"))?;
-            let (symptom, is_server) = (Symptom::Unreachable, self.has(0..count, MESSAGES));
+            let symptom = Symptom::Unreachable;
+            let is_server = self.has(0..count, MESSAGES);
             let found = PeerSymptom { symptom, peer: None, leader: None, is_server };
             (is_server || self.has(0..count, "rpc")).then_some((start, found))?
         };

@@ -2,7 +2,8 @@
 
 /// True if a word is one of a list, whatever its capitals.
 pub(super) fn is_in(word: &str, list: &str) -> bool {
-    let (list, word) = (list.as_bytes(), word.as_bytes());
+    let list = list.as_bytes();
+    let word = word.as_bytes();
     let Some(first) = word.first().map(u8::to_ascii_lowercase) else { return false };
     // The lists are in lower case, so most positions fail at their first letter.
     let is_at = |at: usize| {
