@@ -51,7 +51,8 @@ impl Annex {
     /// The annex of the frame that the store shows now.
     #[must_use]
     pub fn of(store: &Store) -> Self {
-        let (play, language) = (&store.play, store.language);
+        let play = &store.play;
+        let language = store.language;
         let shares = store.dialogs.open == Some(Opening::Share)
             && store.editor.is_none()
             && !store.is_asking()
@@ -90,7 +91,8 @@ fn clusters(log: &OpenLog, language: Language) -> Vec<ClusterRow> {
         return Vec::new();
     }
     let row = |trace: &Rc<Trace>| {
-        let (servers, leaders) = (trace.servers().len(), trace.leaders().len());
+        let servers = trace.servers().len();
+        let leaders = trace.leaders().len();
         let broken = trace.broken().len();
         ClusterRow {
             name: trace.name().unwrap_or(say!(language, "log-cluster-unnamed")).to_owned(),

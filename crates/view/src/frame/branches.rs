@@ -34,7 +34,8 @@ impl BranchView {
             {
                 (Some(name), ..) => name.clone(),
                 (None, Some((_, at, _)), Some(act)) => {
-                    let (number, clock) = (place + 1, clock(at));
+                    let number = place + 1;
+                    let clock = clock(at);
                     let act = scenario::mark(act, language);
                     say!(language, "branch", number = number, clock = clock, act = act)
                 }

@@ -145,9 +145,10 @@ pub(super) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let unwatch = CallerAct::Unwatch(request.id).into();
     let unwatch = (state == RequestState::Watching).then_some(unwatch);
     let committed = store.timeline().world().committed(request);
-    let hint = committed.filter(|_| state == RequestState::Unknown);
+    let hint = if state == RequestState::Unknown { committed } else { None };
     let hint = hint.map(|index| say!(language, "unknown-committed-hint", index = index));
-    let (id, server) = (request.id, request.server);
+    let id = request.id;
+    let server = request.server;
     let opened = store.opened.as_ref().filter(|opened| opened.id == id);
     let detail = opened.map(|opened| detail(request, opened.spent, language));
     RequestView { id, text, server, state, outcome, hint, took, detail, retry, unwatch }

@@ -77,7 +77,8 @@ fn to_several(store: &Store, chosen: NodeSet) -> Vec<Item> {
 }
 
 fn item(store: &Store, label: &str, key: &'static str, acts: Vec<Act>) -> Item {
-    let (world, language) = (store.timeline().world(), store.language);
+    let world = store.timeline().world();
+    let language = store.language;
     let refused = acts.iter().find_map(|act| world.allows(act).err());
     let refusal = refused.map(|why| scenario::why_not(&why, language));
     let message = Msg::ActAll(acts);

@@ -166,7 +166,8 @@ fn message(store: &Store, flight: &InFlight) -> Inspector {
 
 /// The traffic between two servers, in each direction.
 fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
-    let (language, world) = (store.language, store.timeline().world());
+    let language = store.language;
+    let world = store.timeline().world();
     let mut fields = Vec::new();
     for (way, from, to) in [("→", one, other), ("←", other, one)] {
         let state = if world.is_cut(from, to) {

@@ -318,7 +318,7 @@ fn composed(now: &Situation, composed: Composed) -> Msg {
 #[must_use]
 pub fn name(key: &str, code: &str, shift: bool) -> String {
     let is_known = key.is_ascii() && key != "Process";
-    let digit = code.strip_prefix("Digit").filter(|_| !shift);
+    let digit = if shift { None } else { code.strip_prefix("Digit") };
     match (code.strip_prefix("Key"), digit) {
         _ if shift && key.starts_with("Arrow") => format!("Shift+{key}"),
         (Some(letter), _) if !is_known && shift => letter.to_owned(),

@@ -153,7 +153,7 @@ fn row(
     let node = server.node();
     let leads = leader.filter(|leader| leader.id() == node.id()).is_some();
     let progress = leader.and_then(|leader| progress(leader, node));
-    let rival = leader.filter(|_| !leads).map(Node::log);
+    let rival = if leads { None } else { leader.map(Node::log) };
     let is_down = server.standing() == RoleKind::Down;
     let cells = (first.0..first.0 + columns).map(|index| {
         let index = Index(index);
@@ -273,7 +273,8 @@ fn cell(node: &Node, index: Index, entry: &Entry, rival: Option<&Log>) -> Cell {
 /// The contents of the server's state machine: keys, journal and client sessions.
 pub(super) fn stored(server: &Server, language: Language) -> String {
     let Some(running) = server.running() else { return String::new() };
-    let (store, journal) = (running.store(), running.store().journal());
+    let store = running.store();
+    let journal = running.store().journal();
     let keys = store.iter().take(MAX_STORED).map(|(key, value)| format!("{key}={value}"));
     let more = store.iter().nth(MAX_STORED).map(|_| "…".to_owned());
     let first = Index(journal.last().0.saturating_sub(MAX_LINES - 1).max(1));
@@ -297,7 +298,8 @@ fn together(parts: impl Iterator<Item = String>, between: &str) -> Option<String
 impl Table {
     /// The layout of these logs.
     pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
-        let (first, end) = (logs.first.0, logs.first.0 + logs.columns as u64);
+        let first = logs.first.0;
+        let end = logs.first.0 + logs.columns as u64;
         let servers = store.play.shown().servers;
         let hidden = logs.rows.iter().map(|row| {
             let last = servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);

@@ -27,7 +27,8 @@ pub fn manual_key(key: &str, store: &Store) -> Option<Intent> {
             _ => Edit::Key(key.to_owned()),
         }));
     }
-    let (is_manual, selected) = (store.play.is_manual(), store.selected.message());
+    let is_manual = store.play.is_manual();
+    let selected = store.selected.message();
     let act = match key {
         "L" => return Some(Intent::Edit(Edit::Open)),
         "q" if store.entry.is_none() && store.selected.server().is_none() => {

@@ -149,7 +149,8 @@ pub(crate) fn links(store: &Store) -> Vec<LinkView> {
 }
 
 fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
-    let (world, language) = (store.timeline().world(), store.language);
+    let world = store.timeline().world();
+    let language = store.language;
     let cut = (world.is_cut(one, other), world.is_cut(other, one));
     let dials = (world.dials(one, other), world.dials(other, one));
     if cut == (false, false) && dials.0.is_empty() && dials.1.is_empty() {
@@ -162,7 +163,8 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
         };
         dials.iter().map(dial).collect()
     };
-    let (there, back) = (describe(dials.0).join(", "), describe(dials.1).join(", "));
+    let there = describe(dials.0).join(", ");
+    let back = describe(dials.1).join(", ");
     let label = if there == back {
         there
     } else {
@@ -241,12 +243,14 @@ const BOW: f64 = 9.0;
 fn wave(from: Point, to: Point, height: f64) -> String {
     let distance = from.distance(to).max(1.0);
     let bows = (distance / BOW).round().max(1.0) as u32;
-    let (across_x, across_y) = (-(to.y - from.y) / distance, (to.x - from.x) / distance);
+    let across_x = -(to.y - from.y) / distance;
+    let across_y = (to.x - from.x) / distance;
     let mut data = format!("M{} {}", from.x.px(), from.y.px());
     for bow in 0..bows {
         let at = |part: f64| from.toward(to, (f64::from(bow) + part) / f64::from(bows));
         let side = if bow % 2 == 0 { 2.0 * height } else { -2.0 * height };
-        let (top, end) = (at(0.5), at(1.0));
+        let top = at(0.5);
+        let end = at(1.0);
         let top = Point::new(top.x + across_x * side, top.y + across_y * side);
         data.push_str(&format!("Q{} {} {} {}", top.x.px(), top.y.px(), end.x.px(), end.y.px()));
     }

@@ -55,7 +55,8 @@ struct Offer<'a> {
 
 /// The row that starts a selection of several servers.
 fn compose(key: &'static str, label: &str, hint: String, composed: Composed) -> Row {
-    let (label, message) = (label.to_owned(), Msg::Compose(composed));
+    let label = label.to_owned();
+    let message = Msg::Compose(composed);
     let item = Item { label, key, message, refusal: None, is_harm: false, is_on: false };
     Row { name: String::new(), hint, items: vec![item] }
 }
@@ -101,7 +102,8 @@ impl Offer<'_> {
 
     /// The actions that need no selection, and the way to each server's menu.
     fn cluster(&self) -> MenuView {
-        let (world, language) = (self.store.timeline().world(), self.store.language);
+        let world = self.store.timeline().world();
+        let language = self.store.language;
         let plain = |label: String, message| Item {
             label,
             key: "",
@@ -167,8 +169,10 @@ impl Offer<'_> {
     }
 
     fn server(&self, server: &sim::Server) -> MenuView {
-        let (node, language) = (server.node(), self.store.language);
-        let (id, role) = (node.id(), server.standing());
+        let node = server.node();
+        let language = self.store.language;
+        let id = node.id();
+        let role = server.standing();
         let is_down = role == RoleKind::Down;
         let mut rows = if is_down {
             vec![self.row("r", ServerAct::Restart(id))]
@@ -215,13 +219,14 @@ impl Offer<'_> {
 
     /// The server's membership, and the servers that can join.
     fn members(&self, id: NodeId) -> Vec<Row> {
-        let (world, language) = (self.store.timeline().world(), self.store.language);
+        let world = self.store.timeline().world();
+        let language = self.store.language;
         let (configuration, _) = world.configuration();
         let votes = configuration.voters.contains(id);
         let listens = configuration.learners.contains(id);
         let state = |is_on: bool, label: &str, key, act: MemberAct| {
             let item = self.item(label.to_owned(), key, act);
-            let refusal = item.refusal.filter(|_| !is_on);
+            let refusal = if is_on { None } else { item.refusal };
             Item { is_on, refusal, key: if is_on { "" } else { key }, ..item }
         };
         let out = Item {
@@ -298,7 +303,8 @@ impl Offer<'_> {
     }
 
     fn clocks(&self, server: &sim::Server) -> Vec<Row> {
-        let (id, clock) = (server.node().id(), server.clock());
+        let id = server.node().id();
+        let clock = server.clock();
         let now = clock.rate_ppm();
         let slower = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
         let faster = RATES.iter().find(|rate| now < **rate).copied().unwrap_or(now);
@@ -345,7 +351,8 @@ impl Offer<'_> {
     }
 
     fn message(&self, flight: &InFlight) -> MenuView {
-        let (id, message) = (flight.id, &flight.message);
+        let id = flight.id;
+        let message = &flight.message;
         let kind = MessageKind::from(&message.body);
         let mut fields = message_field_list(message);
         fields.push(("sent", clock(flight.sent_at)));
@@ -436,13 +443,15 @@ impl Offer<'_> {
 
     /// The values that a press can give to both directions of a link.
     fn dials(&self, one: NodeId, other: NodeId) -> Vec<Row> {
-        let (both, world) = (LinkSelector::between(one, other), self.store.timeline().world());
+        let both = LinkSelector::between(one, other);
+        let world = self.store.timeline().world();
         let usual = world.settings().link.latency;
         let row = |number: u64, amounts: Vec<(String, Amount)>| {
             let dial = Setting::numbered(number)?;
             let settings =
                 |from, to| sim::Settings { link: *world.link(from, to), ..*world.settings() };
-            let (there, back) = (dial.get(&settings(one, other)), dial.get(&settings(other, one)));
+            let there = dial.get(&settings(one, other));
+            let back = dial.get(&settings(other, one));
             let item = |(label, amount): (String, Amount)| Item {
                 is_on: there == amount && back == amount,
                 refusal: None,

@@ -137,7 +137,8 @@ impl Frame {
 
     /// The same, with the drawer and the dialog taken from these views.
     pub(crate) fn with_tools(store: &Store, tools: &mut Views) -> Self {
-        let (language, shown) = (store.language, store.play.shown());
+        let language = store.language;
+        let shown = store.play.shown();
         let is_log = shown.world.is_none();
         let why = Why::all(store);
         let announcement = why.first().map(|why| why.headline.clone()).unwrap_or_default();

@@ -87,8 +87,8 @@ fn of_manual(world: &World, since: Time) -> Motion {
     all.retain(|it| it.fate != Fate::Waits);
     let messages = all.iter().enumerate().map(|(place, flight)| {
         let is_on_link = |it: &&&InFlight| (it.id.from, it.id.to) == (flight.id.from, flight.id.to);
-        let (ahead, count) =
-            (all[..place].iter().filter(is_on_link).count(), all.iter().filter(is_on_link).count());
+        let ahead = all[..place].iter().filter(is_on_link).count();
+        let count = all.iter().filter(is_on_link).count();
         Moving {
             id: flight.id,
             kind: MessageKind::from(&flight.message.body),
@@ -113,7 +113,8 @@ fn of_manual(world: &World, since: Time) -> Motion {
 /// The messages of a log that are on their way. No log tells when a timer runs out.
 fn of_log(log: &OpenLog) -> Motion {
     let history = log.trace.history();
-    let (sent, now) = (history.sent_before(log.now + Span(1)), log.now);
+    let sent = history.sent_before(log.now + Span(1));
+    let now = log.now;
     let begins = Time(now.since(Time::ZERO + history.longest()).0);
     let flights = history.sent(history.sent_before(begins)..sent);
     let messages = flights.filter(|flight| now < flight.ended_at).map(|flight| Moving {

@@ -92,7 +92,8 @@ pub(crate) fn named(
 
 /// The runs without and with the difference.
 pub(crate) fn runs(store: &Store) -> Option<[(&Branch, &World); 2]> {
-    let (pair, timeline) = (store.play.pair()?, store.timeline());
+    let pair = store.play.pair()?;
+    let timeline = store.timeline();
     let (_, beside) = timeline.beside()?;
     let worlds = match pair.is_changed {
         true => [beside, timeline.world()],
@@ -114,14 +115,16 @@ pub(crate) fn skipped<'a>(
 
 pub(crate) fn renumbered(store: &Store) -> impl Iterator<Item = String> {
     sim::internal::renumbered(store.timeline()).map(|timed| {
-        let (act, clock) = (written(&timed.act), clock::clock(timed.at));
+        let act = written(&timed.act);
+        let clock = clock::clock(timed.at);
         say!(store.language, "compare-renumbered", act = act, clock = clock)
     })
 }
 
 /// The warning that the two runs have had different actions, so that their difference has more than one cause.
 pub(crate) fn warning(store: &Store) -> Option<String> {
-    let (names, runs) = (Names::of(store)?, runs(store)?);
+    let names = Names::of(store)?;
+    let runs = runs(store)?;
     // A setting that one run has already, and an action that neither can take, leave the comparison fair.
     let is_unfair = |(side, it): &(usize, &LeftOut)| {
         let is_same = |(of, other): (usize, &LeftOut)| {
@@ -136,7 +139,8 @@ pub(crate) fn warning(store: &Store) -> Option<String> {
 }
 pub(crate) fn not_done(name: &str, left_out: &LeftOut, language: Language) -> String {
     let LeftOut { time, act, refusal, .. } = left_out;
-    let (act, why) = (written(act), why_not(refusal, language));
+    let act = written(act);
+    let why = why_not(refusal, language);
     say!(
         language,
         "compare-left-out",

@@ -58,8 +58,10 @@ pub(super) fn fields(message: &raft::Message) -> String {
 /// The world after the selected message is delivered, with the records of that step. A user server cannot be
 /// copied, so it has no preview.
 pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
-    let id =
-        store.selected.message().filter(|_| store.play.is_manual() && store.code().is_none())?;
+    if !store.play.is_manual() || store.code().is_some() {
+        return None;
+    }
+    let id = store.selected.message()?;
     let act = Act::from(MessageAct::Deliver(id));
     store.timeline().world().allows(&act).ok()?;
     let mut world = store.timeline().world().clone();
@@ -98,10 +100,11 @@ impl Pending {
                 .filter(|it| is_allowed(&ServerAct::timeout(it.0, it.1).into()))
                 .collect(),
             preview,
-            next: choices
-                .map(|id| MessageAct::Deliver(id).into())
-                .find(is_allowed)
-                .filter(|_| is_at_end),
+            next: if is_at_end {
+                choices.map(|id| MessageAct::Deliver(id).into()).find(is_allowed)
+            } else {
+                None
+            },
             is_at_end,
         }
     }

@@ -60,7 +60,8 @@ impl Pinned {
     }
 
     fn with(store: &Store, pins: Vec<Pin>) -> Self {
-        let (world, language) = (store.timeline().world(), store.language);
+        let world = store.timeline().world();
+        let language = store.language;
         let after = previewed(store).map(|(world, _)| world);
         let mut pinned = Self { servers: world.all().iter().collect(), ..Self::default() };
         for pin in &pins {
@@ -71,7 +72,8 @@ impl Pinned {
                     let next = next.filter(|next| *next != now);
                     (now, next)
                 });
-                let (name, values) = (name(world, variable, language), values.collect());
+                let name = name(world, variable, language);
+                let values = values.collect();
                 pinned.variables.push(PinnedVariable { name, values });
             } else if let Pin::Message(id) = *pin {
                 pinned.cards.push(message(store, id));
@@ -108,7 +110,8 @@ fn value(world: &World, id: NodeId, variable: Variable, language: Language) -> S
 }
 
 fn message(store: &Store, id: MessageId) -> PinnedCard {
-    let (timeline, language) = (store.timeline(), store.language);
+    let timeline = store.timeline();
+    let language = store.language;
     let history = timeline.branch().history();
     let mut flights = history.sent(0..history.sent_before(sim::Time::NEVER));
     let flight = flights.find(|it| it.id == id && it.record <= timeline.record());
@@ -130,7 +133,8 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
 }
 
 fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
-    let (world, pin) = (store.timeline().world(), Pin::Reply(number));
+    let world = store.timeline().world();
+    let pin = Pin::Reply(number);
     let all = world.ended_from(0).chain(world.pending());
     let Some(status) =
         all.filter(|it| number.is_none_or(|number| it.id.0 == number)).max_by_key(|it| it.id)

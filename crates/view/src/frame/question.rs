@@ -104,7 +104,7 @@ impl QuestionView {
     #[must_use]
     pub fn of_server(&self, id: NodeId) -> Option<usize> {
         let place = self.answers.iter().position(|answer| answer.server == Some(id));
-        place.filter(|_| self.is_open)
+        if self.is_open { place } else { None }
     }
 }
 
@@ -120,7 +120,8 @@ fn label(choice: &Choice, language: Language) -> String {
 
 impl GoalView {
     pub(super) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
-        let (goal, language) = (lesson.goal()?, store.language);
+        let goal = lesson.goal()?;
+        let language = store.language;
         let aim = |aim: &scenario::Aim| {
             let state = progress(aim, store.timeline().world(), language);
             let is_reached = state.is_reached || lesson.reached.is_some();

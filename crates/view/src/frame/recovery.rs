@@ -51,7 +51,8 @@ fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Ro
         Err(NoCost::Refused(why)) => (String::new(), Some(scenario::why_not(why, language))),
         Ok(_) | Err(NoCost::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
     };
-    let acts = stop.filter(|_| refusal.is_none()).into_iter().chain([recovery.act()]);
+    let stop = if refusal.is_none() { stop } else { None };
+    let acts = stop.into_iter().chain([recovery.act()]);
     let item = Item {
         label: recovery.style.id().to_owned(),
         key: "",

@@ -50,7 +50,8 @@ impl Roles {
     ];
 
     pub(super) fn of(shown: &Observed<'_>, language: Language) -> Self {
-        let (history, here) = (shown.history, shown.record);
+        let history = shown.history;
+        let here = shown.record;
         let last = history.last_taken_by(here);
         let view = |edge: Edge| {
             let (count, latest) = history.taken_by(edge, here);

@@ -76,7 +76,8 @@ impl Table {
 /// The heading of a variable.
 pub(super) fn name(world: &World, variable: Variable, language: Language) -> String {
     let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
-    match world.leader().filter(|_| is_leaders) {
+    let leader = if is_leaders { world.leader() } else { None };
+    match leader {
         Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
         None if variable == Variable::Store => say!(language, "store").to_owned(),
         None => variable.name().to_owned(),

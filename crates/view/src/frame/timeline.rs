@@ -146,7 +146,8 @@ const MAX_FLIGHTS: usize = 2_500;
 
 impl TimelineView {
     pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
-        let (window, history) = (store.window, shown.history);
+        let window = store.window;
+        let history = shown.history;
         let until = store.seen_until();
         let end = match store.play.log() {
             Some(log) => log.trace.end(),
@@ -187,7 +188,8 @@ impl TimelineView {
 impl BesideView {
     fn of(store: &Store) -> Option<Self> {
         let (id, world) = store.timeline().beside()?;
-        let (branch, window) = (store.timeline().branches().get(id.0)?, store.window);
+        let branch = store.timeline().branches().get(id.0)?;
+        let window = store.window;
         let seen = branch.end().min(window.to());
         let servers = world.all();
         Some(Self {
@@ -201,7 +203,8 @@ impl BesideView {
 
 /// The steps of manual mode in the window, by their numbers.
 fn step_ticks(store: &Store) -> Vec<(Time, String)> {
-    let (window, timeline) = (store.window, store.timeline());
+    let window = store.window;
+    let timeline = store.timeline();
     let since = manual_since(timeline.world()).unwrap_or_default();
     let acts = timeline.branch().script().acts.iter().filter(|it| {
         since < it.at || since == Time::ZERO && switches_manual(&it.act) != Some(true)
@@ -268,7 +271,8 @@ fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {
     // Flights are in the order of sending: what was sent earlier before the window than the longest of
     // them took ended before it too.
     let begins = Time(window.from.since(Time::ZERO + history.longest()).0);
-    let (first, last) = (history.sent_before(begins), history.sent_before(window.to()));
+    let first = history.sent_before(begins);
+    let last = history.sent_before(window.to());
     if MAX_FLIGHTS < last - first {
         return Vec::new();
     }
@@ -340,7 +344,8 @@ impl Past<'_> {
 
     /// One mark for all between two moments; it looks as the weightiest of the first few.
     fn several(self, from: Time, to: Time) -> Option<MarkerView> {
-        let (first, last) = (self.history.notable_before(from), self.history.notable_before(to));
+        let first = self.history.notable_before(from);
+        let last = self.history.notable_before(to);
         let some = self.history.notable(first..last.min(first + 8));
         let mut shown = some.filter_map(|marker| self.single(marker)).max_by_key(|it| it.kind)?;
         shown.count = last - first;
@@ -354,7 +359,8 @@ impl Past<'_> {
 /// The marks of a run, with those that are still to come.
 pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let branch = store.timeline().branch();
-    let (history, record) = (branch.history(), store.timeline().record());
+    let history = branch.history();
+    let record = store.timeline().record();
     let past = Past { history, record, language: store.language };
     let mut markers = past.markers(window);
     // Acts of the script are decided, though the run has not come so far.

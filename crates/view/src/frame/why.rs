@@ -87,7 +87,7 @@ pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
     let has_several = deciding().min() != deciding().max();
     let mut whys = records.iter().map(|record| {
         let mut why = why(store, record);
-        if let Some(id) = server(record).filter(|_| has_several) {
+        if has_several && let Some(id) = server(record) {
             why.reasons.iter_mut().for_each(|it| it.text = format!("{id}: {}", it.text));
         }
         why
@@ -110,7 +110,9 @@ fn add_console(all: &mut Vec<Why>, world: &sim::World) {
             why.headline = format!("{printed} · {}", why.headline);
         } else {
             let term = world.server(server).map_or(Term(0), |it| it.node().current_term());
-            let (time, reasons, detail) = (clock::brief(time), Vec::new(), String::new());
+            let time = clock::brief(time);
+            let reasons = Vec::new();
+            let detail = String::new();
             all.insert(place, Why { record, time, term, headline: printed, reasons, detail });
         }
     }

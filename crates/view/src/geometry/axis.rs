@@ -145,7 +145,8 @@ impl Tracks {
         (sent, ended): (Time, Time),
         way: f32,
     ) -> (Point, Point) {
-        let (begin, end) = (self.y(from), self.y(to));
+        let begin = self.y(from);
+        let end = self.y(to);
         let (left, right) = (scale.x(sent), scale.x(ended));
         let is_lost = way < 1.0;
         let reached = if is_lost { begin + (end - begin).signum() * self.step / 2.0 } else { end };

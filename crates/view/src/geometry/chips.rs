@@ -24,7 +24,8 @@ const GAP: f64 = 2.0;
 /// Lays out the servers of a box: names in one row or two, else numbers, else small squares.
 #[must_use]
 pub fn chips(stand: Stand, servers: &[NodeId]) -> Vec<Chip> {
-    let (rect, count) = (stand.rect, servers.len().max(1));
+    let rect = stand.rect;
+    let count = servers.len().max(1);
     // A low box has its name at the left of its chips, the others above.
     let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
     let room = if is_low { (rect.width - 58.0).clamp(43.0, 64.0) } else { rect.width - 6.0 };

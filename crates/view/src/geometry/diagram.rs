@@ -118,7 +118,9 @@ fn short(is_short: bool, edge: EdgeLine) -> EdgeLine {
 
 /// A line down, to the left, and up to the edge of a box.
 fn back(from: i32, to: i32, bottom: i32, y: i32) -> String {
-    let (right, left, above) = (from - 10, to + 10, y - 10);
+    let right = from - 10;
+    let left = to + 10;
+    let above = y - 10;
     format!(
         "M{from} {bottom}V{above}Q{from} {y} {right} {y}H{left}Q{to} {y} {to} {above}V{}",
         bottom + 5
@@ -160,8 +162,10 @@ impl Columns {
 
 fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
     let Rows { top, height, .. } = *rows;
-    let (arrow, second) = (top - 5, top + height + rows.second);
-    let (y, high) = (f64::from(top), f64::from(height));
+    let arrow = top - 5;
+    let second = top + height + rows.second;
+    let y = f64::from(top);
+    let high = f64::from(height);
     let at = Columns::of(occurs);
     let is_full = occurs.pre_vote || occurs.learners;
     let mut stands = vec![
@@ -177,7 +181,8 @@ fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
         edges.push(short(true, along(Edge::StartsPreVote, asks, rows)));
         let wins = (asks.1 + PRE_CANDIDATE, starts.1);
         edges.push(short(true, along(Edge::WinsPreVote, wins, rows)));
-        let (low, over) = (top + 6, top - 14);
+        let low = top + 6;
+        let over = top - 14;
         let path = format!("M{} {low}C150 {over} 310 {over} {} {low}", starts.0, starts.1 - 2.0);
         let edge_line = line(Edge::StartsElection, path, 270.0, y - 5.0, Anchor::Middle);
         edges.push(EdgeLine { once_taken: true, ..unbroken(edge_line) });
@@ -200,7 +205,8 @@ fn wide(rows: &Rows, occurs: Occurs) -> Diagram {
 /// Adds the part above the follower, from which a server starts.
 fn upper_as_in_the_paper(y: f64, stands: &mut Vec<Stand>, edges: &mut Vec<EdgeLine>) {
     stands.push(stand(RoleKind::Down, 1.0, 1.0, 124.0, 26.0));
-    let (up, middle) = (format!("M25 27V{}", y - 5.0), f64::midpoint(y, 27.0) + 4.0);
+    let up = format!("M25 27V{}", y - 5.0);
+    let middle = f64::midpoint(y, 27.0) + 4.0;
     edges.push(line(Edge::StartsUp, up, 33.0, middle, Anchor::Start));
     edges.push(unbroken(line(Edge::Crashes, "M149 14H131", 155.0, 18.0, Anchor::Start)));
 }
@@ -208,7 +214,8 @@ fn upper_as_in_the_paper(y: f64, stands: &mut Vec<Stand>, edges: &mut Vec<EdgeLi
 fn upper_with_learners(y: f64, stands: &mut Vec<Stand>, edges: &mut Vec<EdgeLine>) {
     stands.push(stand(RoleKind::Learner, 1.0, 1.0, 104.0, 26.0));
     stands.push(stand(RoleKind::Down, 206.0, 1.0, 90.0, 26.0));
-    let (arrow, middle) = (y - 5.0, f64::midpoint(y, 27.0) + 4.0);
+    let arrow = y - 5.0;
+    let middle = f64::midpoint(y, 27.0) + 4.0;
     let votes = line(Edge::BecomesVoter, format!("M25 27V{arrow}"), 33.0, middle, Anchor::Start);
     let up = format!("M206 14H125Q115 14 115 24V{arrow}");
     let up = line(Edge::StartsUp, up, 162.0, 18.0, Anchor::Middle);
@@ -222,9 +229,11 @@ const PRE_CANDIDATE: f64 = 112.0;
 /// The lines back to Follower, below the boxes. Those from both candidates meet.
 fn returns(rows: &Rows, occurs: Occurs, at: &Columns) -> Vec<EdgeLine> {
     let bottom = rows.top + rows.height;
-    let (first, second) = (bottom + rows.first, bottom + rows.second);
+    let first = bottom + rows.first;
+    let second = bottom + rows.second;
     let middle = |(x, width): (f64, f64)| (x + width / 2.0) as i32;
-    let (candidate, leader) = (middle(at.candidate), middle(at.leader));
+    let candidate = middle(at.candidate);
+    let leader = middle(at.leader);
     let below = |edge, from, to, row: i32, label: i32| {
         let path = back(from, to, bottom, row);
         unbroken(line(edge, path, f64::from(label), f64::from(row + 4), Anchor::Middle))

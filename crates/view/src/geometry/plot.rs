@@ -18,7 +18,8 @@ pub fn bars(values: &[Option<u64>], below: &[u64], top: u64) -> String {
     for (place, value) in values.iter().enumerate() {
         let Some(value) = value.filter(|value| 0 < *value) else { continue };
         let from = below.get(place).copied().unwrap_or_default();
-        let (foot, head) = (y(from, top), y(from.saturating_add(value), top));
+        let foot = y(from, top);
+        let head = y(from.saturating_add(value), top);
         // Writing to a string cannot fail.
         let _ = write!(path, "M{place}.1 {foot}V{head}h.8V{foot}z");
     }

@@ -228,7 +228,8 @@ fn bounds(values: impl Iterator<Item = f64>) -> (f64, f64) {
 /// inside it crosses a border.
 fn hub(gaps: &[usize], count: usize) -> Point {
     let arc = |place: usize| {
-        let (begin, end) = (gaps[place], gaps[(place + 1) % gaps.len()]);
+        let begin = gaps[place];
+        let end = gaps[(place + 1) % gaps.len()];
         let servers = (end + count - begin - 1) % count + 1;
         (servers, begin)
     };

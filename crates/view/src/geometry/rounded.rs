@@ -32,7 +32,9 @@ impl Round for f64 {
 impl fmt::Display for Rounded {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // A frame writes thousands of these, and `write!` takes several times as long.
-        let (mut text, mut at, mut rest) = ([0; 24], 24, self.scaled.unsigned_abs());
+        let mut text = [0; 24];
+        let mut at = 24;
+        let mut rest = self.scaled.unsigned_abs();
         let mut put = |sign: u8| {
             at -= 1;
             text[at] = sign;

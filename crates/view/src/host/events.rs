@@ -89,8 +89,9 @@ impl Teller {
 
     fn push_run_events(&mut self, store: &Store, news: &mut Vec<Told>) {
         let last = store.timeline().world().record();
-        let (now, number, playing) =
-            (store.timeline().now(), store.timeline().record(), store.is_moving());
+        let now = store.timeline().now();
+        let number = store.timeline().record();
+        let playing = store.is_moving();
         if self.time.replace((now, number, playing)) != Some((now, number, playing)) {
             news.push(Told::Time { time: ms(now), record: number, playing });
         }

@@ -72,7 +72,7 @@ impl Asked {
     /// Why it cannot be done, in the page's language.
     pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
         let needs_run = !matches!(self.ask, Question::Open | Question::Set);
-        if let Some(error) = store.embed_error().filter(|_| needs_run) {
+        if needs_run && let Some(error) = store.embed_error() {
             return Err(error.say(store.language));
         }
         let msg = match self.ask {
@@ -158,7 +158,9 @@ impl Store {
         self.theme = embed.theme;
         self.language = embed.language.unwrap_or(self.language);
         // The reader may have chosen another speed since.
-        if let Some(place) = embed.speed.filter(|_| name == "speed") {
+        if let Some(place) = embed.speed
+            && name == "speed"
+        {
             self.player.set_speed(place);
         }
         self.follow_embed();

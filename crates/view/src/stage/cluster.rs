@@ -78,7 +78,8 @@ impl Stage {
     pub fn planned(play: &Playback, plan: Plan) -> Self {
         let world = play.timeline().world();
         let plan = Plan { columns: plan.columns.max(world.servers().len()), ..plan };
-        let (shown, motion) = (play.shown(), Motion::of_run(world));
+        let shown = play.shown();
+        let motion = Motion::of_run(world);
         let actor = |seen: &playback::Seen| {
             let node = world.server(seen.id).map(sim::Server::node);
             let timer = motion.timers.iter().find(|(id, _)| *id == seen.id);
@@ -87,9 +88,11 @@ impl Stage {
                 standing: seen.standing,
                 lane: Lane::of(seen.standing),
                 term: seen.term,
-                waited: timer
-                    .map(|(_, over)| *over)
-                    .filter(|_| !matches!(seen.standing, RoleKind::Leader | RoleKind::Learner)),
+                waited: if !matches!(seen.standing, RoleKind::Leader | RoleKind::Learner) {
+                    timer.map(|(_, over)| *over)
+                } else {
+                    None
+                },
                 votes: votes(seen),
                 log: node.map(|node| logs::shown(world, node, plan)).unwrap_or_default(),
                 next_row: None,
@@ -170,7 +173,8 @@ pub(crate) fn votes(seen: &playback::Seen) -> usize {
 /// The change of a role within the last moment.
 fn taken(play: &Playback) -> Option<Edge> {
     const JUST_NOW: Span = Span::ms(60);
-    let (record, now) = (play.record(), play.now());
+    let record = play.record();
+    let now = play.now();
     let changes = play.history().changes();
     let past = changes.iter().rev().skip_while(|it| record < it.record);
     let recent = past.take_while(|it| now.since(it.time) <= JUST_NOW && Time::ZERO < it.time);

@@ -108,7 +108,8 @@ pub enum EntryMark {
 /// The marks of a scene, from the back to the front.
 #[must_use]
 pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
-    let (stage, language) = (&scene.stage, scene.language);
+    let stage = &scene.stage;
+    let language = scene.language;
     let text = |line| language.say_of(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
     let mut all = Vec::new();
     for (lane, line) in [
@@ -192,7 +193,8 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
 }
 
 fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
-    let (stage, language) = (&scene.stage, scene.language);
+    let stage = &scene.stage;
+    let language = scene.language;
     let mut all = Vec::new();
     if let Some(share) = actor.waited {
         all.push(ServerMark::Timer(share));

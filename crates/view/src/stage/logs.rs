@@ -47,7 +47,8 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
         conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
         ..EntryView::default()
     };
-    let (log, compacted) = (node.log(), crate::frame::logs::compacted(node));
+    let log = node.log();
+    let compacted = crate::frame::logs::compacted(node);
     if plan.has_indexes {
         let first = first_index(world, plan);
         let covers = compacted.index.next().0.saturating_sub(first.0) as usize;
@@ -95,7 +96,9 @@ pub fn saved(play: &Playback, key: &str) -> Option<String> {
         let entries = server.node().log().iter_from(Index(1));
         let mut found = None;
         for (index, entry) in entries {
-            if let Some(value) = value(entry, key).filter(|_| is_safe(world, index, entry.term)) {
+            if let Some(value) = value(entry, key)
+                && is_safe(world, index, entry.term)
+            {
                 found = Some((index, value));
             }
         }

@@ -41,7 +41,11 @@ pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &Worl
             entry.is_lit = marks.contains(&&Marked::Entry(actor.id, entry.index))
                 || put.is_some_and(|put| marks.contains(&&put));
         }
-        let next = next_index(world, actor.id).filter(|_| marks.contains(&&Marked::Next(actor.id)));
+        let next = if marks.contains(&&Marked::Next(actor.id)) {
+            next_index(world, actor.id)
+        } else {
+            None
+        };
         let row = next.zip(stage.first).and_then(|(next, first)| next.0.checked_sub(first.0));
         actor.next_row = row.map(|row| row as usize);
     }

@@ -41,8 +41,12 @@ impl Narration {
     pub fn of(store: &Store, frame: &Frame) -> Option<Self> {
         let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
         let has_room = store.timeline().world().servers().len() <= Plan::MAX_COLUMNS;
-        let plan = store.staging.plan.filter(|_| is_shown && has_room)?;
-        let (play, language) = (&store.play, store.language);
+        if !is_shown || !has_room {
+            return None;
+        }
+        let plan = store.staging.plan?;
+        let play = &store.play;
+        let language = store.language;
         let (scene, large) = match frame.embed {
             Some(_) => captioned(play, plan, language),
             None => (Scene::of(play, plan, language), String::new()),
@@ -53,13 +57,16 @@ impl Narration {
         if frame.embed.is_some() {
             return Some(narration);
         }
-        let (lesson, view) = (play.lesson()?, frame.lesson.as_ref()?);
+        let lesson = play.lesson()?;
+        let view = frame.lesson.as_ref()?;
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         narration.number = place.map(|place| place + 1);
         narration.word =
             store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
         narration.narrate(lesson, view, play);
-        if let Some(note) = lesson.scenario.notes.get(lesson.place).filter(|_| play.is_at_note()) {
+        if let Some(note) = lesson.scenario.notes.get(lesson.place)
+            && play.is_at_note()
+        {
             mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
         }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
@@ -75,11 +82,11 @@ impl Narration {
             let last = last.filter(|timed| passage.until < timed.at + passage.length);
             narration.status =
                 last.map(|timed| scenario::mark(&timed.act, language)).unwrap_or_default();
-        } else if let Some(last) = frame
-            .client
-            .requests
-            .first()
-            .filter(|_| speaks && !has_reply && !is_asking && has_request(lesson))
+        } else if let Some(last) = frame.client.requests.first()
+            && speaks
+            && !has_reply
+            && !is_asking
+            && has_request(lesson)
         {
             narration.status = format!(
                 "{}{}{} · {}",
@@ -219,7 +226,11 @@ pub fn captioned(play: &Playback, plan: Plan, language: Language) -> (Scene, Str
 
 /// The last note, if nothing has changed since and it is not the answer to a question.
 fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
-    let (lesson, now) = (play.lesson().filter(|_| !play.lesson_is_left())?, play.now());
+    if play.lesson_is_left() {
+        return None;
+    }
+    let lesson = play.lesson()?;
+    let now = play.now();
     let notes = &lesson.scenario.notes;
     let place = notes.iter().rposition(|note| note.moment.at <= now)?;
     let is_since = |at| notes[place].moment.at < at && at <= now;
@@ -248,7 +259,8 @@ fn first_sentence(note: &str) -> (&str, &str) {
 /// True if a client asked something in the step that led to the current note.
 fn has_request(lesson: &Lesson) -> bool {
     let at = |place: Option<usize>| lesson.scenario.notes.get(place?).map(|note| note.moment.at);
-    let (from, until) = (at(lesson.place.checked_sub(1)), at(Some(lesson.place)));
+    let from = at(lesson.place.checked_sub(1));
+    let until = at(Some(lesson.place));
     let mut acts = lesson.scenario.script.acts.iter();
     acts.any(|timed| timed.act.asks().is_some() && from < Some(timed.at) && Some(timed.at) <= until)
 }

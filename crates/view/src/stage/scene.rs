@@ -89,8 +89,10 @@ impl Scene {
     /// The same for any run, with words for what has no place of its own.
     #[must_use]
     pub fn of(play: &Playback, plan: Plan, language: Language) -> Self {
-        let (mut stage, world) = (Stage::planned(play, plan), play.timeline().world());
-        let (members, has_borders) = (world.configuration().0.members(), cuts(world).is_some());
+        let mut stage = Stage::planned(play, plan);
+        let world = play.timeline().world();
+        let members = world.configuration().0.members();
+        let has_borders = cuts(world).is_some();
         let led = stage.leader().map(|leader| leader.term);
         for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
             let id = actor.id;
@@ -123,7 +125,7 @@ impl Scene {
     /// Adds the one button, beside the leader or in its empty place.
     pub fn offer(&mut self, text: String, kind: Kind) {
         let place = self.stage.leader().map_or(Place::Throne, |leader| Place::Beside(leader.id));
-        let cut = self.stage.cuts.first().filter(|_| 1 < self.stage.leaders().count());
+        let cut = if 1 < self.stage.leaders().count() { self.stage.cuts.first() } else { None };
         let place = cut.map_or(place, |cut| Place::Cut(*cut));
         self.button = Some(Button { text, kind, place, address: None });
     }

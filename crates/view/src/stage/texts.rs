@@ -6,7 +6,8 @@ use scenario::say;
 /// The text with `x = 1` and `3 of 5` each kept on one line.
 #[must_use]
 pub fn unbroken(text: &str, language: Language) -> String {
-    let (of, words) = (say!(language, "scene.of"), text.split(' ').collect::<Vec<_>>());
+    let of = say!(language, "scene.of");
+    let words = text.split(' ').collect::<Vec<_>>();
     let is_number = |at: usize| {
         words.get(at).and_then(|it| it.bytes().next()).is_some_and(|it| it.is_ascii_digit())
     };

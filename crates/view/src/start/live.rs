@@ -241,7 +241,8 @@ impl Live {
         let Some(leader) = leader(&self.play.shown()).and_then(|id| world.server(id)) else {
             return false;
         };
-        let (term, value) = (leader.node().current_term(), self.value.to_string());
+        let term = leader.node().current_term();
+        let value = self.value.to_string();
         let log = leader.node().log();
         if self.asked != Some(term) && !self.entries.iter().any(|it| log.holds(it.index, it.term)) {
             self.entries.push(LogPosition { term, index: log.last_index().next() });
@@ -296,7 +297,8 @@ impl Live {
 
     /// Slows the run down, so that the sentence has been read when the next thing happens.
     fn plan(&mut self, language: Language) {
-        let (mut ahead, begin) = (self.clone(), self.play.now());
+        let mut ahead = self.clone();
+        let begin = self.play.now();
         let end = begin + Self::AHEAD;
         while ahead.play.now() < end && ahead.caption == self.caption && step(&mut ahead.play, end)
         {
@@ -332,7 +334,8 @@ impl Live {
     pub(super) fn sentence(&self, language: Language) -> String {
         let shown = self.play.shown();
         let (needed, all) = shown.majority;
-        let (down, value) = (self.gone.len(), self.value);
+        let down = self.gone.len();
+        let value = self.value;
         let up = all - down.min(all);
         let kept = saved(&self.play, "x").unwrap_or_default();
         let text = |key: Line, values: &[(&str, &dyn core::fmt::Display)]| {

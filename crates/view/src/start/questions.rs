@@ -83,7 +83,10 @@ impl Played {
 
     /// Plays the next passage.
     pub(super) fn press(&mut self, passages: &[Passage]) {
-        let Some(next) = passages.get(self.done).filter(|_| !self.is_playing) else { return };
+        if self.is_playing {
+            return;
+        }
+        let Some(next) = passages.get(self.done) else { return };
         // The same run goes on where its last passage ended.
         if self.play.now() != next.from {
             self.play = at_begin(next);
@@ -93,7 +96,10 @@ impl Played {
 
     pub(super) fn tick(&mut self, ms: f64, passages: &[Passage]) {
         let playing = self.done.checked_sub(1).and_then(|place| passages.get(place));
-        let Some(passage) = playing.filter(|_| self.is_playing) else { return };
+        if !self.is_playing {
+            return;
+        }
+        let Some(passage) = playing else { return };
         let whole = passage.until.since(passage.from).0 as f64;
         self.owed += ms * (whole / Self::LONGEST).max(Self::USUAL);
         let micros = self.owed as u64;

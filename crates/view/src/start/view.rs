@@ -80,7 +80,7 @@ impl View {
             }
             Some(open) => {
                 let [question, ..]: [String; 3] = parts(question_text(open.number, language));
-                let free = live.filter(|_| !open.is_over);
+                let free = if open.is_over { None } else { live };
                 ([question, String::new()], free.map(|live| (live.value, live.is_saved())))
             }
         };

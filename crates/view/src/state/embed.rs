@@ -142,7 +142,8 @@ impl Embed {
         });
         let pairs: Vec<(String, String)> = pairs.collect();
         pairs.iter().find(|(name, _)| name == "embed")?;
-        let (mut embed, mut errors) = (Self::default(), Vec::new());
+        let mut embed = Self::default();
+        let mut errors = Vec::new();
         for (name, value) in pairs {
             if let Err(expected) = embed.set(&name, value.trim()) {
                 let found = value.chars().take(Self::LONGEST_FOUND).collect();

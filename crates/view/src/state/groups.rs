@@ -80,7 +80,8 @@ impl<const PARTS: usize> Seats<PARTS> {
 impl Seats<3> {
     /// As these servers are members now.
     pub(crate) fn of_members(all: NodeSet, configuration: &Configuration) -> Self {
-        let (voters, learners) = (configuration.voters, configuration.learners);
+        let voters = configuration.voters;
+        let learners = configuration.learners;
         Self::of([voters, learners, all.without(voters.or(learners))])
     }
 

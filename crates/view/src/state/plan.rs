@@ -53,9 +53,11 @@ impl Plan {
 
     /// The plan, and true if the stage shows everything that the run's acts do.
     fn look_ahead(scenario: &Scenario) -> Option<(Self, bool)> {
-        let (script, has_indexes) = (&scenario.script, speaks_of_indexes(scenario));
+        let script = &scenario.script;
+        let has_indexes = speaks_of_indexes(scenario);
         let mut run = Run::new(script);
-        let (mut shows_all, mut has_joint) = (shows(run.world()), false);
+        let mut shows_all = shows(run.world());
+        let mut has_joint = false;
         while let Some(record) = run.step(script, scenario.end) {
             if Self::MAX_RECORDS < record.number {
                 shows_all = false;

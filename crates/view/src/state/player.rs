@@ -98,7 +98,8 @@ impl Player {
         const STEPS: [f64; 10] =
             [1.0, 1.2589, 1.5849, 1.9953, 2.5119, 3.1623, 3.9811, 5.0119, 6.3096, 7.9433];
         let steps = i32::from(self.speed) - Self::REAL;
-        let (decade, step) = (steps.div_euclid(10), steps.rem_euclid(10) as usize);
+        let decade = steps.div_euclid(10);
+        let step = steps.rem_euclid(10) as usize;
         STEPS.get(step).copied().unwrap_or(1.0) * 10_f64.powi(decade)
     }
 

@@ -340,7 +340,8 @@ impl Store {
 
     /// That run, with the table's note.
     pub(crate) fn edited_run(&self) -> Option<Playback> {
-        let (script, note) = (self.edited_script()?, &self.editor.as_ref()?.note);
+        let script = self.edited_script()?;
+        let note = &self.editor.as_ref()?.note;
         if note.trim().is_empty() {
             return Some(Playback::new(script));
         }

@@ -58,7 +58,7 @@ impl Store {
     pub(crate) fn shares_lab(&self) -> bool {
         // An author shares the lesson, not the editor.
         let is_author = self.drawer.tool == Some(Tool::Text);
-        let chosen = self.share.in_lab.filter(|_| self.dialogs.open.is_some());
+        let chosen = if self.dialogs.open.is_some() { self.share.in_lab } else { None };
         !self.fits_stage() || chosen.unwrap_or(self.screen() == Screen::Lab && !is_author)
     }
 

@@ -57,7 +57,10 @@ impl Store {
             None => groups.groups().len(),
         };
         groups.put(id, place);
-        if let Some(to) = to.filter(|_| joined == Some(0) && place == 1) {
+        if let Some(to) = to
+            && joined == Some(0)
+            && place == 1
+        {
             groups.put(to, place);
         }
     }

@@ -22,7 +22,8 @@ impl Store {
     }
 
     fn handle(&mut self, intent: Intent) -> Vec<Effect> {
-        let (screen, follows) = (self.screen(), self.follows_log());
+        let screen = self.screen();
+        let follows = self.follows_log();
         let mut effects = self.admit(intent).map_or(Vec::new(), |intent| self.apply(intent));
         effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
         effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
@@ -62,7 +63,8 @@ impl Store {
         let before = self.before(&intent);
         let Class { kind, edits_draft, is_background, .. } = intent.class();
         let mut requests = Vec::new();
-        let (actions, previous) = (self.past.revision, self.standing_place());
+        let actions = self.past.revision;
+        let previous = self.standing_place();
         let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
         let asked = self.entry;
         let preferences = (self.language, self.theme);

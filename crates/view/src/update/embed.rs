@@ -98,7 +98,8 @@ impl Store {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
         }
-        let (end, is_empty) = (self.end_of(self.scenario().end), self.play.now() == Time::ZERO);
+        let end = self.end_of(self.scenario().end);
+        let is_empty = self.play.now() == Time::ZERO;
         let Some(Embedded { embed, .. }) = &mut self.embedded else { return };
         if is_empty || !embed.has_controls {
             let end = *embed.end.get_or_insert(end);

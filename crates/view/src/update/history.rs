@@ -92,7 +92,8 @@ impl Store {
     /// Records what a message has done: a change for Undo, and a step for the browser's history.
     pub(crate) fn record(&mut self, before: Before) -> Option<Effect> {
         let Before { mut change, revision, views, tool, has_edited_table, cause } = before;
-        let (now, open) = (self.play.visit(), self.open_views());
+        let now = self.play.visit();
+        let open = self.open_views();
         let is_changed = self.past.revision != revision
             || !change.visit.has_same_run(&now)
             || has_edited_table && self.editor.is_none();
@@ -114,7 +115,7 @@ impl Store {
         let entry_view = self.past.entry_view.take();
         let others: Vec<View> =
             views.iter().copied().filter(|it| Some(*it) != entry_view).collect();
-        self.past.entry_view = entry_view.filter(|_| others == self.past.earlier_views);
+        self.past.entry_view = if others == self.past.earlier_views { entry_view } else { None };
         let is_spent = self.past.entry_view.is_some_and(|it| {
             !views.contains(&it) || !open.contains(&it) && (it == View::Dialog || !is_changed)
         });
@@ -129,7 +130,7 @@ impl Store {
             let is_other_view = open != views || tool != self.drawer.tool;
             return is_other_view.then_some(Effect::History(HistoryStep::Replace(false)));
         }
-        self.past.entry_view = opened.filter(|_| !is_changed);
+        self.past.entry_view = if is_changed { None } else { opened };
         if !is_spent {
             self.past.earlier_views = views;
         }
@@ -166,8 +167,8 @@ impl Store {
             return self.take_back();
         };
         let Some(play) = run.map(|it| *it).or_else(|| Playback::reloaded(&visit)) else { return };
-        let (draft, current) =
-            (self.scenario.draft.clone().filter(|it| !it.is_applied), self.saved_view());
+        let draft = self.scenario.draft.clone().filter(|it| !it.is_applied);
+        let current = self.saved_view();
         visit.note = self.note.take();
         visit.is_on_stage &= current.tool.is_none();
         visit.view = visit.view.map(|old| SavedView {
@@ -305,7 +306,8 @@ impl Store {
         }
         if let Some(text) = &visit.draft {
             self.past.drafts.retain(|it| it != text);
-            let (parsed, script) = (scenario::parse(text), self.timeline().branch().script());
+            let parsed = scenario::parse(text);
+            let script = self.timeline().branch().script();
             let is_applied = parsed.as_ref().is_ok_and(|it| it.script == *script);
             // A valid text would have been followed. An invalid one may lack any of the actions.
             let is_outdated = !is_applied && (parsed.is_ok() || !script.acts.is_empty());
@@ -336,7 +338,9 @@ impl Store {
     /// Opens the views of a visit, and closes all others.
     fn restore_views(&mut self, visit: &Visit) {
         self.entry = visit.entry.and_then(|(id, index)| Some((NodeId::new(id)?, index)));
-        if let Some(word) = visit.search.as_ref().filter(|_| visit.search != self.search_word()) {
+        if let Some(word) = visit.search.as_ref()
+            && visit.search != self.search_word()
+        {
             self.resume_search(word, false);
         }
         if self.editor.is_none() || visit.table.is_none() {

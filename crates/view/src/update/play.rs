@@ -92,7 +92,8 @@ impl Store {
     /// Fits the whole run into the timeline; in manual mode, its steps.
     pub(crate) fn fit(&mut self) {
         self.window.fit(self.play.known_end());
-        if let Some(from) = manual_since(self.timeline().world()).filter(|_| self.play.is_manual())
+        if let Some(from) = manual_since(self.timeline().world())
+            && self.play.is_manual()
         {
             let steps = self.play.known_end().since(from).0;
             self.window = Window { from, length: Span(steps + steps / 8).max(Window::STEPS) };
@@ -101,7 +102,8 @@ impl Store {
 
     /// Zooms around the current moment, or around the middle if that is not visible.
     pub(crate) fn zoom(&mut self, factor: f64) {
-        let (now, window) = (self.play.now(), self.window);
+        let now = self.play.now();
+        let window = self.window;
         let is_in_sight = window.from <= now && now <= window.to();
         let middle = window.from + Span(window.length.0 / 2);
         self.window.zoom(factor, if is_in_sight { now } else { middle });
@@ -109,7 +111,8 @@ impl Store {
 
     /// Moves by a share of the window, within the known part.
     pub(crate) fn leap(&mut self, share: f64) {
-        let (now, end) = (self.play.now(), self.played_end());
+        let now = self.play.now();
+        let end = self.played_end();
         let far = (self.window.length.0 as f64 * share.abs()) as u64;
         let to = if share < 0.0 { now.0.saturating_sub(far) } else { now.0 + far };
         self.seek(Time(to).min(end.max(now)));

@@ -77,7 +77,7 @@ impl Store {
 
     /// Explains a word: on the stage in the place of the note, until the next press.
     pub(crate) fn explain(&mut self, word: Word) {
-        let lesson = self.play.lesson().filter(|_| self.staging.screen != Screen::Lab);
+        let lesson = if self.staging.screen != Screen::Lab { self.play.lesson() } else { None };
         match lesson.map(|lesson| (word, lesson.place)) {
             Some(asked) => {
                 self.staging.word = Some(asked).filter(|it| Some(*it) != self.staging.word)
@@ -103,12 +103,17 @@ impl Store {
     }
 
     fn press_server(&mut self, id: NodeId) -> Option<Msg> {
-        if let Some(question) = self.play.open_question().filter(|_| self.embedded.is_none()) {
+        if let Some(question) = self.play.open_question()
+            && self.embedded.is_none()
+        {
             let place =
                 self.play.answers_now(question).iter().position(|it| *it == Choice::Server(id))?;
             return Some(Msg::Lesson(LessonAsk::Answer(place)));
         }
-        let server = self.timeline().world().server(id).filter(|_| self.takes_faults())?;
+        if !self.takes_faults() {
+            return None;
+        }
+        let server = self.timeline().world().server(id)?;
         let is_down = server.standing() == RoleKind::Down;
         Some(self.act_and_play(
             if is_down { ServerAct::Restart(id) } else { ServerAct::Crash(id) }.into(),

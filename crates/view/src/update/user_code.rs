@@ -45,7 +45,7 @@ impl Store {
 
     /// The code that the servers of this run have in the place of ours.
     pub(crate) fn code(&self) -> Option<&UserCode> {
-        self.foreign.as_ref().filter(|_| self.timeline().world().settings().own.is_some())
+        if self.timeline().world().settings().own.is_some() { self.foreign.as_ref() } else { None }
     }
 
     /// The scenario with the code that its servers run, as `raft-lab` takes it.

@@ -88,7 +88,8 @@ pub(in crate::tools) fn other_value(setting: &'static Setting, settings: &Settin
 impl ChoosingView {
     pub(in crate::tools) fn of(store: &Store) -> Option<Self> {
         let open = store.choosing.as_ref()?;
-        let (language, world) = (store.language, store.timeline().world());
+        let language = store.language;
+        let world = store.timeline().world();
         let (subject, [_, other]) = named(open.change, world.settings(), language);
         let acts = store.timeline().branch().script().acts.len();
         let value = match open.change {
@@ -134,7 +135,8 @@ impl CompareView {
 
 /// The differences that people ask for most: the mechanisms, the number of servers, real systems.
 fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
-    let (language, settings) = (store.language, store.timeline().world().settings());
+    let language = store.language;
+    let settings = store.timeline().world().settings();
     let describe = |change: Change| {
         let (subject, [_, other]) = named(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
@@ -162,7 +164,9 @@ fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
 
 impl PairView {
     fn of(store: &Store, pair: &Pair) -> Option<Self> {
-        let (language, names, runs) = (store.language, Names::of(store)?, runs(store)?);
+        let language = store.language;
+        let names = Names::of(store)?;
+        let runs = runs(store)?;
         let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
         let since = match pair.comparison.from {
             Some(time) => say!(language, "compare-since", clock = clock::clock(time)),

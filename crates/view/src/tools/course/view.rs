@@ -67,7 +67,8 @@ pub struct LessonRow {
 
 impl Course {
     pub(in crate::tools) fn of(store: &Store) -> Self {
-        let (learned, language) = (&store.learned, store.language);
+        let learned = &store.learned;
+        let language = store.language;
         let row = |(lesson, number): (&Lesson, usize)| {
             let scenario = lesson.scenario();
             let row = LessonRow {

@@ -92,7 +92,7 @@ impl Finder {
     pub fn advance(&mut self) -> News {
         let progress = self.search.advance(Self::SLICE);
         let worlds = progress.worlds - core::mem::replace(&mut self.worlds, progress.worlds);
-        let shortest = self.search.shortest().filter(|_| progress.is_shorter);
+        let shortest = if progress.is_shorter { self.search.shortest() } else { None };
         let found = shortest.map(|found| scenario::print(&as_scenario(found)));
         let before = core::mem::replace(&mut self.reached, self.search.reached());
         let is_new = |rule: &&Rule| self.reached.has(**rule) && !before.has(**rule);

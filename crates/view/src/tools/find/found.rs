@@ -107,9 +107,11 @@ impl Sentences {
         until: Time,
         language: Language,
     ) -> Self {
-        let (mut run, mut sentences) = (Run::new(&scenario.script), Self::default());
+        let mut run = Run::new(&scenario.script);
+        let mut sentences = Self::default();
         while run.step(&scenario.script, until).is_some() {
-            let (world, record) = (run.world(), run.world().record());
+            let world = run.world();
+            let record = run.world().record();
             if let Action::Act(_) = record.action {
                 sentences.acts.push(scenario::headline(record, language));
             }

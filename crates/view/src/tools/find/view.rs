@@ -66,7 +66,8 @@ impl StepsView {
         // The first step has room for its number above it.
         let down =
             |acts: usize| height - 2 - (acts * (height as usize - 16) / (*max).max(1)) as u32;
-        let (mut line, mut counts) = (String::new(), Vec::new());
+        let mut line = String::new();
+        let mut counts = Vec::new();
         for (ms, acts) in &search.steps {
             let (x, y) = (across(*ms), down(*acts));
             let verb = if line.is_empty() { format!("M{x} {y}") } else { format!("H{x}V{y}") };

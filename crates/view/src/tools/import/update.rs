@@ -111,7 +111,8 @@ impl Store {
     }
 
     fn fit_log(&mut self) {
-        let (now, end) = (self.play.now(), self.play.known_end());
+        let now = self.play.now();
+        let end = self.play.known_end();
         self.window.fit(end);
         if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
             let half = Span(MAX_INITIAL_WINDOW.0 / 2);

@@ -40,7 +40,8 @@ pub struct LogReport {
 
 impl LogReport {
     pub(super) fn of(store: &Store) -> Option<Self> {
-        let (trace, language) = (store.open_trace()?, store.language);
+        let trace = store.open_trace()?;
+        let language = store.language;
         (0 < trace.records()).then(|| Self {
             diagnosis: Diagnosis::of(trace, language),
             warnings: warnings(trace).map(|it| Claim::of(trace, it, language)).collect(),

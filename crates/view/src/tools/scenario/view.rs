@@ -41,7 +41,7 @@ pub struct DraftView {
 impl DraftView {
     pub(crate) fn of(store: &Store) -> Self {
         let is_current = store.scenario.draft.as_ref().is_none_or(|it| it.is_applied);
-        let judged = store.scenario.judged.as_ref().filter(|_| is_current);
+        let judged = if is_current { store.scenario.judged.as_ref() } else { None };
         let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         Self {
             is_current,
@@ -107,8 +107,9 @@ impl TextView {
             verdicts.partition(|verdict| verdict.state == State::Failed);
         verdicts.extend(others);
         let count = |state| verdicts.iter().filter(|it| it.state == state).count();
-        let (holds, failed, waits) =
-            (count(State::Holds), count(State::Failed), count(State::Waits));
+        let holds = count(State::Holds);
+        let failed = count(State::Failed);
+        let waits = count(State::Waits);
         let mut tally =
             say!(language, "verdict-tally", holds = holds, failed = failed, waits = waits);
         if draft.is_some_and(|it| !it.is_applied) {
@@ -131,7 +132,7 @@ fn mistake(error: &ParseError, language: Language) -> Mistake {
         with => say!(language, "correct", with = with.replace('\n', " ⏎ ")),
     });
     // The text of the button needs no second line.
-    let hint = error.say_hint(language).filter(|_| correction.is_none());
+    let hint = if correction.is_none() { error.say_hint(language) } else { None };
     Mistake { line: error.line, column: error.column, says: error.say(language), hint, correction }
 }
 

@@ -103,7 +103,8 @@ pub(crate) fn dials() -> impl Iterator<Item = &'static Setting> {
 
 impl NetworkView {
     pub(in crate::tools) fn of(store: &Store) -> Self {
-        let (world, language) = (store.timeline().world(), store.language);
+        let world = store.timeline().world();
+        let language = store.language;
         let servers: Vec<NodeId> = world.all().iter().collect();
         let chosen = store.selected_link();
         let row = |from: &NodeId| {
@@ -125,7 +126,8 @@ impl NetworkView {
 }
 
 fn trouble(store: &Store) -> TroubleView {
-    let (world, language) = (store.timeline().world(), store.language);
+    let world = store.timeline().world();
+    let language = store.language;
     let (made, count) = world.trouble();
     let wished = store.random_faults();
     let kind = |(place, id): (usize, &&'static str)| {
@@ -144,7 +146,8 @@ fn trouble(store: &Store) -> TroubleView {
 }
 
 fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> WayCell {
-    let (world, language) = (store.timeline().world(), store.language);
+    let world = store.timeline().world();
+    let language = store.language;
     let is_cut = !world.connects(from, to);
     let own = world.dials(from, to);
     let figure = own.first().map(|(_, amount)| match amount {
@@ -167,7 +170,8 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
 }
 
 fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
-    let (world, language) = (store.timeline().world(), store.language);
+    let world = store.timeline().world();
+    let language = store.language;
     let ways = LinkSelector::one(from, to);
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
     let wrong = store.settings.invalid.as_ref();

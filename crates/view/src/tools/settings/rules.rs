@@ -72,7 +72,8 @@ impl RulesView {
     }
 
     pub(in crate::tools) fn of(store: &Store) -> Self {
-        let (language, list) = (store.language, &store.settings.rules);
+        let language = store.language;
+        let list = &store.settings.rules;
         let off = store.timeline().world().settings().raft.off;
         let setting = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules);
         let of_raft = || Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§'));
@@ -126,7 +127,8 @@ pub type Runs = (&'static str, &'static str, Vec<(&'static str, &'static str)>);
 /// The runs that show the limits of Raft and the effect of settings. They are no rules, so a search
 /// omits them.
 fn runs(store: &Store) -> Vec<Runs> {
-    let (list, language) = (&store.settings.rules, store.language);
+    let list = &store.settings.rules;
+    let language = store.language;
     if list.listed != Listed::All || !list.words.trim().is_empty() {
         return Vec::new();
     }
@@ -183,7 +185,8 @@ fn keeps(language: Language, rule: Rule) -> &'static str {
 
 fn chapter(store: &Store, section: &'static str) -> ChapterView {
     let list = &store.settings.rules;
-    let (language, world) = (store.language, store.timeline().world());
+    let language = store.language;
+    let world = store.timeline().world();
     let rules = Rule::ALL.iter().copied().filter(|rule| chapter_of(*rule) == section);
     let fired: u32 = rules.clone().map(|rule| world.fired(rule)).sum();
     ChapterView {
@@ -199,7 +202,8 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
 }
 
 fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting>) -> RuleRow {
-    let (language, world) = (store.language, store.timeline().world());
+    let language = store.language;
+    let world = store.timeline().world();
     let Firing { count, missed, last: (record, time, server) } = *world.firing(rule);
     let is_off = off.contains(rule);
     let fired = match (count, missed) {
@@ -217,7 +221,8 @@ fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting
         )
     });
     let switched = if is_off { off.without(rule) } else { off.with(rule) };
-    let switch = setting.filter(|_| rule.can_be_off()).map(|it| (it, Amount::Rules(switched)));
+    let switch =
+        if rule.can_be_off() { setting.map(|it| (it, Amount::Rules(switched))) } else { None };
     let change = switch.map(|(setting, amount)| Change::Setting(setting, amount));
     let open = store.choosing.as_ref().map(|open| open.change);
     RuleRow {

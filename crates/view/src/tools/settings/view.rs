@@ -101,7 +101,8 @@ impl SettingsView {
 
 fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowView {
     let language = store.language;
-    let (id, amount) = (setting.id(), setting.get(settings));
+    let id = setting.id();
+    let amount = setting.get(settings);
     let wrong = store.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
     // Values for a new run are compared with this one, all others with the usual ones.
     let now = setting.get(store.timeline().world().settings());
@@ -174,7 +175,8 @@ fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String>
     let servers = settings.servers;
     match setting.name {
         "servers" if servers.is_multiple_of(2) => {
-            let (fewer, failures) = (servers - 1, (servers - 1) / 2);
+            let fewer = servers - 1;
+            let failures = (servers - 1) / 2;
             Some(say!(language, "hint-even", servers = servers, fewer = fewer, failures = failures))
         }
         "election timeout" if settings.election_timeout.least <= settings.heartbeat => {

@@ -44,7 +44,7 @@ impl AnimationOptions {
     /// lesson, the moments before this one.
     pub(crate) fn of(play: &Playback) -> Self {
         let animation = Self::before(play.now());
-        let lesson = play.lesson().filter(|_| play.is_at_note());
+        let lesson = if play.is_at_note() { play.lesson() } else { None };
         let begin = lesson.and_then(|lesson| {
             let noted = lesson.scenario.notes.get(lesson.place.checked_sub(1)?)?.moment.at;
             let mut acts = lesson.scenario.script.acts.iter().map(|timed| timed.at);

@@ -42,7 +42,10 @@ pub struct Sharing {
 }
 
 pub(super) fn film(store: &Store) -> Option<FilmView> {
-    let film = store.share.animation.clone().filter(|_| store.share.form == Shared::Moving)?;
+    if store.share.form != Shared::Moving {
+        return None;
+    }
+    let film = store.share.animation.clone()?;
     let end = store.play.last_moment().max(film.until);
     Some(FilmView { film, end, file: picture_file(store) })
 }
@@ -77,8 +80,11 @@ impl PageFile {
 
 /// The link that is shared: a lesson's begins with it, unless the reader chose this moment.
 fn shared(store: &Store) -> String {
-    let begins =
-        store.link_to_beginning().filter(|_| !store.share.is_here && store.code().is_none());
+    let begins = if !store.share.is_here && store.code().is_none() {
+        store.link_to_beginning()
+    } else {
+        None
+    };
     begins.or_else(|| store.shared_link().ok()).unwrap_or_default()
 }
 

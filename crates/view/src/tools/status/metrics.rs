@@ -271,7 +271,8 @@ fn messages(
     weight: fn(&Flight) -> u64,
     label: fn(u64) -> String,
 ) -> Plot {
-    let (history, record) = (store.timeline().branch().history(), store.timeline().record());
+    let history = store.timeline().branch().history();
+    let record = store.timeline().record();
     let numbers = history.sent_before(bars.from)..usize::MAX;
     let mut values = Series::MESSAGES.map(|_| vec![Some(0); bars.count]);
     for flight in history.sent(numbers).take_while(|flight| flight.record <= record) {

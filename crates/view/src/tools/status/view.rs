@@ -158,8 +158,10 @@ fn ailment(world: &World, server: &Server, language: Language) -> Option<String>
 }
 
 fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
-    let (language, world) = (store.language, store.timeline().world());
-    let (node, tally) = (server.node(), server.tally());
+    let language = store.language;
+    let world = store.timeline().world();
+    let node = server.node();
+    let tally = server.tally();
     let id = node.id();
     let summary = described::summary(server);
     let name = |id: Option<String>| id.unwrap_or_else(|| NONE.to_owned());

@@ -173,7 +173,8 @@ impl Editor {
 
     /// Changes the row of the cursor. False, without a change, if it exceeds a limit.
     fn change_row(&mut self, change: impl FnOnce(&mut InitialRow)) -> bool {
-        let (mut rows, place) = (self.rows(), usize::from(self.cursor.0.number()) - 1);
+        let mut rows = self.rows();
+        let place = usize::from(self.cursor.0.number()) - 1;
         rows.get_mut(place).map(change);
         let leads = rows.get(place).is_some_and(|it| it.is_leader);
         rows.iter_mut()
@@ -250,11 +251,11 @@ impl Editor {
     }
 
     fn type_digit(&mut self, digit: u8) {
-        let (index, is_typing) = (self.cursor.1, self.is_typing);
+        let index = self.cursor.1;
+        let is_typing = self.is_typing;
         let typed = |old: Option<u8>| {
-            old.filter(|_| is_typing)
-                .and_then(|it| it.checked_mul(10)?.checked_add(digit))
-                .unwrap_or(digit)
+            let typed = if is_typing { old } else { None };
+            typed.and_then(|it| it.checked_mul(10)?.checked_add(digit)).unwrap_or(digit)
         };
         self.is_typing |=
             self.change_row(|row| match index.checked_sub(1).map(|it| row.entries.get_mut(it)) {

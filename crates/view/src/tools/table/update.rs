@@ -48,7 +48,8 @@ impl Store {
             }
             (Edit::Row(edit), Some(editor)) => {
                 if !editor.edit_row(edit) {
-                    let (most, texts) = (InitialRow::MAX_TEXT_BYTES, InitialRow::MAX_TEXTS);
+                    let most = InitialRow::MAX_TEXT_BYTES;
+                    let texts = InitialRow::MAX_TEXTS;
                     self.notices.show(Notice::Refused(say!(
                         self.language,
                         "table-bad-text",
@@ -79,21 +80,15 @@ impl Store {
                 .notices
                 .show(Notice::Refused(say!(self.language, "table-needs-core").to_owned()));
         }
-        let (world, mut start) = (self.timeline().world(), InitialLogs::default());
+        let world = self.timeline().world();
         let servers = world.servers().len() as u8;
-        let copied = Question::of(self.timeline()).ok().and_then(|Question { logs, .. }| {
-            logs.servers().iter().try_for_each(|id| {
-                let log: Vec<u8> =
-                    logs.of(id).iter().map(|it| u8::try_from(*it).ok()).collect::<Option<_>>()?;
-                start.set_log(id, &log).then_some(())
-            })
-        });
+        let copied = copy_logs(self.timeline());
+        let mut start = copied.unwrap_or_default();
         let mut note = String::new();
         if world.record().number == 0 && copied.is_some() {
             start = world.settings().start;
             note = note_of(&self.play.scenario(), self.language);
         } else if copied.is_none() {
-            start = InitialLogs::default();
             self.notices.show(Notice::NotCopied);
         }
         self.editor = Editor::new(start, servers).map(Box::new);
@@ -154,10 +149,8 @@ impl Store {
                 )
             }
             Claim::Lost => {
-                let (fate, term) = (
-                    question.fate(server, index),
-                    *question.logs.of(server).get(index.checked_sub(1)?)?,
-                );
+                let fate = question.fate(server, index);
+                let term = *question.logs.of(server).get(index.checked_sub(1)?)?;
                 let first = table::fate(question, (server, index), &fate, language);
                 let Fate::Lost(witness) = fate else { return None };
                 let last = say!(language, "witness-loss-end", index = index, term = term);
@@ -166,4 +159,17 @@ impl Store {
         };
         Some(table::scenario(witness, &texts, language))
     }
+}
+
+/// The present logs as initial logs; none if a table cannot hold them.
+fn copy_logs(timeline: &Timeline) -> Option<InitialLogs> {
+    let logs = Question::of(timeline).ok()?.logs;
+    let mut start = InitialLogs::default();
+    for id in logs.servers().iter() {
+        let terms: Option<Vec<u8>> = logs.of(id).iter().map(|it| u8::try_from(*it).ok()).collect();
+        if !start.set_log(id, &terms?) {
+            return None;
+        }
+    }
+    Some(start)
 }

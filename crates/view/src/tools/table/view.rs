@@ -66,15 +66,18 @@ const FEWEST_COLUMNS: usize = 8;
 
 impl EditorView {
     pub(crate) fn of(store: &Store, editor: &Editor) -> Option<Self> {
-        let (timeline, language) = (Timeline::new(store.edited_script()?), store.language);
+        let timeline = Timeline::new(store.edited_script()?);
+        let language = store.language;
         let question = Question::of(&timeline).ok()?;
-        let (occurrence, logs) = (question.occurrence(), &question.logs);
+        let occurrence = question.occurrence();
+        let logs = &question.logs;
         let (is_possible, marked) = match &occurrence {
             Occurrence::Possible(_) => (Some(true), Vec::new()),
             Occurrence::Impossible(flaw) => (Some(false), logs.cells(*flaw)),
             Occurrence::Unknown => (None, Vec::new()),
         };
-        let (safe, knows_votes) = (question.safe_lengths(), question.knows_votes());
+        let safe = question.safe_lengths();
+        let knows_votes = question.knows_votes();
         let voters = |id| {
             if question.up.contains(id) { logs.voters(id, question.up) } else { NodeSet::EMPTY }
         };

@@ -54,9 +54,13 @@ impl Answers {
         (id, index): (NodeId, usize),
         language: Language,
     ) -> (Self, Vec<Goal>) {
-        let (world, position) = (timeline.world(), Index(index as u64));
-        let term =
-            world.server(id).and_then(|it| it.node().log().term_at(position)).filter(|_| 0 < index);
+        let world = timeline.world();
+        let position = Index(index as u64);
+        let term = if 0 < index {
+            world.server(id).and_then(|it| it.node().log().term_at(position))
+        } else {
+            None
+        };
         let entry = term.map(|term| LogPosition { index: position, term });
         let (mut answers, may_be_elected) = match Question::of(timeline) {
             Ok(question) => {
@@ -95,12 +99,12 @@ impl Answers {
         let word =
             language.say(if answers.is_lost { key!("search-yes") } else { key!("search-no") });
         let loss = entry.map(Goal::Loss);
-        answers.heading =
-            loss.filter(|_| !answers.is_open).map(|it| (search::question(it, language), word));
-        let goals = loss
-            .filter(|_| answers.is_open)
-            .into_iter()
-            .chain((may_be_elected && !leads).then_some(Goal::Election(id)));
+        if !answers.is_open {
+            answers.heading = loss.map(|it| (search::question(it, language), word));
+        }
+        let open_loss = if answers.is_open { loss } else { None };
+        let election = if may_be_elected && !leads { Some(Goal::Election(id)) } else { None };
+        let goals = open_loss.into_iter().chain(election);
         (answers, goals.collect())
     }
 
@@ -110,7 +114,8 @@ impl Answers {
         (id, index): (NodeId, usize),
         language: Language,
     ) -> Self {
-        let (logs, mut answers) = (&question.logs, Self::default());
+        let logs = &question.logs;
+        let mut answers = Self::default();
         if (1..=logs.of(id).len()).contains(&index) {
             let fate = question.fate(id, index);
             (answers.is_open, answers.is_lost) =

@@ -64,14 +64,18 @@ impl Turn {
 impl Story {
     /// The story of a script that continues the current moment of a run.
     pub(crate) fn of(script: Script, end: Time, timeline: &Timeline) -> Self {
-        let (known, begins, record) = (acts_done(timeline), timeline.now(), timeline.record());
+        let known = acts_done(timeline);
+        let begins = timeline.now();
+        let record = timeline.record();
         let mut run = Run::new(&script);
-        let (mut turns, mut violation) = (Vec::new(), None);
+        let mut turns = Vec::new();
+        let mut violation = None;
         while let Some(it) = run.step(&script, end) {
             if record < it.number {
                 let first = it.followed.violations.iter().find(|it| !it.property.is_of_time());
                 violation = violation.or(first.map(|first| (it.time, *first)));
-                let (time, record) = (it.time, it.clone());
+                let time = it.time;
+                let record = it.clone();
                 turns.extend(
                     Turn::of(&record, run.world().settings().manual).map(|turn| (time, turn)),
                 );

@@ -72,7 +72,7 @@ impl Store {
             all.iter().position(|it| it.goal == goal).map(|place| all.remove(place).report);
         let is_continued =
             earlier.as_ref().is_some_and(|it| !matches!(it.answer, Answer::Found(_)));
-        let earlier = earlier.filter(|_| is_continued).unwrap_or_default();
+        let earlier = if is_continued { earlier.unwrap_or_default() } else { Default::default() };
         all.push(Search {
             goal,
             report: Report { states: 0, halt: None, ..earlier },
@@ -89,7 +89,10 @@ impl Store {
 
     /// The word of the latest search that the tool shows.
     pub(in crate::tools) fn latest_search_word(&self) -> Option<String> {
-        let latest = self.searches.all.last().filter(|_| self.drawer.tool == Some(Tool::Find))?;
+        if self.drawer.tool != Some(Tool::Find) {
+            return None;
+        }
+        let latest = self.searches.all.last()?;
         self.goals().contains(&latest.goal).then(|| word(latest.goal).to_owned())
     }
 
@@ -115,7 +118,9 @@ impl Store {
         news.update(report, |script, end| Story::of(script, end, timeline));
         let is_over = matches!(report.answer, Answer::Found(_))
             || LONGEST_MS[usize::from(*is_continued)] <= ms;
-        self.searches.running = self.searches.running.filter(|_| !is_over);
+        if is_over {
+            self.searches.running = None;
+        }
     }
 
     /// Forgets outdated answers. Returns the effect that makes the browser run the current search, if it does not.
@@ -139,7 +144,8 @@ impl Store {
             return;
         };
         script.acts.retain(|it| it.at <= MOMENTS[0]);
-        let (language, end) = (self.language, MOMENTS[usize::from(is_later)]);
+        let language = self.language;
+        let end = MOMENTS[usize::from(is_later)];
         let title = Text::default().with(language, figure_8_title(is_later, language));
         self.open_run(Opening::scenario(Scenario { title, script, end, ..Scenario::default() }));
         self.enter(Screen::Lab);

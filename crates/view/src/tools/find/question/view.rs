@@ -84,8 +84,8 @@ fn outcome(goal: Goal, story: &Story, is_random: bool, language: Language) -> St
         1 => say!(language, "search-steps.one").to_owned(),
         count => say!(language, "search-steps", count = count),
     };
-    let property =
-        story.violation.filter(|_| matches!(goal, Goal::Violation(_))).map(|it| it.1.property);
+    let asks_for_violation = matches!(goal, Goal::Violation(_));
+    let property = if asks_for_violation { story.violation.map(|it| it.1.property) } else { None };
     let violates = property.map(|it| {
         say!(language, "search-violates", property = language.part("property", it.id(), 0))
     });
@@ -138,7 +138,8 @@ impl SearchView {
     }
 
     pub(crate) fn of(store: &Store, goal: Goal) -> Self {
-        let (timeline, language) = (store.timeline(), store.language);
+        let timeline = store.timeline();
+        let language = store.language;
         match store.searches.of(goal) {
             Some(it) => {
                 Self::answered(timeline, goal, (&it.report, store.searches.runs(goal)), language)
@@ -171,14 +172,14 @@ impl SearchView {
         (report, is_running): (&Report<Story>, bool),
         language: Language,
     ) -> Self {
-        let (mut view, runs) =
-            (Self::new(goal, language), search::grouped(report.random_runs as usize));
+        let mut view = Self::new(goal, language);
+        let runs = search::grouped(report.random_runs as usize);
         view.offer = Some(if is_running { Offer::Stop } else { Offer::Further });
         view.progress = is_running.then(|| {
             say!(language, "search-progress", states = search::grouped(report.states), runs = runs)
         });
-        let (scope, rest) =
-            (search::scope(report, language), search::rest(report, is_running, language));
+        let scope = search::scope(report, language);
+        let rest = search::rest(report, is_running, language);
         view.details =
             scope.into_iter().chain(search::also_finished(report, language)).chain(rest).collect();
         match &report.answer {

@@ -69,8 +69,8 @@ impl SearchTask {
             Goal::Election(id) => (None, Some(id.number())),
         };
         let run = text_so_far(timeline);
-        let (record, earlier) =
-            (timeline.record() as u32, (counts(&earlier.finished), earlier.random_runs as u32));
+        let record = timeline.record() as u32;
+        let earlier = (counts(&earlier.finished), earlier.random_runs as u32);
         Self { search, run, record, entry, server, earlier }
     }
 
@@ -92,7 +92,10 @@ impl SearchTask {
             .or(self.server.and_then(NodeId::new).map(Goal::Election))
             .unwrap_or(Goal::Violation(None));
         let is_there = timeline.record() == u64::from(self.record);
-        let mut search = Combined::new(&timeline, goal, MAX_BYTES).ok().filter(|_| is_there)?;
+        if !is_there {
+            return None;
+        }
+        let mut search = Combined::new(&timeline, goal, MAX_BYTES).ok()?;
         search.resume(&bounds(&self.earlier.0), self.earlier.1.into());
         Some(search)
     }
@@ -110,8 +113,8 @@ impl SearchProgress {
             Answer::NotFinished => (None, None),
         };
         let halt = HALTS.iter().position(|it| Some(*it) == report.halt).map(|it| it as u8);
-        let (current, depth) =
-            ((report.bounds.0, report.states as u32), report.depth.map(|it| it as u32));
+        let current = (report.bounds.0, report.states as u32);
+        let depth = report.depth.map(|it| it as u32);
         Self {
             search,
             found,
