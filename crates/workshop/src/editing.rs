@@ -138,8 +138,10 @@ impl Workshop {
     pub(crate) fn corrected<'a>(&'a self) -> Option<String> {
         let (wrong, right) = self.failure()?.correction()?;
         // `this.server` is misspelt, and `server({` is not.
-        let (is_field, mut last) = (self.code.contains(&format!(".{wrong}")), "");
-        let (blamed, mut line) = (self.blamed_line()? as usize, 1);
+        let is_field = self.code.contains(&format!(".{wrong}"));
+        let mut last = "";
+        let blamed = self.blamed_line()? as usize;
+        let mut line = 1;
         let correct = |(_, piece): (_, &'a str)| {
             line += piece.matches('\n').count();
             let follows_dot = core::mem::replace(&mut last, piece) == ".";

@@ -25,7 +25,8 @@ const OPENINGS: [(u64, u8); COURSE.len()] = [(109, 3), (158, 3), (688, 1), (95, 
 
 /// All exercises, in their order.
 pub static ALL: [Exercise; COURSE.len()] = {
-    let (mut all, mut place) = ([const { Exercise::at(0) }; COURSE.len()], 1);
+    let mut all = [const { Exercise::at(0) }; COURSE.len()];
+    let mut place = 1;
     while place < COURSE.len() {
         (all[place], place) = (Exercise::at(place), place + 1);
     }

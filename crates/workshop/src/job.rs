@@ -98,11 +98,12 @@ fn search(
 ) -> Option<(Scenario, Vec<u32>)> {
     let settings = session.script(&Script::default()).settings;
     let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
-    let (mut search, mut held) = (Search::new(wanted, u64::from(seed)), Vec::new());
+    let mut search = Search::new(wanted, u64::from(seed));
+    let mut held = Vec::new();
     let mut progress = search.advance(1);
     while search.shortest().is_none() {
-        if let Some((script, term)) =
-            search.take_last().filter(|_| progress.phase == Phase::Searches)
+        if let Some((script, term)) = search.take_last()
+            && progress.phase == Phase::Searches
         {
             let end = script.acts.last().map(|timed| timed.at).unwrap_or_default() + Span::ms(300);
             held.push((u8::try_from(term.0).unwrap_or(u8::MAX), printed(script, end)));

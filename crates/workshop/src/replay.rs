@@ -60,7 +60,8 @@ impl Replay {
         let (time, record) = self.stops;
         let pace = (time.since(self.from).0 as f64 / Self::SHORTEST).clamp(1.0, Self::FASTEST);
         let until = (self.play.now() + Span((ms * pace) as u64)).max(self.from).min(time);
-        let (first, mut left) = (self.play.record(), Self::MAX_PER_TICK);
+        let first = self.play.record();
+        let mut left = Self::MAX_PER_TICK;
         while 0 < left && self.play.record() < record {
             let before = self.play.record();
             self.play.play_to(until, 1);

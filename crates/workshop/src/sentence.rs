@@ -12,7 +12,8 @@ use sim::Property;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
-    let (name, count) = (workshop.exercise.name, workshop.search.dots.count);
+    let name = workshop.exercise.name;
+    let count = workshop.search.dots.count;
     let counted = |key| {
         language
             .say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.search.watched))])
@@ -37,7 +38,8 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 }
 
 fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
-    let (blame, replay) = (&report.blame, workshop.replay.as_ref());
+    let blame = &report.blame;
+    let replay = workshop.replay.as_ref();
     let (leader, broken) = replay.map_or((None, None), |replay| replay.result);
     let (bracket_key, bracket) =
         unmatched_bracket(&workshop.tried).unwrap_or((key!("exercise.error"), ""));
@@ -86,7 +88,8 @@ fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
 
 /// The text for the outcome of a run, with its placeholders. `unparsed` is the text for a syntax error.
 fn outcome(workshop: &Workshop, report: &Report, unparsed: Line, language: Language) -> String {
-    let (blame, replay) = (&report.blame, workshop.replay.as_ref());
+    let blame = &report.blame;
+    let replay = workshop.replay.as_ref();
     let leader = replay.and_then(|replay| replay.result.0);
     let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
     let say = |line| language.say(line).to_owned();

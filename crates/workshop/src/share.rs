@@ -7,7 +7,8 @@ pub(crate) const LONGEST_CODE: usize = 1 << 16;
 pub(crate) fn changes(template: &str, code: &str) -> String {
     let (given, lines): (Vec<&str>, Vec<&str>) =
         (template.split('\n').collect(), code.split('\n').collect());
-    let (mut rest, mut parts) = (lines.as_slice(), Vec::new());
+    let mut rest = lines.as_slice();
+    let mut parts = Vec::new();
     while let Some(line) = rest.first() {
         let common =
             |from: usize| given[from..].iter().zip(rest).take_while(|(a, b)| a == b).count();

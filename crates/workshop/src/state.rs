@@ -225,7 +225,8 @@ impl Workshop {
     /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
     pub(crate) fn fragment(&mut self) -> Option<String> {
         let replay = self.replay.as_ref()?;
-        let (user_code, timeline) = (self.foreign(&self.code, replay), replay.play.timeline());
+        let user_code = self.foreign(&self.code, replay);
+        let timeline = replay.play.timeline();
         let has_run = replay.code == self.code && self.report().is_some();
         let link = user_code.link(timeline.branch().script(), has_run.then(|| timeline.world()));
         link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()

@@ -79,7 +79,8 @@ fn story(internal::Blame { suspect, line, knew }: internal::Blame, votes: usize)
         (Part::Commit, Rule::OldTermNotCounted, _) => "old-term",
         _ => "",
     };
-    let (handler, rule) = (found.handler.into(), found.rule.id().into());
+    let handler = found.handler.into();
+    let rule = found.rule.id().into();
     Blame { key: key.into(), server: found.server.number(), handler, line, rule, knew }
 }
 
@@ -100,13 +101,17 @@ pub(crate) fn to_the_end(
 /// taken from the staged runs of the first exercise, which the code must have passed.
 pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
     let vote = |run: Option<&&str>, candidate: u8| {
-        let (run, session) = (scenario::parse(run?).ok()?, Session::new(code).ok()?);
+        let run = scenario::parse(run?).ok()?;
+        let session = Session::new(code).ok()?;
         let script = session.script(&run.script);
         let mut play = Run::new(&script);
         loop {
             let record = play.step(&script, run.end)?;
-            let message =
-                record.followed.message.as_ref().filter(|_| record.followed.server.is_some());
+            let message = if record.followed.server.is_some() {
+                record.followed.message.as_ref()
+            } else {
+                None
+            };
             if message.is_some_and(|it| {
                 it.from.number() == candidate && matches!(it.body, Body::RequestVoteRequest { .. })
             }) {

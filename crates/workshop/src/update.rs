@@ -87,7 +87,8 @@ impl Workshop {
     /// Handles a message, and returns the requests to the browser.
     pub fn update(&mut self, msg: Msg) -> Vec<Request> {
         let mut requests = Vec::new();
-        let (out, blamed) = (&mut requests, self.blamed_line());
+        let out = &mut requests;
+        let blamed = self.blamed_line();
         match msg {
             Msg::Tick(ms) => self.replay.iter_mut().for_each(|replay| replay.tick(ms)),
             Msg::Type(place, text) => self.type_into(place, &text, out),
@@ -225,7 +226,9 @@ impl Workshop {
 
     fn hint(&mut self, out: &mut Vec<Request>) {
         self.help.hints += 1;
-        if let Some(step) = self.help.step.as_ref().filter(|_| 2 < self.help.hints) {
+        if let Some(step) = self.help.step.as_ref()
+            && 2 < self.help.hints
+        {
             let code = step.written_into(&self.code);
             self.help.hints = 0;
             self.replace_and_run(&code, out);
@@ -273,7 +276,7 @@ impl Workshop {
         out.push(Request::Work(Vec::new()));
         self.tried.clone_from(&self.code);
         let stops = (Time(report.stops.0), report.stops.1);
-        let run = scenario::parse(&report.run).ok().filter(|_| !report.run.is_empty());
+        let run = if report.run.is_empty() { None } else { scenario::parse(&report.run).ok() };
         self.replay = run.and_then(|run| {
             let is_first = self.exercise.runs().next().is_some_and(|it| it.script == run.script);
             let from = match report.outcome {

@@ -65,8 +65,9 @@ impl<'a> ViewModel<'a> {
     #[must_use]
     pub fn of(workshop: &'a Workshop, language: Language) -> Self {
         let [head, happened, matters, label] = parts(&sentence(workshop, language));
-        let (failure, help) = (workshop.failure(), &workshop.help);
-        let step = help.step.as_ref().filter(|_| failure.is_some());
+        let failure = workshop.failure();
+        let help = &workshop.help;
+        let step = if failure.is_some() { help.step.as_ref() } else { None };
         let has_dots = matches!(workshop.phase, Phase::Searches | Phase::Holds);
         let mut choices: Vec<Choice> = step
             .iter()
@@ -82,14 +83,18 @@ impl<'a> ViewModel<'a> {
             .collect();
         // The right one is not always in the same place.
         choices.rotate_right(step.map_or(0, |step| (step.key.len() + step.old.len()) % 3));
-        let mut scene = scene(workshop, language).filter(|_| !has_dots);
+        let mut scene = if has_dots { None } else { scene(workshop, language) };
         let mut buttons = buttons(workshop, label, language);
         let act = scene.as_mut().and_then(|scene| offer(workshop, scene, &mut buttons));
         Self {
             sentence: [head, happened, matters],
             scene,
             act,
-            asked: NodeId::new(workshop.exercise.asked).filter(|_| workshop.phase == Phase::Write),
+            asked: if workshop.phase == Phase::Write {
+                NodeId::new(workshop.exercise.asked)
+            } else {
+                None
+            },
             is_of_search: workshop.search.has_begun,
             dots: has_dots.then_some(&workshop.search.dots),
             cells: cells(workshop, language),
@@ -134,7 +139,8 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
         || matches!(&workshop.phase, Phase::Shows(report) if !report.lengths.is_empty());
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
-    let Some(report) = workshop.report().filter(|_| replay.is_at_stop()) else {
+    let report = if replay.is_at_stop() { workshop.report() } else { None };
+    let Some(report) = report else {
         return Some(scene);
     };
     let stage = &mut scene.stage;
@@ -206,7 +212,7 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
                 Some((label, place_to_fix(workshop, &report.blame)))
             };
             let hint = Some((row(language, &format!("how-{}", workshop.help.hints)), Msg::Hint));
-            [main, hint.filter(|_| workshop.help.step.is_some())]
+            [main, if workshop.help.step.is_some() { hint } else { None }]
         }
     };
     buttons.into_iter().flatten().collect()
