@@ -102,7 +102,8 @@ fn name_of(head: &str) -> Option<&str> {
 }
 
 fn rules(styles: &str, markup: &Markup<'_>) -> Vec<(String, String)> {
-    let (mut kept, mut rest) = (Vec::new(), styles);
+    let mut kept = Vec::new();
+    let mut rest = styles;
     while let Some((head, after)) = rest.split_once('{') {
         let mut depth = 1;
         let end = after.find(|letter| {

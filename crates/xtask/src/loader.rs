@@ -6,7 +6,8 @@ use std::fs;
 
 /// Writes the data files, and the English texts into the loader.
 pub(crate) fn write() -> Outcome {
-    let (lessons, mut all) = (lessons()?, Map::new());
+    let lessons = lessons()?;
+    let mut all = Map::new();
     let library = lessons.iter().map(|(name, text)| format!("\n#lesson {name}\n{text}"));
     add("lessons", "lessons.txt", &library.collect::<String>())?;
     for code in languages::codes()? {
@@ -38,7 +39,8 @@ pub(crate) fn write() -> Outcome {
 /// Writes the languages into the embed script and the gallery's form.
 fn list_languages() -> Outcome {
     const ENGLISH: &str = "<option value=\"en\">English</option>";
-    let (mut labels, mut options) = (Map::new(), Vec::new());
+    let mut labels = Map::new();
+    let mut options = Vec::new();
     for code in languages::codes()? {
         let name = languages::text(&code, "scene.language-name")?;
         options.push(format!("<option value=\"{code}\">{name}</option>"));

@@ -22,7 +22,8 @@ pub(crate) fn write() -> Outcome {
             fs::write(&path, minified(&text, "js", format)?).map_err(describe_error)?;
         }
         if let Some(stem) = path.to_str().and_then(|it| it.strip_suffix("_bg.wasm")) {
-            let (mut hashes, script) = (Vec::new(), format!("{stem}.js").into());
+            let mut hashes = Vec::new();
+            let script = format!("{stem}.js").into();
             for file in [&path, &script] {
                 let mut bytes = fs::read(file).map_err(describe_error)?;
                 number_imports(&mut bytes, &mut hashes);

@@ -63,7 +63,8 @@ fn dependencies(package: &str, target: &str) -> Outcome<Vec<Dependency>> {
 fn license_files(folder: &Path, depth: u8) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let (path, name) = (entry.path(), entry.file_name().to_string_lossy().to_lowercase());
+        let path = entry.path();
+        let name = entry.file_name().to_string_lossy().to_lowercase();
         if path.is_dir() {
             files.extend(depth.checked_sub(1).into_iter().flat_map(|it| license_files(&path, it)));
         } else if PREFIXES.iter().any(|it| name.starts_with(it)) && !name.ends_with(".rs") {

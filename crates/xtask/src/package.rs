@@ -86,7 +86,9 @@ fn lab() -> Outcome {
     let root = project::root();
     let program = format!("raft-lab{}", env::consts::EXE_SUFFIX);
     let built = root.join("target/release").join(&program);
-    let (version, arch, os) = (env!("CARGO_PKG_VERSION"), env::consts::ARCH, env::consts::OS);
+    let version = env!("CARGO_PKG_VERSION");
+    let arch = env::consts::ARCH;
+    let os = env::consts::OS;
     let name = format!("raft-lab-{version}-{arch}-{os}");
     let folder = root.join("target/package").join(&name);
     empty(&folder)?;
@@ -104,7 +106,8 @@ fn copy(from: &Path, to: &Path) -> Outcome {
     let failed = |why: std::io::Error| format!("{}: {why}", to.display());
     fs::create_dir_all(to).map_err(failed)?;
     for entry in fs::read_dir(from).map_err(failed)?.flatten() {
-        let (place, copied) = (entry.path(), to.join(entry.file_name()));
+        let place = entry.path();
+        let copied = to.join(entry.file_name());
         if place.is_dir() {
             copy(&place, &copied)?;
         } else {
@@ -124,7 +127,8 @@ fn engine() -> Outcome {
 /// Writes the WebAssembly of a built crate into a folder, with its JavaScript bindings and its licences.
 fn bindings(package: &str, folder: &Path) -> Outcome {
     let target = setup::wasm_target()?;
-    let (bindgen, opt) = (setup::wasm_bindgen()?, setup::wasm_opt()?);
+    let bindgen = setup::wasm_bindgen()?;
+    let opt = setup::wasm_opt()?;
     let module =
         project::root().join("target").join(target).join(format!("release/{package}.wasm"));
     empty(folder)?;

@@ -60,7 +60,8 @@ fn compare(copy: &Path) -> Outcome {
         return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
     }
     let second = copy.join("dist");
-    let (names, others) = (files(&first)?, files(&second)?);
+    let names = files(&first)?;
+    let others = files(&second)?;
     if names != others {
         return Err(format!("two builds made different files: {names:?} and {others:?}"));
     }

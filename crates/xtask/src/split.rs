@@ -24,7 +24,8 @@ const FEATURES: [&str; 6] = [
 /// Splits the program of the build that Trunk has staged, if it was compiled for that.
 pub(crate) fn write() -> Outcome {
     let Some(wasm_opt) = std::env::var_os(WASM_OPT) else { return Ok(()) };
-    let (stage, folder) = (offline::stage()?, project::root().join("target/split"));
+    let stage = offline::stage()?;
+    let folder = project::root().join("target/split");
     let failed = |why: std::io::Error| format!("{}: {why}", folder.display());
     if folder.exists() {
         fs::remove_dir_all(&folder).map_err(failed)?;
@@ -106,7 +107,8 @@ fn bind(folder: &Path) -> Outcome<String> {
 /// Runs `wasm-opt` on each file, in parallel, and returns the results.
 fn optimize(wasm_opt: &Path, folder: &Path, files: &[(String, String)]) -> Outcome<Vec<Vec<u8>>> {
     let optimize = |name: &str| {
-        let (file, output) = (folder.join(name), folder.join(name).with_extension("opt"));
+        let file = folder.join(name);
+        let output = folder.join(name).with_extension("opt");
         let mut command = run::program(wasm_opt);
         // Functions with similar names have similar code, which compresses 3% better side by side.
         command.args(FEATURES.map(|it| format!("--enable-{it}")));

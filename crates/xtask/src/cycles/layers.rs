@@ -51,7 +51,7 @@ fn dependencies(manifest: &str) -> Vec<String> {
         if line.starts_with('[') {
             let section = line.trim_end_matches(']');
             is_in = section.ends_with("dependencies") && !section.ends_with("-dependencies");
-        } else if let Some((name, _)) = line.split_once([' ', '=']).filter(|_| is_in) {
+        } else if is_in && let Some((name, _)) = line.split_once([' ', '=']) {
             names.push(name.to_owned());
         }
     }

@@ -18,7 +18,8 @@ type Edges = BTreeMap<(Module, Module), BTreeSet<String>>;
 
 /// Prints every cycle, their number, and the longest chain of folders.
 pub(crate) fn check() -> Outcome {
-    let (mut count, mut longest) = (0, (String::new(), Vec::new()));
+    let mut count = 0;
+    let mut longest = (String::new(), Vec::new());
     for source in crates()? {
         let mut files = edges(&modules(&source)?);
         // A crate's core holds the state and the interface of its `tools`, which in turn use the core.
@@ -102,7 +103,8 @@ fn crates() -> Outcome<Vec<PathBuf>> {
 }
 
 fn modules(src: &Path) -> Outcome<BTreeMap<Module, Source>> {
-    let (mut found, mut folders) = (BTreeMap::new(), vec![src.to_path_buf()]);
+    let mut found = BTreeMap::new();
+    let mut folders = vec![src.to_path_buf()];
     while let Some(folder) = folders.pop() {
         let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
         for entry in fs::read_dir(&folder).map_err(describe_error)?.flatten() {
@@ -165,7 +167,8 @@ fn absolute(here: &Module, path: &[String], sources: &BTreeMap<Module, Source>) 
 /// The module that defines the item at `path`, found through re-exports.
 fn defined(path: &[String], sources: &BTreeMap<Module, Source>, depth: u8) -> Option<Module> {
     let cut = (0..=path.len()).rev().find(|cut| sources.contains_key(&path[..*cut]))?;
-    let (module, rest) = (path[..cut].to_vec(), &path[cut..]);
+    let module = path[..cut].to_vec();
+    let rest = &path[cut..];
     let handed = rest.first().and_then(|name| sources.get(&module)?.hands_on.get(name));
     match handed.and_then(|handed| absolute(&module, handed, sources)) {
         Some(handed) if depth < 8 => defined(&[&handed, &rest[1..]].concat(), sources, depth + 1),

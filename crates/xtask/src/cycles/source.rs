@@ -100,7 +100,9 @@ fn read_tree(words: &[String], before: &mut Written, found: &mut Vec<(Written, S
 
 /// The parts between commas outside inner braces.
 fn branches(words: &[String]) -> Vec<&[String]> {
-    let (mut found, mut start, mut depth) = (Vec::new(), 0, 0);
+    let mut found = Vec::new();
+    let mut start = 0;
+    let mut depth = 0;
     for (at, word) in words.iter().enumerate() {
         match word.as_str() {
             "{" => depth += 1,

@@ -31,7 +31,7 @@ pub(crate) fn webkit() -> Outcome<PathBuf> {
             places.find(|place| place.is_file())
         };
         let browser = chosen("WEBKIT").or_else(place);
-        browser.filter(|_| has("WebKitWebDriver") && has("Xvfb"))
+        if has("WebKitWebDriver") && has("Xvfb") { browser } else { None }
     };
     had("WebKit", &["webkit2gtk-driver", "xvfb"], found)
 }

@@ -138,7 +138,8 @@ impl Report {
 fn summary(reports: &[Report]) {
     report::heading("summary");
     for report in reports {
-        let (name, took) = (report.step.name(), report::duration(report.took));
+        let name = report.step.name();
+        let took = report::duration(report.took);
         report::note(&format!("{name:<12} {took:>12}  {}", report.verdict()));
         report
             .counts

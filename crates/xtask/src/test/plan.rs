@@ -46,7 +46,8 @@ impl Plan {
         let has = |step| self.steps.contains(&step);
         let mut lines = Vec::new();
         if has(Step::Native) && self.scale < scale::FULL {
-            let (percent, variable) = (scale::FULL - self.scale, scale::VARIABLE);
+            let percent = scale::FULL - self.scale;
+            let variable = scale::VARIABLE;
             lines.push(format!("{percent}% of the work of heavy tests; {variable}=100 does all"));
         }
         if has(Step::Smoke) && !has(Step::Browser) {

@@ -26,7 +26,8 @@ pub(super) fn check() -> Outcome<Verdict> {
     let folder = project::root().join("target/released");
     let before = unpacked(commit, &folder)?;
     let today = Tree::read(&project::root())?;
-    let (released, current) = (folder.join(commit), folder.join("current"));
+    let released = folder.join(commit);
+    let current = folder.join("current");
     if !released.exists() {
         document(&before, &folder, &released)?;
     }
@@ -40,7 +41,8 @@ pub(super) fn check() -> Outcome<Verdict> {
 
 /// The sources of a commit.
 fn unpacked(commit: &str, folder: &Path) -> Outcome<Tree> {
-    let (archive, sources) = (folder.join("sources.tar"), folder.join("sources"));
+    let archive = folder.join("sources.tar");
+    let sources = folder.join("sources");
     let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
     if sources.exists() {
         fs::remove_dir_all(&sources).map_err(describe_error)?;
