@@ -176,7 +176,8 @@ impl Component for Notice {
         match msg {
             Msg::Start => {
                 self.failure = None;
-                let (loading, link) = ((ctx.props().load)(), ctx.link().clone());
+                let loading = (ctx.props().load)();
+                let link = ctx.link().clone();
                 spawn_local(async move { link.send_message(Msg::Ended(loading.await)) });
             }
             Msg::Ended(Ok(())) => ctx.props().done.emit(true),

@@ -56,7 +56,8 @@ impl Component for Front {
                 link.send_message(FrontMsg::Input(msg));
             }
         };
-        let (language, theme) = (crate::downloads::language(), ports::theme());
+        let language = crate::downloads::language();
+        let theme = ports::theme();
         let kept = KEPT.take().map(|mut start| {
             start.update(Msg::Speak(language));
             start.update(Msg::Paint(theme));
@@ -116,7 +117,8 @@ impl Component for Front {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let view = View::of(&self.start);
-        let (link, language) = (ctx.link(), view.language);
+        let link = ctx.link();
+        let language = view.language;
         let send = |msg: Msg| link.callback(move |_: MouseEvent| FrontMsg::Input(msg));
         let [before, after] = &view.head;
         let [happened, matters] = &view.sentence.each_ref().map(|it| unbroken(it, view.language));
@@ -193,7 +195,8 @@ impl Front {
             // On a phone the questions stand below the picture.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        let (before, address) = (self.start.wears(), self.start.address());
+        let before = self.start.wears();
+        let address = self.start.address();
         self.start.update(msg);
         if address != self.start.address() {
             ports::go_to(&self.start.address());

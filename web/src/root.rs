@@ -151,7 +151,8 @@ impl Root {
     }
 
     fn download(self: &Rc<Self>, route: Route) {
-        let (loader, root) = (Rc::clone(self), Rc::clone(self));
+        let loader = Rc::clone(self);
+        let root = Rc::clone(self);
         let done = move |has_arrived| {
             root.request.take();
             if has_arrived {
@@ -170,7 +171,8 @@ impl Root {
     /// The first screen. The lab is prefetched behind it.
     fn front(self: &Rc<Self>) -> OpenScreen {
         ports::keep_place(false);
-        let (loader, root) = (Rc::clone(self), Rc::clone(self));
+        let loader = Rc::clone(self);
+        let root = Rc::clone(self);
         spawn_local(async move { _ = loader.load(Route::Lab).await });
         let leave = Callback::from(move |()| {
             let root = Rc::clone(&root);

@@ -31,8 +31,10 @@ struct Layers {
 
 /// The picture with its one button.
 pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
-    let (stage, mut all) = (&view.stage, Layers::default());
-    let (mut is_crowned, mut has_fallen) = (false, false);
+    let stage = &view.stage;
+    let mut all = Layers::default();
+    let mut is_crowned = false;
+    let mut has_fallen = false;
     for mark in marks(view) {
         match mark {
             Mark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
@@ -121,8 +123,10 @@ fn percent(share: f32) -> String {
 
 /// The light of a leader on the lanes, which ends where the network is cut.
 fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
-    let (place, columns) = (leader.place(), stage.plan.columns);
-    let (x, id) = (Stage::column(place, columns), format!("light-{place}"));
+    let place = leader.place();
+    let columns = stage.plan.columns;
+    let x = Stage::column(place, columns);
+    let id = format!("light-{place}");
     html! {
         <g key={id.clone()} class={term_class(leader.term)}>
             <linearGradient id={id.clone()} gradientUnits="userSpaceOnUse" x1={percent(x - 65.0)} x2={percent(x + 65.0)}>
@@ -157,7 +161,9 @@ fn column(
 ) -> Html {
     let id = actor.id;
     let [mut face, mut labels, mut rows]: [Vec<Html>; 3] = Default::default();
-    let (mut role, mut ring, mut timer) = ("", None, Html::default());
+    let mut role = "";
+    let mut ring = None;
+    let mut timer = Html::default();
     for part in parts {
         match part {
             ServerMark::Timer(share) => {
@@ -234,7 +240,8 @@ fn body(standing: RoleKind, timer: Html) -> Html {
 }
 
 fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
-    let (mut class, mut term) = (classes!(term_class(it.term)), None);
+    let mut class = classes!(term_class(it.term));
+    let mut term = None;
     for detail in details {
         match detail {
             EntryMark::Uncommitted => class.push("is-open"),
@@ -270,7 +277,8 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
         if (y2 - y1).abs() < 1.0 { ("0", "-1em", "middle") } else { ("1.1em", ".35em", "start") };
     // Only a heartbeat points somewhere.
     let orient = if flight.kind == MessageKind::Heartbeat { "auto" } else { "0" };
-    let (mut class, mut more) = (classes!("front-flight", term_class(flight.term)), Vec::new());
+    let mut class = classes!("front-flight", term_class(flight.term));
+    let mut more = Vec::new();
     for detail in details {
         match *detail {
             FlightMark::Lost => {

@@ -83,8 +83,8 @@ impl Pool {
         thread.worker.set_onerror(Some(on_event.as_ref().unchecked_ref()));
         let watchdog = sandbox.as_ref().map(|it| Rc::clone(&thread).watch(it.longest_ms));
         thread.handlers.replace(Some((on_event, watchdog)));
-        let (message, code) =
-            (Object::new(), if sandbox.is_some() { "exercises" } else { "tools" });
+        let message = Object::new();
+        let code = if sandbox.is_some() { "exercises" } else { "tools" };
         for (name, value) in [
             ("js", ports::program().into()),
             ("module", wasm_bindgen::module()),

@@ -39,7 +39,8 @@ pub(super) fn exercise(
     notify: &Callback<Msg>,
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
-    let (act, console) = (sheet.act.clone(), internal::console(workshop));
+    let act = sheet.act.clone();
+    let console = internal::console(workshop);
     let press = notify.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
@@ -96,10 +97,12 @@ fn foot(
     notify: &Callback<Msg>,
 ) -> Html {
     let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>{ says }</button> };
-    let (code, opened) = (workshop.code().to_owned(), notify.clone());
+    let code = workshop.code().to_owned();
+    let opened = notify.clone();
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
     let onchange = move |event: Event| {
-        let (input, notify) = (event.target_unchecked_into::<HtmlInputElement>(), opened.clone());
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        let notify = opened.clone();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
             ports::read(&file, move |bytes| notify.emit(Msg::Open(bytes)));
         }
@@ -134,8 +137,9 @@ fn watch(event: &MouseEvent) -> Msg {
         let any = ports::seed() as usize;
         return Msg::Watch((any % Dots::WIDTH) as u8, (any / Dots::WIDTH % Dots::HEIGHT) as u8);
     };
-    let (room, columns, rows) =
-        (picture.get_bounding_client_rect(), Dots::WIDTH as f64, Dots::HEIGHT as f64);
+    let room = picture.get_bounding_client_rect();
+    let columns = Dots::WIDTH as f64;
+    let rows = Dots::HEIGHT as f64;
     let dot = (room.width() / (columns + 1.0)).min(room.height() / (rows + 1.0));
     let x = (f64::from(event.client_x()) - room.x() - room.width() / 2.0) / dot + columns / 2.0;
     let y = (f64::from(event.client_y()) - room.y() - room.height() / 2.0) / dot + rows / 2.0;

@@ -27,8 +27,8 @@ struct Section {
 
 impl<'a> Contents<'a> {
     pub(super) fn of(workshop: &'a Workshop, language: Language) -> Self {
-        let (cells, marked) =
-            (internal::cells(workshop, language), internal::marks(workshop, language));
+        let cells = internal::cells(workshop, language);
+        let marked = internal::marks(workshop, language);
         let description = marked.iter().find(|it| it.tone == Tone::Wrong).map_or_else(
             || say!(language, "exercise.keys").to_owned(),
             |it| format!("{} {}: {}", say!(language, "exercise.line"), it.line, it.says),

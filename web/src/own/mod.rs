@@ -32,7 +32,8 @@ fn store_for_lab(play: Playback, code: UserCode) -> Box<Store> {
     let (address, fragment) = ports::address();
     let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
     let play = kept.and_then(|visit| play.with_branches_of(&visit)).unwrap_or(play);
-    let (language, theme) = (downloads::language(), ports::theme());
+    let language = downloads::language();
+    let theme = ports::theme();
     let store = Store::user_code_with(&address, (play, code), language, theme, Toolbox::default());
     let mut store = Box::new(store.with_learned(ports::learned()));
     // Back returns to the code, unless the address has asked for the lab itself.

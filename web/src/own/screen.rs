@@ -64,9 +64,11 @@ impl Component for Own {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (news, keys) = (ctx.link().clone(), ctx.link().clone());
+        let news = ctx.link().clone();
+        let keys = ctx.link().clone();
         let on_news = move |msg| news.send_message(OwnMsg::Input(msg));
-        let (loaded, stored) = (ctx.link().clone(), ctx.link().clone());
+        let loaded = ctx.link().clone();
+        let stored = ctx.link().clone();
         wasm_bindgen_futures::spawn_local(async move {
             loaded.send_message(OwnMsg::Loaded(Engine::load(on_news).await))
         });
@@ -76,7 +78,8 @@ impl Component for Own {
                 keys.send_message(OwnMsg::Input(Msg::Run));
             }
         };
-        let (language, theme) = (crate::downloads::language(), ports::theme());
+        let language = crate::downloads::language();
+        let theme = ports::theme();
         ports::apply_preferences(language, theme);
         ports::document().set_title(&format!("{} · Raft Playground", say!(language, "own-rules")));
         Self {
@@ -147,8 +150,9 @@ impl Component for Own {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (link, Self { language, theme, .. }) = (ctx.link(), self);
-        let (language, theme, workshop) =
-            (*language, *theme, self.open.as_ref().map(|(workshop, _)| workshop));
+        let language = *language;
+        let theme = *theme;
+        let workshop = self.open.as_ref().map(|(workshop, _)| workshop);
         let is_whole = workshop.is_ok_and(|it| it.exercise().is_whole());
         html! {
             <div class={classes!("front", "own", is_whole.then_some("is-all"))} key={language.code()}>
@@ -203,8 +207,8 @@ impl Own {
                 Request::Address(fragment) => ports::replace_fragment(&fragment),
                 Request::Go(fragment) => ports::go_to(&fragment),
                 Request::Share(fragment) => {
-                    let (url, link) =
-                        (format!("{}#{fragment}", ports::address().0), ctx.link().clone());
+                    let url = format!("{}#{fragment}", ports::address().0);
+                    let link = ctx.link().clone();
                     ports::copy(&url, move || link.send_message(OwnMsg::Copied), || {});
                     self.shared = Some((url, false));
                 }

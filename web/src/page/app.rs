@@ -243,7 +243,8 @@ impl App {
                 (cluster::MENU_BUTTON, has_cluster_menu),
             ]
         };
-        let (old, redraws) = (forms(&self.page), self.refresh(ctx));
+        let old = forms(&self.page);
+        let redraws = self.refresh(ctx);
         // The keyboard's focus returns to the button that opened a form.
         let closed = old.into_iter().zip(forms(&self.page)).find(|(old, new)| old.1 && !new.1);
         if let Some(((button, _), _)) = closed.filter(|_| ports::focus_is_within(":focus-visible"))

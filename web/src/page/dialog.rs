@@ -61,7 +61,8 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
         Msg::Close
     });
     let onclick = {
-        let (element, dispatch) = (element.clone(), dispatch.clone());
+        let element = element.clone();
+        let dispatch = dispatch.clone();
         move |event: MouseEvent| {
             // The backdrop is the element itself; all that is inside covers it.
             if event.target_dyn_into() == element.cast::<web_sys::Element>() {

@@ -39,7 +39,8 @@ impl App {
             return;
         }
         let start = |group| {
-            let (link, cancel) = (ctx.link().clone(), ctx.link().clone());
+            let link = ctx.link().clone();
+            let cancel = ctx.link().clone();
             let load = move || {
                 let link = link.clone();
                 async move {

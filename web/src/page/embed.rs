@@ -21,7 +21,8 @@ use yew::prelude::*;
 impl App {
     pub(super) fn embedded(&self, embed: &EmbedView) -> Html {
         let frame = &self.page.frame;
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         let (first, others) = match embed.panels.split_first() {
             Some((Panel::Cluster, others)) => (Some(Panel::Cluster), others),
             Some(_) | None => (None, &*embed.panels),
@@ -107,7 +108,8 @@ impl App {
                 dispatch.emit(Msg::PlayOrPause);
             }
         };
-        let (pressed, focused) = (self.dispatch.clone(), self.dispatch.clone());
+        let pressed = self.dispatch.clone();
+        let focused = self.dispatch.clone();
         html! {
             <a class="way-out" href={embed.link.clone()} target="_blank" rel="noopener"
                 onpointerdown={move |_| stop(pressed.clone())} onkeydown={move |event: KeyboardEvent| {

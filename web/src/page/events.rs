@@ -52,7 +52,8 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
     // A control that was pressed with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
-    let (pressed, words) = (by_pointer.clone(), sender.clone());
+    let pressed = by_pointer.clone();
+    let words = sender.clone();
     let on_click = move |event: Event| {
         if let Some(word) = word::pressed(&event) {
             words.emit(AppMsg::Intent(Intent::Explain(word)));
@@ -91,7 +92,8 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
             pasted.emit(AppMsg::Intent(Intent::Edit(Edit::Paste(text))));
         }
     };
-    let (leave, popped) = (sender.clone(), sender.clone());
+    let leave = sender.clone();
+    let popped = sender.clone();
     let on_leave = move |_: Event| leave.emit(AppMsg::Follow);
     // Back and Forward bring what was kept; an address that a person typed has nothing with it.
     let on_pop = move |_: Event| {

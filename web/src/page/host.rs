@@ -93,7 +93,8 @@ impl Host {
             old.close();
         }
         self.teller = Teller::default();
-        let (title, end) = (frame.header.title.clone(), frame.embed.as_ref().map(|it| it.to));
+        let title = frame.header.title.clone();
+        let end = frame.embed.as_ref().map(|it| it.to);
         self.say(&Told::Ready { title, end: end.map_or(0.0, view::queries::ms) });
         if 0.0 < self.height {
             self.say(&Told::Resize { height: self.height });

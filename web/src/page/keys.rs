@@ -35,7 +35,8 @@ impl App {
     /// The name of the key that was pressed; of two digits that belong together, both.
     fn key(&mut self, event: &KeyboardEvent) -> String {
         let name = keys::name(&event.key(), &event.code(), event.shift_key());
-        let (at, servers) = (event.time_stamp(), self.page.frame.header.servers);
+        let at = event.time_stamp();
+        let servers = self.page.frame.header.servers;
         let both = keys::two_digits(self.digit, &name, at, servers);
         self.digit = name.parse().ok().filter(|_| both.is_none()).map(|digit| (digit, at));
         both.map_or(name, |number| number.to_string())

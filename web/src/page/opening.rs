@@ -16,7 +16,8 @@ pub(super) fn store(is_embedded: bool) -> Store {
     // and that is played once.
     let kept = ports::kept_visit().filter(|visit| !is_embedded && visit.fragment == fragment);
     let fragment = if kept.is_some() { "" } else { &fragment };
-    let (language, tools) = (downloads::language(), Toolbox::default());
+    let language = downloads::language();
+    let tools = Toolbox::default();
     let mut store = match embed {
         Some(embed) => Store::embedded_with(&address, fragment, embed, language, tools),
         None => Store::open_with(&address, fragment.as_bytes(), language, ports::theme(), tools)

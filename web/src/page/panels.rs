@@ -33,8 +33,10 @@ impl App {
             Panel::Cluster => self.cluster(frame),
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => {
-                let (roles, room) = (Part::of(frame, |frame| &frame.roles), self.sizes.roles);
-                let (has_left, names) = (self.page.annex.has_left, self.page.names.clone());
+                let roles = Part::of(frame, |frame| &frame.roles);
+                let room = self.sizes.roles;
+                let has_left = self.page.annex.has_left;
+                let names = self.page.names.clone();
                 drawn("roles", Roles { roles, room, language, dispatch, has_left, names })
             }
             Panel::Tab(Tab::Logs) => self.logs(frame),
@@ -76,8 +78,8 @@ impl App {
                 )
             }
             Panel::Tab(Tab::Client) => {
-                let (client, servers) =
-                    (Part::of(frame, |frame| &frame.client), frame.header.servers);
+                let client = Part::of(frame, |frame| &frame.client);
+                let servers = frame.header.servers;
                 drawn(
                     "client",
                     Client { client, language, servers, is_log: frame.is_log, dispatch },
@@ -89,11 +91,13 @@ impl App {
     }
 
     fn logs(&self, frame: &Rc<Frame>) -> Html {
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         let logs = Part::of(frame, |frame| &frame.logs);
         let lamps = Part::of(frame, |frame| &frame.lamps);
         let pair = Part::of(frame, |frame| &frame.pair);
-        let (page, is_other) = (&self.page, !Rc::ptr_eq(frame, &self.page.frame));
+        let page = &self.page;
+        let is_other = !Rc::ptr_eq(frame, &self.page.frame);
         drawn(
             "logs",
             Logs {
@@ -118,10 +122,12 @@ impl App {
     }
 
     fn cluster(&self, frame: &Rc<Frame>) -> Html {
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         let cluster = Part::of(frame, |frame| &frame.cluster);
         let inspector = Part::of(frame, |frame| &frame.inspector);
-        let (ring, size) = (Rc::new(self.ring_of(frame)), self.sizes.stage);
+        let ring = Rc::new(self.ring_of(frame));
+        let size = self.sizes.stage;
         let pair = Part::of(frame, |frame| &frame.pair);
         drawn(
             "cluster",
@@ -144,16 +150,19 @@ impl App {
     pub(super) fn pending(&self) -> Html {
         let Some(pending) = self.page.pending.clone() else { return Html::default() };
         let pins = self.page.pinned.as_ref().map(|it| it.pins.clone()).unwrap_or_default();
-        let (language, dispatch) = (self.page.frame.language, self.dispatch.clone());
+        let language = self.page.frame.language;
+        let dispatch = self.dispatch.clone();
         drawn("pending", PendingList { pending, pins, language, dispatch })
     }
 
     pub(super) fn drawer(&self) -> Html {
         let frame = &self.page.frame;
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         let drawer = Part::of(frame, |frame| &frame.drawer);
         let is_readonly = frame.embed.as_ref().is_some_and(|embed| embed.is_readonly);
-        let (annex, report) = (Rc::clone(&self.page.annex), self.page.log.clone());
+        let annex = Rc::clone(&self.page.annex);
+        let report = self.page.log.clone();
         let offered = if annex.is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let offered = if frame.embed.is_some() { &[] } else { offered };
         let draft = self.page.draft.clone();
@@ -176,14 +185,16 @@ impl App {
 
     pub(super) fn menu(&self) -> Html {
         let frame = &self.page.frame;
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         let menu = Part::of(frame, |frame| &frame.menu);
         drawn("menu", Menu { menu, language, dispatch })
     }
 
     pub(super) fn dialog(&self) -> Html {
         let frame = &self.page.frame;
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         html! {
             <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
@@ -194,7 +205,8 @@ impl App {
 
     fn timeline(&self) -> Html {
         let frame = &self.page.frame;
-        let (language, dispatch) = (frame.language, self.dispatch.clone());
+        let language = frame.language;
+        let dispatch = self.dispatch.clone();
         html! {
             <Timeline key={format!("{} timeline", language.code())} timeline={Part::of(frame, |frame| &frame.timeline)}
                 bands={Part::of(frame, |frame| &frame.timeline.bands)} server_names={self.page.names.clone()}

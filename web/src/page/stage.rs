@@ -21,7 +21,8 @@ use yew::prelude::*;
 impl App {
     /// The page with a lesson on the stage.
     fn staged(&self, telling: &Narration, lesson: &LessonView) -> Html {
-        let (language, dispatch) = (self.page.frame.language, &self.dispatch);
+        let language = self.page.frame.language;
+        let dispatch = &self.dispatch;
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         html! {
@@ -72,7 +73,8 @@ impl App {
 
     /// The line below the picture.
     fn below(&self, lesson: &LessonView) -> Html {
-        let (language, dispatch) = (self.page.frame.language, &self.dispatch);
+        let language = self.page.frame.language;
+        let dispatch = &self.dispatch;
         let plays =
             if self.store.is_moving() { say!(language, "pause") } else { say!(language, "play") };
         html! {
@@ -95,7 +97,8 @@ impl App {
             self.page.annex.words.iter().partition(is_large);
         // A question follows its setup, which scrolls if both do not fit.
         let is_asking = lesson.question.as_ref().is_some_and(|it| !it.text.is_empty());
-        let (setup, tabindex) = (is_asking.then_some("is-setup"), is_asking.then_some("0"));
+        let setup = is_asking.then_some("is-setup");
+        let tabindex = is_asking.then_some("0");
         let note = || {
             html! {
                 if let Some(asked) = telling.word {

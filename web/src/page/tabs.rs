@@ -12,7 +12,9 @@ use yew::prelude::*;
 /// The row of names. Where there is room for all panels, it is not drawn. `why` names the panel that
 /// replaces Why.
 pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
-    let (shown, language, is_looking) = (frame.tab, frame.language, frame.is_looking);
+    let shown = frame.tab;
+    let language = frame.language;
+    let is_looking = frame.is_looking;
     let selection = frame.inspector.as_ref().map(|inspector| {
         let name = inspector.server.map(|id| id.to_string());
         (name.unwrap_or_else(|| say!(language, "selection").to_owned()), inspector.term)
@@ -20,7 +22,8 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
 
     let tab = |tab: &Tab| {
         let tab = *tab;
-        let (class, name) = (classes!("tab", class(tab)), language.part("panel", tab.id(), 0));
+        let class = classes!("tab", class(tab));
+        let name = language.part("panel", tab.id(), 0);
         let name = why.filter(|_| tab == Tab::Why).unwrap_or(name);
         html! {
             <button key={name} {class} aria-current={(tab == shown).then_some("true")}

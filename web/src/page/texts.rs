@@ -41,7 +41,8 @@ fn missing(msg: &AppMsg) -> Option<Texts> {
 impl App {
     /// Returns a message if it can be handled now, and keeps it otherwise. The queries of a host stay in order.
     pub(super) fn admit(&mut self, ctx: &Context<Self>, msg: AppMsg) -> Option<AppMsg> {
-        let (texts, waiting) = (missing(&msg), &mut self.waiting);
+        let texts = missing(&msg);
+        let waiting = &mut self.waiting;
         let is_query = matches!(msg, AppMsg::Host(FromHost::Asked(_)));
         if texts.is_none() && (!is_query || waiting.messages.is_empty()) {
             return Some(msg);

@@ -112,7 +112,8 @@ pub(crate) const fn outcome_class(state: RequestState) -> &'static str {
 }
 
 fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Html {
-    let (class, id) = (outcome_class(request.state), request.id);
+    let class = outcome_class(request.state);
+    let id = request.id;
     let pin = || {
         button("plain small", say!(language, "pin"), Intent::Pin(Pin::Reply(Some(id.0))), dispatch)
     };

@@ -109,9 +109,12 @@ impl Drawer {
     /// The open drawer, which the first seconds do without.
     fn open(&self, view: &DrawerView) -> Html {
         let Self { is_readonly, language, dispatch, .. } = self;
-        let (tool, is_wide) = (view.tool, view.is_wide);
+        let tool = view.tool;
+        let is_wide = view.is_wide;
         let send = |msg: Msg| on_click(dispatch, msg);
-        let (annex, report, draft) = (&*self.annex, self.report.as_deref(), self.draft.as_deref());
+        let annex = &*self.annex;
+        let report = self.report.as_deref();
+        let draft = self.draft.as_deref();
         let slot = Slot::Drawer {
             content: &view.content,
             annex,

@@ -29,7 +29,8 @@ impl Drawing for Menu {
     fn draw(&self) -> Html {
         let Self { menu, language, dispatch } = self;
         let Some(view) = &**menu else { return Html::default() };
-        let (title, state) = (&view.title, &view.state);
+        let title = &view.title;
+        let state = &view.state;
         let name = view.term.map(|term| classes!("name", term_class(term)));
         // Only a message has both a term and fields.
         let is_code = view.term.is_some();

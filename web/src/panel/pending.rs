@@ -68,7 +68,9 @@ impl Drawing for PendingList {
 
 impl PendingList {
     fn message(&self, message: &PendingMessage) -> Html {
-        let (language, dispatch, id) = (self.language, &self.dispatch, message.id);
+        let language = self.language;
+        let dispatch = &self.dispatch;
+        let id = message.id;
         let preview =
             self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
         let act =

@@ -103,7 +103,8 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
     } else {
         format!("{}. {}", taken.last, say!(language, "edge-hint"))
     };
-    let (sender, key_sender) = (dispatch.clone(), dispatch.clone());
+    let sender = dispatch.clone();
+    let key_sender = dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if super::presses(&event) {
             event.prevent_default();

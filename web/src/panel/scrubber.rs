@@ -27,7 +27,9 @@ pub(crate) const MARGIN: f64 = 9.0;
 
 /// The scale of a time line of this size.
 pub(crate) fn scale(embed: &EmbedView, size: Size) -> Scale {
-    let (from, to, left) = (embed.from, embed.to, MARGIN);
+    let from = embed.from;
+    let to = embed.to;
+    let left = MARGIN;
     Scale { from, to, left, width: (size.width - 2.0 * MARGIN).max(1.0) }
 }
 

@@ -277,7 +277,8 @@ impl Fingers {
             [_] => Some(Msg::Seek(scale.time(x))),
             [(_, one), (_, other)] => {
                 let still = if place == 0 { other } else { one };
-                let (was, is) = ((before - still).abs().max(8.0), (x - still).abs().max(8.0));
+                let was = (before - still).abs().max(8.0);
+                let is = (x - still).abs().max(8.0);
                 Some(Msg::ZoomAt(was / is, scale.time(still)))
             }
             _ => None,
@@ -293,7 +294,9 @@ fn touch(
     width: f64,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {
-    let (surface, fingers, dispatch) = (surface.clone(), fingers.clone(), dispatch.clone());
+    let surface = surface.clone();
+    let fingers = fingers.clone();
+    let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let Some(surface) = surface.cast::<Element>() else { return };
         let pointer = event.pointer_id();

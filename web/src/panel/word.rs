@@ -28,7 +28,8 @@ pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
     let found = words.iter().filter_map(|word| Some((word.find(text, language)?, *word)));
     let mut found: Vec<_> = found.collect();
     found.sort_by_key(|(place, _)| place.start);
-    let (mut parts, mut from) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut from = 0;
     for (place, known) in found {
         // Of two that overlap the first one counts.
         if from <= place.start {

@@ -49,7 +49,8 @@ pub(crate) fn define(shapes: &[&str]) {
 /// The milliseconds for which the first paint has moved, if it has, and the time now.
 pub(crate) fn painted() -> Option<(f64, f64)> {
     let since = document().document_element()?.get_attribute("data-since")?;
-    let (since, now) = (view::decimal(&since, 0)? as f64, window().performance()?.now());
+    let since = view::decimal(&since, 0)? as f64;
+    let now = window().performance()?.now();
     Some(((now - since).clamp(0.0, PAINTED_MS), now))
 }
 

@@ -51,7 +51,8 @@ pub(crate) fn skip_what_is_out_of_sight(playground: &Element) {
 pub(crate) fn reveal_selected_message(playground: &Element) {
     let Ok(Some(row)) = playground.query_selector(".pending-messages .is-selected") else { return };
     let Ok(Some(list)) = row.closest(".pending-messages") else { return };
-    let (row, area) = (row.get_bounding_client_rect(), list.get_bounding_client_rect());
+    let row = row.get_bounding_client_rect();
+    let area = list.get_bounding_client_rect();
     let distance = (row.bottom() - area.bottom()).max(0.0).min(row.top() - area.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
 }

@@ -140,7 +140,8 @@ fn card(
     };
     let doings = inspector.doings.iter().map(|it| doing(it, dispatch));
     let is_message = inspector.server.is_none() && !inspector.doings.is_empty();
-    let (title, state) = (&inspector.title, &inspector.state);
+    let title = &inspector.title;
+    let state = &inspector.state;
     html! {
         <aside class={classes!("inspector", is_message.then_some("of-message"))} aria-label={title.clone()}>
             <header>

@@ -71,8 +71,8 @@ impl Drawing for Server {
         let key_msg = switched.clone().unwrap_or(Msg::Menu(MenuOf::Server(id)));
         let onclick = click(id, msg, composed.is_some(), dispatch);
         let oncontextmenu = {
-            let (dispatch, msg) =
-                (dispatch.clone(), switched.unwrap_or(Msg::Menu(MenuOf::Server(id))));
+            let dispatch = dispatch.clone();
+            let msg = switched.unwrap_or(Msg::Menu(MenuOf::Server(id)));
             move |event: MouseEvent| {
                 event.prevent_default();
                 dispatch.emit(msg.clone());
@@ -154,7 +154,8 @@ fn shape(standing: RoleKind, body: f64) -> Html {
         return html! { <circle class="body" r={body.px().to_string()} /> };
     }
     let square = |class: &'static str, half: f64| {
-        let (side, from) = ((2.0 * half).px().to_string(), (-half).px().to_string());
+        let side = (2.0 * half).px().to_string();
+        let from = (-half).px().to_string();
         html! { <rect {class} x={from.clone()} y={from} width={side.clone()} height={side} rx="9" /> }
     };
     html! { <>{ square("body", body) }{ square("line-within", body - 4.0) }</> }
@@ -180,7 +181,8 @@ fn membership(old: bool, new: bool, radius: f64) -> Html {
 
 /// The snapshot that it is being sent, as far as it has arrived: a bar at its lower edge.
 fn bar((place, of): (u64, u64), radius: f64) -> Html {
-    let (wide, y) = (1.8 * radius, radius - 4.0);
+    let wide = 1.8 * radius;
+    let y = radius - 4.0;
     let filled = wide * (place - 1) as f64 / of as f64;
     html! {
         <g class="receiving" transform={translate(Point::new(-wide / 2.0, y))}>

@@ -98,7 +98,8 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     let end = lanes.x(lane.end);
     let begin = lane.fork.map_or(0.0, |(_, at)| lanes.x(at));
     let fork = lane.fork.map(|(parent, at)| {
-        let (x, above) = (lanes.x(at), lanes.y(parent));
+        let x = lanes.x(at);
+        let above = lanes.y(parent);
         html! {
             <>
                 <path class="fork" d={format!("M{0} {1}C{0} {3} {0} {3} {2} {3}", x.px(), above.px(), (x + 12.0).px(), y.px())} />
@@ -145,7 +146,8 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
 
 /// A press beside the frame moves the window there; from then on it follows the pointer.
 fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<PointerEvent> {
-    let (strip, dispatch) = (strip.clone(), dispatch.clone());
+    let strip = strip.clone();
+    let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let (Some(strip), Some(target)) =
             (strip.cast::<Element>(), event.target_dyn_into::<Element>())
@@ -172,7 +174,8 @@ fn drag(
     overview: &frame::Overview,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {
-    let (strip, dispatch) = (strip.clone(), dispatch.clone());
+    let strip = strip.clone();
+    let dispatch = dispatch.clone();
     let shown = overview.window.1.since(overview.window.0).0.max(1) as f64;
     Callback::from(move |event: PointerEvent| {
         if let Some(strip) =

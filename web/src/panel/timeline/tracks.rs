@@ -176,7 +176,8 @@ fn view(
             marker.record.map_or(Msg::Seek(marker.time), Msg::SeekRecord)
         }
     };
-    let (key_dispatch, key_go) = (dispatch.clone(), go.clone());
+    let key_dispatch = dispatch.clone();
+    let key_go = go.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if crate::panel::presses(&event) {
             event.prevent_default();

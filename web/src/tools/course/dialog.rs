@@ -59,7 +59,8 @@ fn chapter(
     dispatch: &Dispatch,
 ) -> Html {
     let row = |row: &LessonRow| {
-        let (name, is_current) = (row.name, current == Some(row.name));
+        let name = row.name;
+        let is_current = current == Some(row.name);
         let sign = if row.is_done { "✓".to_owned() } else { row.number.to_string() };
         let about = (!row.about.is_empty()).then(|| row.about.clone());
         html! {

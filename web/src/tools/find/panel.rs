@@ -101,7 +101,8 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
 /// The steps in which the run became shorter.
 fn steps(steps: &StepsView, language: Language) -> Html {
     let (width, height) = StepsView::SIZE;
-    let (first, last) = (steps.counts.first(), steps.counts.last());
+    let first = steps.counts.first();
+    let last = steps.counts.last();
     let acts = |count: Option<&(u32, u32, usize)>| count.map_or(0, |(_, _, acts)| *acts);
     let says = say!(language, "find-acts", first = acts(first), last = acts(last));
     let count = |(x, y, acts): &(u32, u32, usize)| {

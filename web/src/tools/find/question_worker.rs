@@ -9,7 +9,9 @@ use wasm_bindgen::JsValue;
 
 /// Starts a search, which ends when the pool is dropped.
 pub(super) fn start(task: &SearchTask, dispatch: &Dispatch) -> Pool {
-    let (mut pool, start_ms, dispatch) = (Pool::new(), js_sys::Date::now(), dispatch.clone());
+    let mut pool = Pool::new();
+    let start_ms = js_sys::Date::now();
+    let dispatch = dispatch.clone();
     let on_news = move |news| {
         let progress = match news {
             News::Message(it) => serde_wasm_bindgen::from_value(it).ok(),

@@ -24,7 +24,8 @@ pub(super) struct Search {
 
 impl Search {
     pub(super) fn start(task: Task, dispatch: &Dispatch) -> Rc<Self> {
-        let (pool, dispatch) = (RefCell::new(Pool::new()), dispatch.clone());
+        let pool = RefCell::new(Pool::new());
+        let dispatch = dispatch.clone();
         let search = Rc::new(Self {
             pool,
             task,

@@ -73,7 +73,9 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     }
     let mut listed = Vec::new();
     let mut sources = Source::expand(sources, &mut listed).await;
-    let (mut chunks, mut skipped, mut spare) = (Vec::new(), listed.clone(), Limit::Bytes.most());
+    let mut chunks = Vec::new();
+    let mut skipped = listed.clone();
+    let mut spare = Limit::Bytes.most();
     for source in &mut sources {
         match source.read(&mut spare, &mut skipped).await {
             Ok(chunk) => chunks.push(Chunk { is_last: true, ..chunk }),
@@ -109,9 +111,11 @@ impl Drop for Follower {
 }
 
 async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
-    let (mut failures, mut is_first) = (0, true);
+    let mut failures = 0;
+    let mut is_first = true;
     while lives.get() {
-        let (shared, begin) = (FILES.with_borrow(Rc::clone), js_sys::Date::now());
+        let shared = FILES.with_borrow(Rc::clone);
+        let begin = js_sys::Date::now();
         // An earlier follower may still be reading.
         if let Some(mut files) = shared.take() {
             let load = files.read(&mut failures).await;
@@ -133,7 +137,9 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
 
 impl Files {
     async fn read(&mut self, failures: &mut usize) -> Load {
-        let (mut chunks, mut spare, before) = (Vec::new(), Limit::Bytes.most(), *failures);
+        let mut chunks = Vec::new();
+        let mut spare = Limit::Bytes.most();
+        let before = *failures;
         *failures = 0;
         for source in &mut self.sources {
             chunks.push(match source.read(&mut spare, &mut self.skipped).await {

@@ -55,7 +55,8 @@ impl Source {
 
     /// Replaces each dropped folder with the logs below it, and notes the other files.
     pub(crate) async fn expand(dropped: Vec<Self>, skipped: &mut Vec<Note>) -> Vec<Self> {
-        let (mut open, mut files) = (dropped, Vec::new());
+        let mut open = dropped;
+        let mut files = Vec::new();
         open.reverse();
         while let Some(source) = open.pop() {
             let Some(reader) = call(&source.handle, "createReader", &[]) else {
@@ -147,7 +148,8 @@ impl Source {
 async fn decompress(bytes: &[u8], max: usize) -> Option<(Vec<u8>, bool)> {
     let body = get(&construct("Response", &Uint8Array::from(bytes).into())?, "body");
     let stream = call(&body, "pipeThrough", &[construct("DecompressionStream", &"gzip".into())?])?;
-    let (reader, mut text) = (call(&stream, "getReader", &[])?, Vec::new());
+    let reader = call(&stream, "getReader", &[])?;
+    let mut text = Vec::new();
     while text.len() <= max
         && let Some(next) = wait(&reader, "read", &[]).await
     {

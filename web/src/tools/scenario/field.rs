@@ -123,7 +123,8 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Field(props: &Props) -> Html {
     let Props { text, problems, handle, language, input } = props;
-    let (host, loading) = (use_node_ref(), use_state_eq(|| Loading::Pending));
+    let host = use_node_ref();
+    let loading = use_state_eq(|| Loading::Pending);
     let mount = (host.clone(), loading.setter(), handle.clone(), *language, input.clone());
     use_effect_with((), move |()| {
         let (host, loading, handle, language, input) = mount;
@@ -140,8 +141,8 @@ pub(super) fn Field(props: &Props) -> Html {
         move || drop(handle.0.take())
     });
     let label = say!(language, "editor");
-    let (contents, handle) =
-        (Contents { text: text.clone(), label, problems: problems.clone() }, handle.clone());
+    let contents = Contents { text: text.clone(), label, problems: problems.clone() };
+    let handle = handle.clone();
     use_effect_with((contents, *loading), move |(contents, _)| {
         if let (Some(it), Ok(contents)) =
             (&*handle.0.borrow(), serde_wasm_bindgen::to_value(contents))

@@ -131,7 +131,8 @@ fn way(way: &WayView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
-    let (dial, ways) = (view.dial, view.ways);
+    let dial = view.dial;
+    let ways = view.ways;
     let class = classes!(
         "dial",
         view.is_own.then_some("is-changed"),
@@ -183,7 +184,8 @@ fn walk(event: KeyboardEvent) {
         let all = within.children();
         (0..all.length()).find(|at| all.item(*at).as_ref() == Some(of)).unwrap_or(0) as i32
     };
-    let (mut at_row, mut at_column) = (place(&row, &body), place(&cell, &row));
+    let mut at_row = place(&row, &body);
+    let mut at_column = place(&cell, &row);
     // A server's way to itself is passed over.
     for _ in 0..2 {
         (at_row, at_column) = (at_row + down, at_column + right);

@@ -60,7 +60,8 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
 /// Runs that show something which is no rule.
 fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
     let run = |(name, title): &(&'static str, &'static str)| {
-        let (name, title) = (*name, *title);
+        let name = *name;
+        let title = *title;
         let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::RunNamed(name)));
         html! { <li key={title}><button class="small" {onclick}>{ "▶ " }{ title }</button></li> }
     };

@@ -78,7 +78,8 @@ fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
 
 /// The warning about a link that is too long for a chat message, with a button that saves the run instead.
 fn long_link(length: usize, (name, text): (&str, &str), language: Language) -> Html {
-    let (name, text) = (format!("{name}.raft"), text.to_owned());
+    let name = format!("{name}.raft");
+    let text = text.to_owned();
     let save = move |_: MouseEvent| ports::save(&name, &text, "text/plain");
     html! {
         <div class="share-actions">
@@ -100,7 +101,8 @@ pub(crate) fn share(
     let Dialog::Share { said, shared, copied, text, film, page } = dialog else {
         return Html::default();
     };
-    let (shared, copied) = (*shared, *copied);
+    let shared = *shared;
+    let copied = *copied;
     // Embeds and files have no engine for somebody's code.
     let is_offered = |it: &Shared| !annex.is_foreign || !matches!(it, Shared::Html | Shared::Page);
     let form =
@@ -168,9 +170,11 @@ fn copies(
     done: Option<Msg>,
     dispatch: &Dispatch,
 ) -> impl Fn(MouseEvent) + 'static {
-    let (text, dispatch) = (text.to_owned(), dispatch.clone());
+    let text = text.to_owned();
+    let dispatch = dispatch.clone();
     move |event: MouseEvent| {
-        let (dispatch, done) = (dispatch.clone(), done.clone());
+        let dispatch = dispatch.clone();
+        let done = done.clone();
         let pressed: Option<Element> = event.target_dyn_into();
         let field = pressed.and_then(|it| it.closest(".share").ok()??.query_selector(of).ok()?);
         let done = move || done.iter().for_each(|it| dispatch.emit(it.clone()));
@@ -193,7 +197,8 @@ fn named(shared: Shared, language: Language) -> &'static str {
 
 /// The page in one file.
 fn one_file(page: &PageFile, language: Language, dispatch: &Dispatch) -> Html {
-    let (page, dispatch) = (page.clone(), dispatch.clone());
+    let page = page.clone();
+    let dispatch = dispatch.clone();
     let save = move |_: MouseEvent| {
         let dispatch = dispatch.clone();
         single_file::save(&page, move || dispatch.emit(Msg::NotSaved));
@@ -240,7 +245,8 @@ fn moving(
         (Theme::Dark, say!(language, "film-dark")),
     ];
     let save = {
-        let (svg, file) = (picture.clone().ok(), file.clone());
+        let svg = picture.clone().ok();
+        let file = file.clone();
         move |_: MouseEvent| {
             if let Some(svg) = &svg {
                 ports::save(&file, svg, "image/svg+xml");
@@ -248,7 +254,9 @@ fn moving(
         }
     };
     let speeds = AnimationOptions::SLOWER.map(|slower| (slower, format!("1/{slower}×").into()));
-    let (with_from, with_until, other) = (film.clone(), film.clone(), film.clone());
+    let with_from = film.clone();
+    let with_until = film.clone();
+    let other = film.clone();
     let slower = move |slower| Msg::Film(AnimationOptions { slower, ..other.clone() });
     let from = move |from| with_from.clone().with_ends(from, with_from.until);
     let until = move |until| with_until.clone().with_ends(with_until.from, until);

@@ -19,9 +19,11 @@ pub(crate) fn PngButtons(props: &Props) -> Html {
     let language = props.language;
     let status = use_state(|| "");
     let copy = {
-        let (svg, status) = (props.svg.clone(), status.setter());
+        let svg = props.svg.clone();
+        let status = status.setter();
         move |_: MouseEvent| {
-            let (copying, status) = (ports::copy_png(&svg), status.clone());
+            let copying = ports::copy_png(&svg);
+            let status = status.clone();
             spawn_local(async move {
                 let is_copied = async { copying?.await }.await.is_ok();
                 let refused = say!(language, "png-not-copied");
@@ -30,9 +32,13 @@ pub(crate) fn PngButtons(props: &Props) -> Html {
         }
     };
     let save = {
-        let (svg, name, status) = (props.svg.clone(), props.name.clone(), status.setter());
+        let svg = props.svg.clone();
+        let name = props.name.clone();
+        let status = status.setter();
         move |_: MouseEvent| {
-            let (svg, name, status) = (svg.clone(), format!("{name}.png"), status.clone());
+            let svg = svg.clone();
+            let name = format!("{name}.png");
+            let status = status.clone();
             spawn_local(async move {
                 let is_saved = ports::save_png(&name, &svg).await.is_ok();
                 status.set(if is_saved { "" } else { say!(language, "png-not-saved") });

@@ -15,7 +15,8 @@ use yew::prelude::*;
 /// All plots, with the same bars; pressing one goes to its moment.
 pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatch) -> Html {
     let [bar, from, to] = &view.labels;
-    let (first, length) = (view.from, view.to.since(view.from).0.max(1));
+    let first = view.from;
+    let length = view.to.since(view.from).0.max(1);
     let seek = dispatch.reform(move |event: MouseEvent| {
         let drawn: Element = event.target_unchecked_into();
         let drawn = drawn.get_bounding_client_rect();

@@ -41,7 +41,8 @@ impl Drawing for LogEditor {
             select.set_selected_index(0);
             Intent::Edit(Edit::Preset(place))
         });
-        let (count, max) = (view.rows.len() as u8, InitialLogs::MAX_SERVERS as u8);
+        let count = view.rows.len() as u8;
+        let max = InitialLogs::MAX_SERVERS as u8;
         html! {
             <main class="log-editor">
                 <section class="panel sheet" aria-label={say!(language, "table-edit")}>
@@ -92,7 +93,8 @@ impl LogEditor {
     }
 
     fn grid(&self) -> Html {
-        let (view, language) = (&self.view, self.language);
+        let view = &self.view;
+        let language = self.language;
         let (has_votes, has_line) =
             view.rows.first().map_or((false, false), |it| (it.voters.is_some(), it.safe.is_some()));
         html! {
@@ -119,7 +121,10 @@ impl LogEditor {
     }
 
     fn row(&self, row: &EditorRow) -> Html {
-        let (view, language, id, stated) = (&self.view, self.language, row.id, &row.stated);
+        let view = &self.view;
+        let language = self.language;
+        let id = row.id;
+        let stated = &row.stated;
         let below = view.rows.get(usize::from(id.number())).and_then(|it| it.safe);
         let cell = |index: usize| {
             let is_safe = |safe: Option<usize>| safe.is_some_and(|it| index <= it);
@@ -179,7 +184,8 @@ impl LogEditor {
     }
 
     fn paste(&self, text: &str) -> Html {
-        let (view, language) = (&self.view, self.language);
+        let view = &self.view;
+        let language = self.language;
         let oninput = self.dispatch.reform(|event: InputEvent| {
             Intent::Edit(Edit::Type(Some(
                 event.target_unchecked_into::<HtmlTextAreaElement>().value(),
