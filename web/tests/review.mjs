@@ -5,6 +5,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, r
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launch, serveDist } from './support/browser.mjs';
+import { looksTheSame } from './support/images.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { VIEWS, visit } from './support/views.mjs';
 
@@ -55,7 +56,7 @@ function accept() {
 function hasChanged(name) {
   const before = join(ACCEPTED, name);
   const after = join(CURRENT, name);
-  return !existsSync(before) || !existsSync(after) || !readFileSync(before).equals(readFileSync(after));
+  return !existsSync(before) || !existsSync(after) || !looksTheSame(readFileSync(before), readFileSync(after));
 }
 
 /** @param {string} name */
