@@ -39,10 +39,6 @@ impl<K, V> Sorted<K, V> {
         self.pairs.iter_mut().map(|(_, value)| value)
     }
 
-    pub(crate) const fn len(&self) -> usize {
-        self.pairs.len()
-    }
-
     /// True if the map has no key.
     #[must_use]
     pub fn is_empty(&self) -> bool {

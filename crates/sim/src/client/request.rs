@@ -7,6 +7,7 @@ use crate::machine::watch::Watched;
 use crate::sorted::Sorted;
 use crate::time::Time;
 use alloc::boxed::Box;
+use alloc::collections::VecDeque;
 use alloc::string::String;
 use core::fmt;
 use raft::{Change, Chunked, Index, LogPosition, NodeId, RequestId, StableHash};
@@ -203,7 +204,8 @@ pub struct RequestLife {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Requests {
     asked: u64,
-    open: Sorted<RequestId, RequestLife>,
+    /// By identifier. The oldest usually ends first, which a deque does without moving the others.
+    open: VecDeque<RequestLife>,
     settled: Chunked<RequestLife>,
     /// The number of acknowledged commands.
     acknowledged: u64,
@@ -217,13 +219,13 @@ impl Requests {
     pub(crate) fn add(&mut self, made: impl FnOnce(RequestId) -> RequestLife) -> RequestId {
         self.asked += 1;
         let id = RequestId(self.asked);
-        self.open.insert(id, made(id));
+        self.open.push_back(made(id));
         id
     }
 
     /// The key that this read, if it is open, asks for.
     pub(crate) fn key(&self, id: RequestId) -> Option<&str> {
-        match &self.open.get(&id)?.wish {
+        match &self.get_pending(id)?.wish {
             ClientOperation::Read(key, _) => Some(key),
             ClientOperation::Command(_)
             | ClientOperation::Watch(_)
@@ -234,16 +236,21 @@ impl Requests {
 
     /// The last acknowledged write of any client when this open request was sent.
     pub(crate) fn last_acknowledged(&self, id: RequestId) -> Index {
-        self.open.get(&id).map_or(Index::ZERO, |request| request.known)
+        self.get_pending(id).map_or(Index::ZERO, |request| request.known)
     }
 
     /// The request with this identifier, if it is open.
     pub(crate) fn get_pending(&self, id: RequestId) -> Option<&RequestLife> {
-        self.open.get(&id)
+        self.open.get(self.position_of(id)?)
     }
 
     pub(crate) fn get_pending_mut(&mut self, id: RequestId) -> Option<&mut RequestLife> {
-        self.open.get_mut(&id)
+        let position = self.position_of(id)?;
+        self.open.get_mut(position)
+    }
+
+    fn position_of(&self, id: RequestId) -> Option<usize> {
+        self.open.binary_search_by_key(&id, |request| request.id).ok()
     }
 
     /// The request with this identifier, open or not. Ended ones are in the order of their ends,
@@ -254,7 +261,7 @@ impl Requests {
         }
         let mut ended =
             (0..self.settled.len()).rev().filter_map(|position| self.settled.get(position));
-        self.open.get(&id).or_else(|| ended.find(|request| request.id == id))
+        self.get_pending(id).or_else(|| ended.find(|request| request.id == id))
     }
 
     /// `id` is the same asked once more as `first`.
@@ -275,7 +282,8 @@ impl Requests {
         (at, record): (Time, u64),
         outcome: Outcome,
     ) -> Option<&RequestLife> {
-        let mut request = self.open.remove(&id)?;
+        let position = self.position_of(id)?;
+        let mut request = self.open.remove(position)?;
         self.watching -= u64::from(matches!(request.life, RequestStatus::Watching(_)));
         if let (ClientOperation::Command(_), Outcome::Acknowledged { .. }) =
             (&request.wish, &outcome)
@@ -289,22 +297,22 @@ impl Requests {
     }
 
     pub(crate) fn watches(&self) -> impl Iterator<Item = &RequestLife> {
-        self.open.values().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
+        self.open.iter().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
     }
 
     pub(crate) fn watched_mut(&mut self) -> impl Iterator<Item = &mut RequestLife> {
-        self.open.values_mut().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
+        self.open.iter_mut().filter(|request| matches!(request.life, RequestStatus::Watching(_)))
     }
 
     pub(crate) fn pending_at(&self, server: NodeId) -> impl Iterator<Item = (ClientId, RequestId)> {
-        self.open.values().filter(move |open| open.server == server).map(|it| (it.client, it.id))
+        self.open.iter().filter(move |open| open.server == server).map(|it| (it.client, it.id))
     }
 
     pub(crate) fn pending(&self) -> impl Iterator<Item = &RequestLife> {
-        self.open.values()
+        self.open.iter()
     }
 
-    pub(crate) const fn open_count(&self) -> usize {
+    pub(crate) fn open_count(&self) -> usize {
         self.open.len()
     }
 
