@@ -1,5 +1,6 @@
 //! Events that happen by themselves.
 
+use crate::act::server::server;
 use crate::act::{self, Act};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
@@ -42,6 +43,7 @@ impl Event {
             Self::Lose(id) => cluster.lose(id, consequences),
             Self::Sync(id) => cluster.complete_sync(id, consequences),
             Self::Batch(id) => {
+                server(cluster, id)?;
                 cluster.propose_batch(id, consequences);
                 Ok(())
             }
@@ -54,6 +56,7 @@ impl Event {
                 Ok(())
             }
             Self::Timeout(id, timer) => {
+                server(cluster, id)?;
                 cluster.fire_timer(id, timer, consequences);
                 cluster.check_liveness(id, timer, consequences);
                 Ok(())

@@ -733,3 +733,14 @@ fn a_follower_that_lost_acknowledged_entries_gets_them_again_if_losses_are_repai
         assert_eq!(s3.log().last_index(), Index(if repairs_losses { 2 } else { 0 }));
     }
 }
+
+#[test]
+fn an_event_of_a_server_that_does_not_exist_is_refused() {
+    let world = World::new(Settings { servers: 3, ..Settings::default() }, 1);
+    let absent = server(4);
+    for event in
+        [Event::Sync(absent), Event::Batch(absent), Event::Timeout(absent, Timer::Election)]
+    {
+        assert_eq!(tried(&world, event).record().refused, Some(Refusal::NoSuchServer(absent)));
+    }
+}
