@@ -40,10 +40,11 @@ const MAX_LISTED: usize = 8;
 const FEW_LISTED: usize = 4;
 
 /// The start of a comment: a `#` at the start of a line or of a word, unless it is a message's
-/// number (`#12`); or `//` at the start of a line.
+/// number (`#12`); or `//` or a full-width sign at the start of a line. Elsewhere those can be values.
 pub(crate) fn comment(text: &str) -> Option<usize> {
-    if text.trim_start().starts_with("//") {
-        return text.find("//");
+    let unindented = text.trim_start();
+    if ["//", "／／", "＃"].iter().any(|sign| unindented.starts_with(sign)) {
+        return Some(text.len() - unindented.len());
     }
     let begins = |at: usize| text[..at].chars().next_back().is_none_or(char::is_whitespace);
     let numbers = |at: usize| text[at + 1..].starts_with(|c: char| c.is_ascii_digit());
