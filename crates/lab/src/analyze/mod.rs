@@ -48,6 +48,9 @@ struct Server {
     #[serde(skip_serializing_if = "String::is_empty")]
     label: String,
     log: Vec<u64>,
+    /// True if the server may have any log.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_unknown: bool,
     voters: Option<Vec<String>>,
     safe_through: Option<usize>,
     /// True if the first entry after those can be lost.
@@ -157,6 +160,7 @@ impl Analysis {
                 id: id.to_string(),
                 label: rows.get(place).map(|it| it.label.clone()).unwrap_or_default(),
                 log: logs.of(id).to_vec(),
+                is_unknown: question.unknown().contains(id),
                 voters: knows_votes.then(|| {
                     names(if question.up.contains(id) {
                         logs.voters(id, question.up)
@@ -208,23 +212,32 @@ impl Analysis {
             .chain(self.unsupported.map(|_| scenario::say!(language, "analyze-ask").to_owned()))
             .filter(|it| !it.is_empty())
             .collect();
-        let server = |it: &Server| {
-            let terms = it.log.iter().enumerate().map(|(place, term)| {
-                format!("{}{term}", if Some(place) == it.safe_through { " | " } else { " " })
-            });
-            it.sentences.iter().fold(
-                format!(
-                    "{}:{}",
-                    format!("{} “{}”", it.id, it.label).trim_end_matches(" “”"),
-                    terms.collect::<String>()
-                ),
-                |text, line| text + "\n  " + line,
-            )
-        };
-        [first.join("\n")]
-            .into_iter()
-            .chain(self.servers.iter().map(server))
-            .collect::<Vec<_>>()
-            .join("\n\n")
+        let mut paragraphs = vec![first.join("\n")];
+        paragraphs.extend(self.servers.iter().map(Server::text));
+        paragraphs.join("\n\n")
+    }
+}
+
+impl Server {
+    /// The log, with a bar after its safe entries, and the sentences below it.
+    fn text(&self) -> String {
+        let mut text = self.id.clone();
+        if !self.label.is_empty() {
+            text += &format!(" “{}”", self.label);
+        }
+        text.push(':');
+        if self.is_unknown && self.log.is_empty() {
+            text += " ?";
+        }
+        for (position, term) in self.log.iter().enumerate() {
+            if Some(position) == self.safe_through {
+                text += " |";
+            }
+            text += &format!(" {term}");
+        }
+        for sentence in &self.sentences {
+            text += &format!("\n  {sentence}");
+        }
+        text
     }
 }

@@ -4,8 +4,8 @@ use scenario::internal::explain_cost;
 use scenario::internal::typography::{colon, join, period};
 use scenario::{Language, say};
 use serde::Serialize;
-use sim::World;
 use sim::internal::{AffectedWrite, NoCost, Recovery, RecoveryStyle, recoveries};
+use sim::{Refusal, World};
 
 /// The maximum number of writes in a sentence. The JSON lists have all of them.
 const MAX_WRITES: usize = 20;
@@ -45,10 +45,13 @@ pub(super) fn costs(world: &World, language: Language) -> Vec<Cost> {
             forced: None,
             sentence: say!(language, "fate-unknown-logs").to_owned(),
         };
-        if world.settings().start.unknown().contains(id) {
+        let cost = Recovery { server: id, style }.cost(world);
+        // An unknown log runs as an empty one, so only that refusal says nothing about it.
+        let is_refused_anyway =
+            matches!(&cost, Err(NoCost::Refused(why)) if !matches!(why, Refusal::NotOnDisk(..)));
+        if world.settings().start.unknown().contains(id) && !is_refused_anyway {
             return unknown;
         }
-        let cost = Recovery { server: id, style }.cost(world);
         let known = cost.as_ref().ok();
         Cost {
             possible: !matches!(cost, Err(NoCost::Refused(_))),

@@ -223,7 +223,8 @@ pub fn election(question: &Question<'_>, server: NodeId, language: Language) -> 
         Some(term) => say!(language, "elect-last", term = term, index = logs.of(server).len()),
         None => say!(language, "elect-empty").to_owned(),
     };
-    join([language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)]), last])
+    let answer = language.say_of(line, &[("server", &server), ("count", &count), ("all", &all)]);
+    if question.unknown().contains(server) { answer } else { join([answer, last]) }
 }
 
 /// The other servers' votes for a candidate, by reason: true if granted, the servers, and the reason.
