@@ -5,6 +5,7 @@ use crate::liveness::{Liveness, LivenessWatch};
 use crate::table::witness::is_disk_blocked;
 use crate::target::Target;
 use raft::RuleSet;
+use sim::internal::ActKind;
 use sim::{
     Act, Amount, LinkAct, Property, RoleKind, Run, Script, Server, SettingAct, Settings, Span,
     Time, TimedAction, Violation, World,
@@ -232,7 +233,12 @@ pub(crate) fn quiet_end(script: &Script) -> Time {
 /// clock is fast, may disturb the others for ever (thesis §4.2.3). Where a rule is off, that is judged
 /// by comparison.
 pub(crate) fn must_agree(script: &Script) -> bool {
-    let disturbs = |timed: &TimedAction| matches!(timed.act, Act::Member(_) | Act::Clock(_));
+    let disturbs = |timed: &TimedAction| {
+        matches!(
+            ActKind::of(&timed.act),
+            ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Clock(_)
+        )
+    };
     let is_promised = !keeps_all_rules(script) || !script.acts.iter().any(disturbs);
     script.settings.is_timely() && is_promised
 }
@@ -288,6 +294,8 @@ fn keeps_all_rules(script: &Script) -> bool {
 
 /// The rules that are off after this act, if it switches any.
 const fn switched(act: &Act) -> Option<RuleSet> {
-    let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = act else { return None };
+    let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(act) else {
+        return None;
+    };
     Some(*off)
 }

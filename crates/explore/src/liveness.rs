@@ -6,6 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
+use sim::internal::ActKind;
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
@@ -63,7 +64,8 @@ impl LivenessWatch {
     #[must_use]
     pub fn new(script: &Script, world: &World) -> Self {
         let record = world.record();
-        let is_write = matches!(record.act(), Some(Act::Client(sim::ClientAct::Put(..))));
+        let is_write =
+            matches!(record.act().map(ActKind::of), Some(ActKind::Client(sim::ClientAct::Put(..))));
         let is_refused = record.followed.settled.iter().any(|(_, it)| *it == Outcome::Refused);
         let idle = leader(world).filter(|it| is_write && is_refused && has_committed(it, world));
         Self {
@@ -152,8 +154,13 @@ pub(crate) fn is_idle(world: &World) -> bool {
 /// happens by itself, so no progress is due.
 fn is_calm(script: &Script, world: &World) -> bool {
     let is_lasting = |act: &Act| {
-        matches!(act, Act::Member(_) | Act::Trouble(_) | Act::Server(ServerAct::Wipe(_)))
-            || matches!(act, Act::Disk(disk) if !matches!(disk, DiskAct::Becomes(..)))
+        matches!(
+            ActKind::of(act),
+            ActKind::Member(_)
+                | ActKind::Recovery(_)
+                | ActKind::Trouble(_)
+                | ActKind::Server(ServerAct::Wipe(_))
+        ) || matches!(ActKind::of(act), ActKind::Disk(disk) if !matches!(disk, DiskAct::Becomes(..)))
     };
     world.settings().is_timely()
         && !world.settings().manual

@@ -9,6 +9,7 @@ use crate::state::undo::Deeds;
 use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Change, Comparison, Moment, Pin, Scenario};
+use sim::internal::ActKind;
 use sim::{
     Act, Amount, Bounds, BranchId, CausalChain, History, Script, Setting, SettingAct, Sorted, Time,
     Timeline,
@@ -252,5 +253,5 @@ impl Playback {
 
 /// True if the act switches a rule off.
 fn switches_off(act: &Act) -> bool {
-    matches!(act, Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty())
+    matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty())
 }

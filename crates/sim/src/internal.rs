@@ -1,5 +1,6 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
+pub use crate::act::ActKind;
 pub use crate::act::setting::set;
 pub use crate::check::properties::SentVote;
 pub use crate::check::properties::monitor::Monitor;
@@ -152,7 +153,9 @@ pub fn sent(timeline: &Timeline, record: u64, id: MessageId) -> Option<raft::Mes
 /// The mode that an act switches to, if it does: true for manual.
 #[must_use]
 pub fn switches_manual(act: &Act) -> Option<bool> {
-    let Act::Setting(SettingAct::Set((setting, amount))) = act else { return None };
+    let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(act) else {
+        return None;
+    };
     (setting.name == "manual").then_some(*amount == Amount::Switch(true))
 }
 

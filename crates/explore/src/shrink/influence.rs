@@ -4,7 +4,8 @@
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{Act, Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
+use sim::internal::ActKind;
+use sim::{Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
 
 /// Acts as the bits of a number. Those after the 64th are in no set.
 type Acts = u64;
@@ -79,8 +80,12 @@ impl Now {
         let (act, arrives) = match &record.action {
             Action::Act(act) => {
                 self.acts += 1;
-                let delivered =
-                    if let Act::Message(MessageAct::Deliver(id)) = act { Some(*id) } else { None };
+                let delivered = if let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(act)
+                {
+                    Some(*id)
+                } else {
+                    None
+                };
                 (bit(self.acts - 1), delivered.map_or(0, |id| self.end(id)))
             }
             Action::Event(Event::Deliver(id) | Event::Lose(id)) => (0, self.end(*id)),

@@ -9,10 +9,10 @@ use raft::{Index, LogPosition, NodeId, NodeSet};
 use sim::internal::table::{
     Flaw, History, Leadership, Logs, Table, common, impossible_start, needs_unknown_logs, row,
 };
-use sim::internal::{acts_done, committed_term, is_committed, stay_down};
+use sim::internal::{ActKind, acts_done, committed_term, is_committed, stay_down};
 use sim::{
-    Act, Amount, DiskAct, Mark, MessageAct, RoleKind, Server, ServerAct, SettingAct, Settings,
-    Several, Timeline, World,
+    Amount, DiskAct, Mark, MessageAct, RoleKind, Server, ServerAct, SettingAct, Settings, Several,
+    Timeline, World,
 };
 
 /// The longest log of a standard run for which a shorter history is searched. Its replay takes quadratic time.
@@ -354,8 +354,8 @@ fn doubt(timeline: &Timeline) -> Option<Unsupported> {
     let scripted =
         timeline.branch().script().acts.iter().take(acts_done(timeline)).map(|it| &it.act);
     let mut doubts = acts.chain(scripted).filter_map(|act| {
-            let is_off = matches!(act, Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty());
-            let is_damage = matches!(act, Act::Server(ServerAct::Wipe(_)) | Act::Disk(DiskAct::Corrupt(..)));
+            let is_off = matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty());
+            let is_damage = matches!(ActKind::of(act), ActKind::Server(ServerAct::Wipe(_)) | ActKind::Disk(DiskAct::Corrupt(..)));
             is_off.then_some(Unsupported::RuleOff).or(is_damage.then_some(Unsupported::DamagedDisk))
         });
     let start = if needs_unknown_logs(settings) {

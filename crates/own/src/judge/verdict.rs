@@ -8,6 +8,7 @@ use crate::js::mistake::Mistake;
 use crate::js::source::normalized;
 use explore::internal::{Liveness, LivenessWatch, Stall, is_limit};
 use raft::NodeId;
+use sim::internal::ActKind;
 use sim::{Act, ClientAct, Fault, Property, ReadBy, Run, Script, ServerAct, Span, Time, Violation};
 
 /// The time for which a run goes on after a second vote: two leaders show the consequence better.
@@ -56,19 +57,25 @@ pub struct Judgement {
 #[must_use]
 pub fn unsupported(script: &Script) -> Option<&'static str> {
     let raft = script.settings.raft;
-    let has = |is_it: fn(&Act) -> bool| script.acts.iter().any(|timed| is_it(&timed.act));
+    let has = |is_it: fn(ActKind<'_>) -> bool| {
+        script.acts.iter().any(|timed| is_it(ActKind::of(&timed.act)))
+    };
     let features = [
-        (has(|it| sim::internal::Recovery::of(it).is_some()), "forced recovery"),
-        (has(|it| matches!(it, Act::Member(_))), "membership changes"),
-        (has(|it| matches!(it, Act::Server(ServerAct::Wipe(_)))), "replaced disks"),
-        (has(|it| matches!(it, Act::Server(ServerAct::Transfer(_)))), "leadership transfer"),
+        (has(|it| matches!(it, ActKind::Recovery(_))), "forced recovery"),
+        (has(|it| matches!(it, ActKind::Member(_))), "membership changes"),
+        (has(|it| matches!(it, ActKind::Server(ServerAct::Wipe(_)))), "replaced disks"),
+        (has(|it| matches!(it, ActKind::Server(ServerAct::Transfer(_)))), "leadership transfer"),
         (
-            has(|it| matches!(it, Act::Server(ServerAct::Compact(_)))) || 0 < raft.snapshot_every,
+            has(|it| matches!(it, ActKind::Server(ServerAct::Compact(_))))
+                || 0 < raft.snapshot_every,
             "snapshots",
         ),
         (
             has(|it| {
-                matches!(it, Act::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
+                matches!(
+                    it,
+                    ActKind::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
+                )
             }),
             "reads that bypass the log",
         ),
@@ -108,8 +115,10 @@ pub fn judge(
     // A new server has no configuration, and one with a new disk has forgotten its votes.
     let has_failed = outcome != Outcome::Passed;
     let voids = |act: &Act| {
-        matches!(act, Act::Member(_))
-            || has_failed && matches!(act, Act::Server(ServerAct::Wipe(_)))
+        let kind = ActKind::of(act);
+        let changes_members = matches!(kind, ActKind::Member(_) | ActKind::Recovery(_));
+        let replaces_disk = matches!(kind, ActKind::Server(ServerAct::Wipe(_)));
+        changes_members || has_failed && replaces_disk
     };
     let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
     if !is_at_limit && script.acts.iter().any(|timed| timed.at <= at.0 && voids(&timed.act)) {

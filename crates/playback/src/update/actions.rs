@@ -1,7 +1,7 @@
 //! Acts on the cluster, and undoing them.
 
 use crate::playback::Playback;
-use sim::internal::switches_manual;
+use sim::internal::{ActKind, switches_manual};
 use sim::{Act, NotActed};
 
 /// The result of the acts that a person wished.
@@ -22,7 +22,7 @@ impl Playback {
         for act in acts {
             // Later acts of people stay, as a branch with this setting.
             let is_step = self.is_manual() || switches_manual(&act).is_some();
-            let acted = if matches!(act, Act::Setting(_)) && !is_step {
+            let acted = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
             } else {
                 self.timeline.act(act.clone())

@@ -10,7 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
-use sim::internal::Recovery;
+use sim::internal::{ActKind, Recovery};
 use sim::{
     Act, Action, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector,
     MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Value, Verb, Violation,
@@ -276,9 +276,11 @@ pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> 
     if let (Action::Act(_), Refusal::NothingToSync(server)) = (&record.action, refusal) {
         return Some(crate::say!(language, "torn-idle", server = server));
     }
-    // `Refusal` is released and exhaustive, so it has no variant for this.
-    let is_recovery = matches!(&record.action, Action::Act(act) if Recovery::of(act).is_some());
-    let is_of_user_server = *refusal == Refusal::NotMembers && is_recovery;
+    let is_recovery = match &record.action {
+        Action::Act(act) => matches!(ActKind::of(act), ActKind::Recovery(_)),
+        Action::Event(_) => false,
+    };
+    let is_of_user_server = is_recovery && *refusal == Recovery::NOT_FOR_USER_SERVERS;
     Some(if is_of_user_server {
         crate::say!(language, "recovery-user-server").into()
     } else {

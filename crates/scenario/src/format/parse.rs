@@ -23,7 +23,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::cell::RefCell;
 use raft::NodeSet;
-use sim::internal::{STEP, switches_manual};
+use sim::internal::{ActKind, STEP, switches_manual};
 use sim::{Act, Setting, Settings, Time, TimedAction, Value};
 
 /// The version of the text format, in its first line.
@@ -615,6 +615,6 @@ fn in_order(error: ParseError, last: Time) -> ParseError {
 
 /// True if the act is on the oldest message of a link.
 fn names_no_message(act: &Act) -> bool {
-    matches!(act, Act::Message(_))
+    matches!(ActKind::of(act), ActKind::Message(_))
         && act.apart().1.iter().any(|it| matches!(it, Value::Message(id) if id.number == 0))
 }

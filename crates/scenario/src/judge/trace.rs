@@ -12,7 +12,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use core::fmt::{self, Write};
 use raft::{Body, Message, NodeId, RequestId, Timer, Verdict};
-use sim::internal::Recovery;
+use sim::internal::ActKind;
 use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
@@ -181,38 +181,38 @@ fn write_action(f: &mut String, record: &Record) -> fmt::Result {
             (Event::Patience(request), _) => write_client_timeout(f, *request, &record.followed),
             (Event::Timeout(server, timer), _) => write_timeout(f, *server, *timer),
         },
-        Action::Act(act) => match (act, message) {
-            (Act::Server(to), _) => write_server_act(f, act, to),
-            (Act::Message(MessageAct::Drop(id)), Some(message)) => lost(f, id, "dropped", message),
-            (Act::Link(LinkAct::Partition(groups)), _) => {
+        Action::Act(act) => match (ActKind::of(act), message) {
+            (ActKind::Server(to), _) => write_server_act(f, act, to),
+            (ActKind::Message(MessageAct::Drop(id)), Some(message)) => {
+                lost(f, id, "dropped", message)
+            }
+            (ActKind::Link(LinkAct::Partition(groups)), _) => {
                 let groups: alloc::vec::Vec<_> = groups.iter().map(ToString::to_string).collect();
                 let rest = if groups.len() == 1 { " | the others" } else { "" };
                 writeln!(f, "{:4}network partition: {}{rest}", "", groups.join(" | "))
             }
-            (Act::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
+            (ActKind::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
             (
-                Act::Trouble(_)
-                | Act::Setting(_)
-                | Act::Message(_)
-                | Act::Disk(_)
-                | Act::Clock(_)
-                | Act::Link(_),
+                ActKind::Trouble(_)
+                | ActKind::Setting(_)
+                | ActKind::Message(_)
+                | ActKind::Disk(_)
+                | ActKind::Clock(_)
+                | ActKind::Link(_)
+                | ActKind::Recovery(_),
                 _,
             ) => writeln!(f, "{:4}{}", "", Written(act)),
-            (Act::Client(asks), _) => write_request(f, None, asks, &record.followed),
-            (Act::Caller(CallerAct::As(client, asks)), _) => {
+            (ActKind::Client(asks), _) => write_request(f, None, asks, &record.followed),
+            (ActKind::Caller(CallerAct::As(client, asks)), _) => {
                 write_request(f, Some(*client), asks, &record.followed)
             }
-            (Act::Caller(CallerAct::Retry(request, _)), _) => {
+            (ActKind::Caller(CallerAct::Retry(request, _)), _) => {
                 write_retry(f, *request, &record.followed)
             }
-            (Act::Caller(CallerAct::Unwatch(request)), _) => {
+            (ActKind::Caller(CallerAct::Unwatch(request)), _) => {
                 writeln!(f, "{:4}the client of request {} stops watching", "", request.0)
             }
-            (Act::Member(_), _) if Recovery::of(act).is_some() => {
-                writeln!(f, "{:4}{}", "", Written(act))
-            }
-            (Act::Member(_), _) => write_change(f, act, &record.followed),
+            (ActKind::Member(_), _) => write_change(f, act, &record.followed),
         },
     }
 }

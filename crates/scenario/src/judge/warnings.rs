@@ -11,6 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Rule;
+use sim::internal::ActKind;
 use sim::{Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, ServerAct, Value, World};
 
 /// A doubt about an action.
@@ -39,7 +40,10 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         let act = act.clone();
         let refusal = refusal_in(record, language);
         let Some((position, timed)) = written.next() else { break };
-        let names_role = matches!(timed.act, Act::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(&id));
+        let names_role = matches!(
+            ActKind::of(&timed.act),
+            ActKind::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(id)
+        );
         let idle = refusal
             .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
             .or_else(|| stays_silent(&act, play.world(), language));
@@ -54,7 +58,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
 /// promises, and stays silent under its old name.
 #[must_use]
 pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
-    let (Act::Member(MemberAct::Add(id)) | Act::Member(MemberAct::AddLearner(id))) = act else {
+    let ActKind::Member(MemberAct::Add(id) | MemberAct::AddLearner(id)) = ActKind::of(act) else {
         return None;
     };
     let is_replaced = world.server(*id)?.disk().durable().replaced;
@@ -68,14 +72,14 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
 
 /// The actual meaning of an action that is easy to misread.
 fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
-    if let Act::Link(LinkAct::Partition(groups)) = act
+    if let ActKind::Link(LinkAct::Partition(groups)) = ActKind::of(act)
         && let [group] = groups[..]
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]
         && 2 < world.servers().len()
     {
         return Some(say!(language, "warn-pair", one = one, other = other));
     }
-    if let Act::Clock(ClockAct::Rate(_, ppm)) = *act
+    if let ActKind::Clock(&ClockAct::Rate(_, ppm)) = ActKind::of(act)
         && ppm < 300_000
     {
         let rate = ppm / 10_000;

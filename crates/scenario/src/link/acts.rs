@@ -10,6 +10,7 @@ use crate::syntax::value;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
+use sim::internal::ActKind;
 use sim::{
     Act, Amount, ClientId, Command, Kind, Leaves, LinkSelector, MessageId, MessageKind, Mutability,
     Prior, Section, Setting, Several, Span, Target, Time, TimedAction, Value, Verb, Which, roles,
@@ -243,7 +244,11 @@ impl<'a> Acts<'a> {
         };
         let act = self.said(known.as_ref())?;
         let (number, values) = act.apart();
-        let asks = if let Act::Client(_) = act { Some(Value::Asks(number, values)) } else { None };
+        let asks = if let ActKind::Client(_) = ActKind::of(&act) {
+            Some(Value::Asks(number, values))
+        } else {
+            None
+        };
         asks.ok_or(bad("a client without a request"))
     }
 

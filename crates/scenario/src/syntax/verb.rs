@@ -10,6 +10,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
+use sim::internal::ActKind;
 use sim::{
     Act, Amount, ClientId, Command, Kind, MessageId, MessageKind, Mutability, Section, Setting,
     Several, Span,
@@ -137,7 +138,11 @@ fn asks(words: &mut Words<'_>, servers: NodeSet) -> Result<Value, ParseError> {
     let act = parse(words, servers)?;
     let (number, values) = act.apart();
     let wrong = || start.error(start.peek(), phrase!("wants-request-of-client"));
-    if let Act::Client(_) = act { Ok(Value::Asks(number, values)) } else { Err(wrong()) }
+    if let ActKind::Client(_) = ActKind::of(&act) {
+        Ok(Value::Asks(number, values))
+    } else {
+        Err(wrong())
+    }
 }
 
 /// A server of the cluster.

@@ -1,7 +1,7 @@
-//! The acts of a person, by subject.
+//! The user's actions, by subject.
 //!
-//! One file per subject: its verbs as rows, whether they can be done now, and what they do. The two
-//! are side by side, because they read the same things.
+//! Each subject has a file with its verbs as rows, the check whether they are possible now, and their effect. The
+//! check and the effect are side by side, because they read the same state.
 
 pub(crate) mod action;
 mod caller;
@@ -43,9 +43,30 @@ use raft::{NodeId, StableHash};
 /// Writes down the subjects once.
 macro_rules! subjects {
     ($($(#[$doc:meta])* $name:ident($act:ident)),+ $(,)?) => {
-        /// An act of a person. Scripts consist of acts alone.
+        /// A user's action. Scripts consist of actions alone.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Act { $($(#[$doc])* $name($act)),+ }
+
+        /// An action as our own code matches it. Unlike the released [`Act`], this enum can grow.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum ActKind<'a> {
+            $($(#[$doc])* $name(&'a $act),)+
+            /// A forced recovery.
+            Recovery(Recovery),
+        }
+
+        impl<'a> ActKind<'a> {
+            /// Decodes an action.
+            #[must_use]
+            pub const fn of(act: &'a Act) -> Self {
+                if let Act::Member(member) = act
+                    && let Some(recovery) = Recovery::decode(member)
+                {
+                    return Self::Recovery(recovery);
+                }
+                match act { $(Act::$name(act) => Self::$name(act)),+ }
+            }
+        }
 
         impl Act {
             /// Every verb there is.
@@ -60,36 +81,41 @@ macro_rules! subjects {
                 $(if $act::VERBS.iter().any(|verb| verb.number == number) {
                     return $act::of(number, values).map(Self::$name);
                 })+
-                Recovery::from_operands(values).filter(|_| number == Recovery::VERB.number).map(Recovery::act)
+                if number == Recovery::VERB.number {
+                    return Recovery::from_operands(values).map(Recovery::act);
+                }
+                None
             }
 
             /// The number of the verb, and its operands.
             #[must_use]
             pub fn apart(&self) -> (u8, Vec<Value>) {
-                if let Some(recovery) = Recovery::of(self) {
-                    return (Recovery::VERB.number, recovery.operands());
+                match ActKind::of(self) {
+                    $(ActKind::$name(act) => act.apart(),)+
+                    ActKind::Recovery(recovery) => (Recovery::VERB.number, recovery.operands()),
                 }
-                match self { $(Self::$name(act) => act.apart()),+ }
             }
 
             /// An error if the act cannot be done now.
             pub(crate) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
-                if let Some(recovery) = Recovery::of(self) {
-                    return recovery.allows(cluster);
+                match ActKind::of(self) {
+                    $(ActKind::$name(act) => act.allows(cluster),)+
+                    ActKind::Recovery(recovery) => recovery.allows(cluster),
                 }
-                match self { $(Self::$name(act) => act.allows(cluster)),+ }
             }
 
             pub(crate) fn perform(
                 &self,
                 cluster: &mut Cluster,
-                followed: &mut Consequences,
+                consequences: &mut Consequences,
             ) -> Result<(), Refusal> {
-                if let Some(recovery) = Recovery::of(self) {
-                    recovery.perform(cluster, followed);
-                    return Ok(());
+                match ActKind::of(self) {
+                    $(ActKind::$name(act) => act.perform(cluster, consequences),)+
+                    ActKind::Recovery(recovery) => {
+                        recovery.perform(cluster, consequences);
+                        Ok(())
+                    }
                 }
-                match self { $(Self::$name(act) => act.perform(cluster, followed)),+ }
             }
         }
 
@@ -108,25 +134,25 @@ macro_rules! subjects {
 }
 
 subjects! {
-    /// To a server.
+    /// An action on a server.
     Server(ServerAct),
-    /// Acts on the links between servers.
+    /// An action on the links between servers.
     Link(LinkAct),
-    /// Acts on messages in flight.
+    /// An action on messages in flight.
     Message(MessageAct),
-    /// To a server's disk.
+    /// An action on a server's disk.
     Disk(DiskAct),
-    /// To clocks and timers.
+    /// An action on clocks and timers.
     Clock(ClockAct),
-    /// Requests of clients.
+    /// A client's request.
     Client(ClientAct),
-    /// The client that sends a request, and retries.
+    /// A request of a named client, or a retry.
     Caller(CallerAct),
-    /// To the cluster's membership.
+    /// A membership change.
     Member(MemberAct),
-    /// To the settings of the cluster.
+    /// A change of a setting.
     Setting(SettingAct),
-    /// To chance.
+    /// The start or the end of random faults.
     Trouble(TroubleAct),
 }
 
@@ -144,39 +170,43 @@ impl Act {
         Self::verbs().find(|verb| verb.number == number)
     }
 
-    /// The server that there is after it, even if there was none before.
+    /// The server that the action adds to the cluster, which may be a new one.
     #[must_use]
     pub const fn joins(&self) -> Option<NodeId> {
-        match self {
-            Self::Member(MemberAct::Add(server) | MemberAct::AddLearner(server)) => Some(*server),
-            Self::Member(MemberAct::Remove(_) | MemberAct::Become(_))
-            | Self::Server(_)
-            | Self::Link(_)
-            | Self::Message(_)
-            | Self::Disk(_)
-            | Self::Clock(_)
-            | Self::Client(_)
-            | Self::Caller(_)
-            | Self::Setting(_)
-            | Self::Trouble(_) => None,
+        match ActKind::of(self) {
+            ActKind::Member(MemberAct::Add(server) | MemberAct::AddLearner(server)) => {
+                Some(*server)
+            }
+            ActKind::Member(MemberAct::Remove(_) | MemberAct::Become(_))
+            | ActKind::Server(_)
+            | ActKind::Link(_)
+            | ActKind::Message(_)
+            | ActKind::Disk(_)
+            | ActKind::Clock(_)
+            | ActKind::Client(_)
+            | ActKind::Caller(_)
+            | ActKind::Setting(_)
+            | ActKind::Trouble(_)
+            | ActKind::Recovery(_) => None,
         }
     }
 
     /// The client and its request, if the act sends one for the first time.
     #[must_use]
     pub const fn asks(&self) -> Option<(ClientId, &ClientAct)> {
-        match self {
-            Self::Client(asks) => Some((ClientId::FIRST, asks)),
-            Self::Caller(CallerAct::As(client, asks)) => Some((*client, asks)),
-            Self::Caller(CallerAct::Retry(..) | CallerAct::Unwatch(_))
-            | Self::Member(_)
-            | Self::Server(_)
-            | Self::Link(_)
-            | Self::Message(_)
-            | Self::Disk(_)
-            | Self::Clock(_)
-            | Self::Setting(_)
-            | Self::Trouble(_) => None,
+        match ActKind::of(self) {
+            ActKind::Client(asks) => Some((ClientId::FIRST, asks)),
+            ActKind::Caller(CallerAct::As(client, asks)) => Some((*client, asks)),
+            ActKind::Caller(CallerAct::Retry(..) | CallerAct::Unwatch(_))
+            | ActKind::Member(_)
+            | ActKind::Server(_)
+            | ActKind::Link(_)
+            | ActKind::Message(_)
+            | ActKind::Disk(_)
+            | ActKind::Clock(_)
+            | ActKind::Setting(_)
+            | ActKind::Trouble(_)
+            | ActKind::Recovery(_) => None,
         }
     }
 
@@ -189,16 +219,9 @@ impl Act {
 }
 
 impl Recovery {
-    /// The forced recovery that an action is, if it is one.
-    #[must_use]
-    pub fn of(act: &Act) -> Option<Self> {
-        let Act::Member(MemberAct::Become(groups)) = act else { return None };
-        Self::from_groups(groups)
-    }
-
     /// The action.
     #[must_use]
     pub fn act(self) -> Act {
-        MemberAct::Become(self.groups().into()).into()
+        Act::Member(self.encode())
     }
 }

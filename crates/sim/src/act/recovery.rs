@@ -4,6 +4,7 @@
 //! `MemberAct::Become` without voters, which is not a valid membership change: an empty group, and then one group for
 //! each style, of which one holds the server.
 
+use super::member::MemberAct;
 use super::server::restart;
 use super::verb::{Kind, Prior, Value, Verb, Which};
 use crate::cluster::consequences::Consequences;
@@ -12,7 +13,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::NodeSet;
+use raft::{NodeId, NodeSet};
 
 impl Recovery {
     pub(crate) const VERB: Verb = Verb {
@@ -23,16 +24,25 @@ impl Recovery {
         usual: Prior::LATER,
     };
 
-    pub(super) fn from_groups(groups: &[NodeSet]) -> Option<Self> {
-        let server = groups.iter().flat_map(|it| it.iter()).next()?;
-        let all = RecoveryStyle::ALL.map(|style| Self { server, style });
-        all.into_iter().find(|it| it.groups() == groups)
+    /// The recovery that a stored membership change stands for, if it stands for one.
+    pub(super) const fn decode(act: &MemberAct) -> Option<Self> {
+        let MemberAct::Become(groups) = act else { return None };
+        let [voters, etcd, hashicorp] = *groups.as_slice() else { return None };
+        if !voters.is_empty() || etcd.len() + hashicorp.len() != 1 {
+            return None;
+        }
+        let number = etcd.or(hashicorp).bits().trailing_zeros() as u8;
+        let Some(server) = NodeId::new(number) else { return None };
+        let style = if etcd.is_empty() { RecoveryStyle::Hashicorp } else { RecoveryStyle::Etcd };
+        Some(Self { server, style })
     }
 
-    pub(super) fn groups(self) -> [NodeSet; 3] {
-        let mut groups = [NodeSet::EMPTY; 3];
-        groups[1 + self.style as usize].insert(self.server);
-        groups
+    pub(super) fn encode(self) -> MemberAct {
+        let survivor: NodeSet = [self.server].into_iter().collect();
+        MemberAct::Become(match self.style {
+            RecoveryStyle::Etcd => vec![NodeSet::EMPTY, survivor, NodeSet::EMPTY],
+            RecoveryStyle::Hashicorp => vec![NodeSet::EMPTY, NodeSet::EMPTY, survivor],
+        })
     }
 
     pub(super) fn from_operands(values: &[Value]) -> Option<Self> {

@@ -15,7 +15,7 @@ impl Cluster {
             return Err(Refusal::NotInPaxos);
         }
         if self.settings.own.is_some() {
-            return Err(Refusal::NotMembers);
+            return Err(Recovery::NOT_FOR_USER_SERVERS);
         }
         let server = self.server(id).ok_or(Refusal::NoSuchServer(id))?;
         if let Some(index) = server.disk.corrupt() {

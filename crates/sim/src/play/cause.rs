@@ -4,9 +4,8 @@
 //! deleted it, acknowledged it, committed it), the votes of one term, who led, and what was done to the
 //! servers that took part in that. Nothing is guessed: every step is a record that the run has.
 
-use crate::act::Act;
+use crate::act::{Act, ActKind};
 use crate::check::properties::{Property, Violation};
-use crate::cluster::recovery::Recovery;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::mark::MarkKind;
@@ -52,7 +51,7 @@ impl Step {
     }
 
     fn is_recovery(&self) -> bool {
-        self.record.refused.is_none() && self.record.act().and_then(Recovery::of).is_some()
+        matches!(self.record.act().map(ActKind::of), Some(ActKind::Recovery(_)))
     }
 }
 

@@ -3,7 +3,7 @@
 //! Both have the same seed and the same acts, and differ in settings. [`Timeline::turn`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{Act, CallerAct, SettingAct};
+use crate::act::{Act, ActKind, CallerAct, SettingAct};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};
@@ -153,8 +153,10 @@ impl Timeline {
             Some(found.wish.clone())
         };
         self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |timed| {
-            let (Act::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)), Some((_, other))) =
-                (&timed.act, self.beside())
+            let (
+                ActKind::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)),
+                Some((_, other)),
+            ) = (ActKind::of(&timed.act), self.beside())
             else {
                 return false;
             };

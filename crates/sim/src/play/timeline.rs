@@ -1,6 +1,6 @@
 //! A script being played: seek, act, branch.
 
-use crate::act::Act;
+use crate::act::{Act, ActKind};
 use crate::cluster::manual::STEP;
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition, Kept, copy_of};
@@ -375,7 +375,7 @@ impl Timeline {
     /// There are too many branches already; then nothing changed.
     pub fn take_back(&mut self, from: u64) -> Result<(), NotActed> {
         let acts = || self.acts_back().take_while(|(_, record, _)| from <= *record);
-        let is_setting = acts().all(|(act, ..)| matches!(act, Act::Setting(_)));
+        let is_setting = acts().all(|(act, ..)| matches!(ActKind::of(act), ActKind::Setting(_)));
         let Some((_, number, time)) = acts().last() else { return Ok(()) };
         let mut before = (time, number - 1);
         let steps = &self.branch().history().steps;

@@ -2,9 +2,9 @@
 //!
 //! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
-use crate::act::Act;
 use crate::act::action::Action;
 use crate::act::event::Event;
+use crate::act::{Act, ActKind};
 use crate::check::properties::Violation;
 use crate::client::request::RequestLife;
 use crate::cluster::consequences::Consequences;
@@ -127,8 +127,10 @@ impl World {
     /// The act with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
     fn resolve(&self, act: &Act) -> Option<Act> {
         let named = act.by_role(self);
-        if let (Act::Message(it), true) = (named.as_ref().unwrap_or(act), self.settings().manual) {
-            return it.on_oldest(&self.cluster).map(Act::Message).or(named);
+        if self.settings().manual
+            && let ActKind::Message(it) = ActKind::of(named.as_ref().unwrap_or(act))
+        {
+            return it.on_oldest(&self.cluster).map(Act::from).or(named);
         }
         named
     }

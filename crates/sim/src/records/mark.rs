@@ -1,6 +1,6 @@
 //! Marks on the timeline.
 
-use crate::act::{Act, MemberAct, MessageAct, ServerAct, SettingAct};
+use crate::act::{Act, ActKind, MessageAct, ServerAct, SettingAct};
 use crate::check::properties::Property;
 use crate::settings::setting::Section;
 use crate::time::Time;
@@ -54,12 +54,10 @@ impl MarkKind {
     /// The kind of mark that an act leaves.
     #[must_use]
     pub const fn of(act: &Act) -> Self {
-        match act {
-            // A forced recovery.
-            Act::Member(MemberAct::Become(groups)) if groups.len() == 3 => Self::Fault,
-            Act::Client(_) | Act::Caller(_) | Act::Member(_) => Self::Request,
+        match ActKind::of(act) {
+            ActKind::Client(_) | ActKind::Caller(_) | ActKind::Member(_) => Self::Request,
             // Changes of the configuration come from the operator.
-            Act::Setting(SettingAct::Set((setting, _)))
+            ActKind::Setting(SettingAct::Set((setting, _)))
                 if !matches!(
                     setting.section,
                     Section::Network | Section::Disk | Section::Rules
@@ -67,13 +65,14 @@ impl MarkKind {
             {
                 Self::Request
             }
-            Act::Server(_)
-            | Act::Message(_)
-            | Act::Link(_)
-            | Act::Disk(_)
-            | Act::Clock(_)
-            | Act::Trouble(_)
-            | Act::Setting(_) => Self::Fault,
+            ActKind::Server(_)
+            | ActKind::Message(_)
+            | ActKind::Link(_)
+            | ActKind::Disk(_)
+            | ActKind::Clock(_)
+            | ActKind::Trouble(_)
+            | ActKind::Recovery(_)
+            | ActKind::Setting(_) => Self::Fault,
         }
     }
 }
@@ -95,8 +94,8 @@ impl Mark {
 #[must_use]
 pub const fn is_routine(act: &Act) -> bool {
     matches!(
-        act,
-        Act::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
-            | Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
+        ActKind::of(act),
+        ActKind::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
+            | ActKind::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
     )
 }

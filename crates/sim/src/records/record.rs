@@ -2,7 +2,7 @@
 
 use crate::act::action::Action;
 use crate::act::event::Event;
-use crate::act::{Act, LinkAct, ServerAct};
+use crate::act::{Act, ActKind, LinkAct, ServerAct};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::MessageKind;
@@ -96,9 +96,10 @@ impl Record {
             }
             Action::Event(
                 Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
-            )
-            | Action::Act(Act::Server(ServerAct::HeartbeatTimeout(_))) => false,
-            Action::Act(_) => true,
+            ) => false,
+            Action::Act(act) => {
+                !matches!(ActKind::of(act), ActKind::Server(ServerAct::HeartbeatTimeout(_)))
+            }
         }
     }
 

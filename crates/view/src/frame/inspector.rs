@@ -10,6 +10,7 @@ use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
+use sim::internal::ActKind;
 use sim::{Act, InFlight, LinkAct, LinkSelector, MessageAct, RoleKind, Server, ServerAct};
 
 /// The inspector.
@@ -231,16 +232,16 @@ fn doing(store: &Store, act: Act) -> Option<Doing> {
     store.timeline().world().allows(&act).ok()?;
     let of_menu = |id: &str| store.language.part("menu", id, 0).to_owned();
     Some(Doing {
-        label: if matches!(act, Act::Link(LinkAct::Cut(_))) {
+        label: if matches!(ActKind::of(&act), ActKind::Link(LinkAct::Cut(_))) {
             of_menu("isolate")
-        } else if matches!(act, Act::Link(LinkAct::Mend(_))) {
+        } else if matches!(ActKind::of(&act), ActKind::Link(LinkAct::Mend(_))) {
             of_menu("rejoin")
         } else {
             scenario::verb(&act, store.language)
         },
         is_harm: matches!(
-            &act,
-            Act::Server(ServerAct::Crash(_)) | Act::Message(MessageAct::Drop(_))
+            ActKind::of(&act),
+            ActKind::Server(ServerAct::Crash(_)) | ActKind::Message(MessageAct::Drop(_))
         ),
         message: Msg::Act(act),
     })

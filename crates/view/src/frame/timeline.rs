@@ -13,7 +13,7 @@ use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::say;
 use sim::MessageKind;
-use sim::internal::{is_routine, manual_since, steps, switches_manual};
+use sim::internal::{ActKind, is_routine, manual_since, steps, switches_manual};
 use sim::{Act, Flight, History, Mark, MarkKind, Marker, RoleKind, Span, Time, TimedAction};
 
 /// The timeline.
@@ -332,7 +332,7 @@ impl Past<'_> {
             && steps(self.history).binary_search_by_key(&marker.record, |it| it.1).is_ok()
         {
             // The line of a delivered message shows its step.
-            if matches!(act, Act::Message(_)) {
+            if matches!(ActKind::of(act), ActKind::Message(_)) {
                 return None;
             }
             kind = MarkerKind::Request;

@@ -2,6 +2,7 @@
 
 use raft::{Index, Payload};
 use scenario::{Aim, Language, Marked, Scenario, Word};
+use sim::internal::ActKind;
 use sim::{Act, Action, Run, Server, World};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
@@ -84,7 +85,8 @@ impl Plan {
 }
 
 fn is_of_clocks(act: &Act) -> bool {
-    matches!(act, Act::Clock(_)) && act.said().is_some_and(|(verb, _)| verb.name != "align")
+    matches!(ActKind::of(act), ActKind::Clock(_))
+        && act.said().is_some_and(|(verb, _)| verb.name != "align")
 }
 
 /// True if a note or a mark names something that only a log with indexes shows.

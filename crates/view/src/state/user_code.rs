@@ -2,6 +2,7 @@
 
 use crate::state::choice::Tool;
 use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
+use sim::internal::ActKind;
 use sim::{
     Act, ClientAct, ENGINE_VERSION, ReadBy, Script, ServerAct, Setting, SettingAct, Time, World,
 };
@@ -67,12 +68,13 @@ pub fn is_ours(setting: &Setting) -> bool {
 
 /// True if the act needs something that only our algorithm has.
 pub(crate) fn lacks(act: &Act) -> bool {
-    matches!(act, Act::Setting(SettingAct::Set((setting, _))) if is_ours(setting))
+    matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((setting, _))) if is_ours(setting))
         || matches!(
-            act,
-            Act::Member(_)
-                | Act::Server(ServerAct::Transfer(_) | ServerAct::Compact(_))
-                | Act::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
+            ActKind::of(act),
+            ActKind::Member(_)
+                | ActKind::Recovery(_)
+                | ActKind::Server(ServerAct::Transfer(_) | ServerAct::Compact(_))
+                | ActKind::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
         )
 }
 

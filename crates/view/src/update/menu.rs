@@ -4,7 +4,7 @@ use crate::state::choice::MenuOf;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use sim::Act;
-use sim::internal::Recovery;
+use sim::internal::ActKind;
 
 impl Store {
     /// Opens the menu without a selection, or closes it.
@@ -31,7 +31,8 @@ impl Store {
     /// Performs a chosen action. The forced recovery in a server's menu only opens the list of costs.
     pub(crate) fn choose_action(&mut self, act: Act) {
         let selected = &mut self.selected;
-        if selected.is_menu_open && !selected.is_recovery_open && Recovery::of(&act).is_some() {
+        let is_recovery = matches!(ActKind::of(&act), ActKind::Recovery(_));
+        if is_recovery && selected.is_menu_open && !selected.is_recovery_open {
             selected.is_recovery_open = true;
         } else {
             self.act(act);
