@@ -49,8 +49,9 @@ impl Source {
 
     /// Prints the warnings about its lines to the standard error.
     pub(crate) fn print_warnings(&self) {
-        for warning in self.line_warnings(Language::ENGLISH).unwrap_or_default() {
-            note!("warning: {}: {warning}", self.name);
+        let Ok(text) = scenario::decode(&self.bytes) else { return };
+        for (line, why) in scenario::internal::static_warnings(&text, Language::ENGLISH) {
+            note!("warning: {}: line {line}: {why}", self.name);
         }
     }
 

@@ -156,6 +156,11 @@ fn is_file_name(word: &str) -> bool {
 
 fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     let bytes = run(name)?;
+    if let Ok(text) = scenario::decode(&bytes) {
+        for (line, why) in scenario::internal::static_warnings(&text, language) {
+            eprintln!("warning: {name}: line {line}: {why}");
+        }
+    }
     scenario::internal::open_built_in(&bytes).map_err(|error| {
         if name.as_bytes() != bytes {
             let lines = error.say_all(language);

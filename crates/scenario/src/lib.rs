@@ -89,7 +89,9 @@ pub mod internal {
     pub use crate::explain::sentences::explain_named;
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, parse_built_in, requirements};
-    pub use crate::judge::text_warnings::{LineWarning, all_warnings, line_warnings};
+    pub use crate::judge::text_warnings::{
+        LineWarning, all_warnings, line_warnings, static_warnings,
+    };
     pub use crate::judge::warnings::{Warning, warnings};
     pub use crate::language::typography;
     #[cfg(feature = "fetched-texts")]

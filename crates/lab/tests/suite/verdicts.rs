@@ -261,3 +261,32 @@ fn no_verdict_rests_on_an_empty_unknown_log_without_saying_so() {
     let (_, text) = on(&["analyze", "-", "--recovery"], &committed);
     assert!(!text.contains("no index 1") && text.contains("depends on the unknown"), "{text}");
 }
+
+#[test]
+fn an_unknown_log_is_not_called_empty() {
+    let (_, text) =
+        on(&["analyze", "-"], "servers 3\nlog S1 unknown\nlog S2 1\nlog S3 1\ndown S2\ndown S3");
+    assert!(text.contains("S1: ?\n") && !text.contains("Its log is empty"), "{text}");
+}
+
+#[test]
+fn a_mode_without_recovery_refuses_it_for_an_unknown_log_too() {
+    let scenario = "raft-scenario 1\nservers 3\nraft paxos on\nlog S1 unknown\n";
+    let costs = json(&["analyze", "-", "--recovery", "--json"], scenario);
+    assert_eq!(costs["recovery"][0]["possible"], false, "{costs}");
+}
+
+#[test]
+fn every_command_warns_about_doubtful_punctuation() {
+    for command in ["picture", "fmt", "link", "trace", "analyze"] {
+        let (code, _, errors) = lab(&[command, "-"], "raft-scenario 1\nat 500ms put x=1 y=2\n");
+        assert!(code == 0 && errors.contains("warning: -: line 2:"), "{command}: {errors}");
+    }
+}
+
+#[test]
+fn a_line_that_starts_with_a_full_width_comment_sign_is_a_comment() {
+    let scenario = "＃ 注释\nraft-scenario 1\n／／ 주석\nat 500ms put x ＃\n";
+    let (code, text, errors) = lab(&["fmt", "-"], scenario);
+    assert_eq!((code, text.as_str()), (0, scenario), "{errors}");
+}

@@ -1,6 +1,6 @@
 //! Valid lines of a text that probably mean something other than their author thinks.
 
-use super::warnings::{punctuation, warnings};
+use super::warnings::{punctuation, punctuation_in, warnings};
 use crate::format::initial::{InitialLine, InitialReader};
 use crate::format::parse::{Parsed, outline, parse_for_warnings};
 use crate::language::Language;
@@ -34,7 +34,21 @@ pub fn all_warnings(text: &str, language: Language) -> Vec<LineWarning> {
     all
 }
 
-/// The warnings that need no run: about the reading of a line, the initial state and the expectations.
+/// All warnings about a text that need no run, in the order of its lines.
+#[must_use]
+pub fn static_warnings(text: &str, language: Language) -> Vec<LineWarning> {
+    let Ok(scenario) = crate::parse(text) else { return Vec::new() };
+    let mut all = line_warnings(text, language);
+    for (timed, line) in scenario.script.acts.iter().zip(outline(text).acts) {
+        if let Some(why) = punctuation_in(&timed.act, language) {
+            all.push((line, why));
+        }
+    }
+    all.sort_by_key(|(line, _)| *line);
+    all
+}
+
+/// The warnings about the reading of a line, the initial state and the expectations. Those about actions are separate.
 #[must_use]
 pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
     let Some(Parsed { scenario, readings, initial }) = parse_for_warnings(text) else {

@@ -85,6 +85,11 @@ fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
         let rate = ppm / 10_000;
         return Some(say!(language, "warn-clock", rate = rate, faster = 100 + rate));
     }
+    punctuation_in(act, language)
+}
+
+/// The warning about the first key or value of an action that has doubtful punctuation.
+pub(super) fn punctuation_in(act: &Act, language: Language) -> Option<String> {
     texts(act.apart().1).iter().find_map(|text| punctuation(text, language))
 }
 
