@@ -12,6 +12,8 @@
 // # Invariants
 //
 // - No input makes a node panic. It rejects invalid input with a rule (`tests/paper/nonsense.rs`).
+// - A debug build asserts `node/invariants.rs` after every step, so that the random tests find our
+//   own mistakes.
 // - Votes, acknowledgements and the leader's own replica count only once they are on disk
 //   (`tests/paper/durability.rs`).
 // - Each decision fires a rule with the values that it compared. Quotations match their source

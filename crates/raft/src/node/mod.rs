@@ -5,6 +5,7 @@
 
 pub(crate) mod configurations;
 mod disabled_rules;
+mod invariants;
 pub(crate) mod mirror;
 pub(crate) mod pending;
 mod persist;

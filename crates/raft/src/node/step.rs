@@ -17,9 +17,11 @@ impl Node {
     ///
     /// `now` is what this server's own clock shows; only the mechanisms from the thesis use it.
     pub fn step(&mut self, now: LocalTime, input: Input, out: &mut impl Out) {
+        let before = self.watermarks();
         self.set_clock(now);
         self.handle(input, out);
         self.flush(out);
+        self.assert_invariants(before);
     }
 
     /// Handles inputs that arrived together, then emits one write, one request for each peer, one
@@ -31,9 +33,13 @@ impl Node {
         inputs: impl IntoIterator<Item = Input>,
         out: &mut impl Out,
     ) {
+        let before = self.watermarks();
         self.set_clock(now);
-        inputs.into_iter().for_each(|input| self.handle(input, out));
+        for input in inputs {
+            self.handle(input, out);
+        }
         self.flush(out);
+        self.assert_invariants(before);
     }
 
     fn set_clock(&mut self, now: LocalTime) {
