@@ -26,6 +26,8 @@
 //!   (`crates/lab/tests/real.rs`).
 //! - A link that omits a setting always gets the same value, even if the engine's default changes
 //!   (`what_is_not_said_is_as_it_always_was`).
+//! - A debug build asserts `cluster/invariants.rs` after every step, so that the random tests find
+//!   our own mistakes.
 //! - A violation is a value in the record, never a panic.
 //! - Nothing here has a colour, a coordinate or a text for the page.
 

@@ -103,7 +103,7 @@ fn waiting(cluster: &Cluster) -> Vec<(Time, NodeId)> {
 /// Changes a clock. The rest of a running timer is measured with the new rate.
 fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     let now = cluster.now;
-    let Some(position) = cluster.index_of(id) else { return };
+    let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.clock;
     how(&mut server.clock);

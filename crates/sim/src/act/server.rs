@@ -186,7 +186,7 @@ fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     cluster.stop_timer(id, Timer::Election);
     cluster.stop_timer(id, Timer::Heartbeat);
-    let Some(position) = cluster.index_of(id) else { return };
+    let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     if let Status::Up(running) = &server.status
@@ -212,7 +212,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 
 pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
-    let Some(position) = cluster.index_of(id) else { return };
+    let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     if let Some(corrupt) = server.disk.corrupt() {
@@ -228,7 +228,7 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
 }
 
 fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
-    let Some(position) = cluster.index_of(id) else { return };
+    let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     server.disk.replace();

@@ -293,6 +293,7 @@ impl Requests {
         request.life = RequestStatus::Settled { at, outcome };
         request.records.1 = record;
         self.settled.push(request);
+        debug_assert_eq!(self.asked, (self.open.len() + self.settled.len()) as u64);
         self.settled.get(self.settled.len() - 1)
     }
 

@@ -21,7 +21,7 @@ impl Cluster {
         write: Write,
         consequences: &mut Consequences,
     ) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
             let violated = &mut consequences.violations;
@@ -33,7 +33,7 @@ impl Cluster {
     }
 
     fn begin_sync(&mut self, id: NodeId) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         if server.disk.begin_sync(self.now + self.settings.group_wait) {
             self.schedule_sync(id);
@@ -53,7 +53,7 @@ impl Cluster {
 
     /// Changes the condition of a disk. A sync that was stalled starts again.
     pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         let was_stalled = server.disk.state() == DiskState::Stalled;
         server.disk.set_state(state);

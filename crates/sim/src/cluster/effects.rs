@@ -40,7 +40,7 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
@@ -97,10 +97,9 @@ impl Cluster {
         let time = self.now;
         if !output.printed.is_empty() || output.fault.is_some() {
             let console = Arc::make_mut(self.console.get_or_insert_default());
-            output
-                .printed
-                .drain(..)
-                .for_each(|value| console.print(Stamped { record, time, server, value }));
+            for value in output.printed.drain(..) {
+                console.print(Stamped { record, time, server, value });
+            }
             if let Some(value) = output.fault.clone() {
                 console.faults.push(Stamped { record, time, server, value });
                 self.running_mut(server).into_iter().for_each(|it| it.is_stopped = true);
@@ -120,6 +119,7 @@ impl Cluster {
         before: &Summary,
         consequences: &mut Consequences,
     ) {
+        debug_assert!(slot < self.servers.len());
         let committed = self.checks.committed_through();
         let Some(server) = self.servers.get(slot) else { return };
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
@@ -137,6 +137,7 @@ impl Cluster {
         before: &Summary,
         consequences: &mut Consequences,
     ) {
+        debug_assert!(slot < self.servers.len());
         let Some(server) = self.servers.get_mut(slot) else { return };
         let role = server.standing();
         let term = server.node.current_term();
@@ -171,6 +172,10 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
+        debug_assert!(
+            self.servers.get(slot).is_some_and(|it| it.running().is_some()),
+            "{id} is down"
+        );
         match effect {
             Effect::Send(message) => self.send(message, None, consequences),
             Effect::Persist(write_id, write) => {
@@ -329,11 +334,11 @@ impl Cluster {
         let id = flight.id;
         let after = self.now.since(flight.sent_at);
         let now = self.now;
-        let Some(from) = self.index_of(id.from) else { return };
+        let Some(from) = self.slot(id.from) else { return };
         if let Some(sender) = self.servers.get_mut(from) {
             sender.tally.count_arrived(after);
         }
-        let Some(to) = self.index_of(id.to) else { return };
+        let Some(to) = self.slot(id.to) else { return };
         if let Some(server) = self.servers.get_mut(to) {
             server.tally.count_received(
                 MessageKind::from(&flight.message.body),

@@ -7,6 +7,7 @@ mod disks;
 pub(crate) mod effects;
 pub(crate) mod faults;
 pub(crate) mod initial;
+mod invariants;
 pub(crate) mod manual;
 pub(crate) mod output;
 pub(crate) mod queue;

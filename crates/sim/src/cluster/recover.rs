@@ -27,7 +27,7 @@ impl Cluster {
 
     /// Rewrites the disk of a stopped server, so that it restarts as the only voter.
     pub(crate) fn rewrite_disk(&mut self, recovery: Recovery, consequences: &mut Consequences) {
-        let Some(slot) = self.index_of(recovery.server) else { return };
+        let Some(slot) = self.slot(recovery.server) else { return };
         let Some(server) = self.servers.get(slot) else { return };
         let last = server.recovered_index(recovery.style);
         let off = self.settings.raft.off;

@@ -252,7 +252,7 @@ impl Cluster {
 
     /// Answers a read from the server's own state.
     fn read_locally(&mut self, id: NodeId, request: RequestId, consequences: &mut Consequences) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get(slot) else { return };
         let outcome = self.look_up(slot, request, server.node.last_applied());
         consequences.server = Some(id);

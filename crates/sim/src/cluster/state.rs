@@ -123,6 +123,7 @@ impl Cluster {
     /// Adds a server with an empty disk, which is down. In a partitioned network it joins the
     /// leader's group.
     pub(crate) fn grow(&mut self, id: NodeId) {
+        debug_assert_eq!(usize::from(id.number()), self.servers.len() + 1, "servers join in order");
         let leader = self.leader();
         let mut server = Server::new(id, self.config(id));
         server.status = Status::Down;
@@ -135,6 +136,13 @@ impl Cluster {
     pub(crate) fn index_of(&self, id: NodeId) -> Option<usize> {
         let position = usize::from(id.number()) - 1;
         (position < self.servers.len()).then_some(position)
+    }
+
+    /// The position of a server that the caller knows to exist. Servers are never removed from the list.
+    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
+        let slot = self.index_of(id);
+        debug_assert!(slot.is_some(), "{id} does not exist");
+        slot
     }
 
     pub(crate) fn server(&self, id: NodeId) -> Option<&Server> {
@@ -186,9 +194,11 @@ impl Cluster {
         timer: Timer,
         consequences: &mut Consequences,
     ) {
-        let Some(position) = self.index_of(id).filter(|_| self.random_faults.is_none()) else {
+        // No progress is due while faults keep coming.
+        if self.random_faults.is_some() {
             return;
-        };
+        }
+        let Some(position) = self.slot(id) else { return };
         let Self { settings, servers, partition, links, .. } = self;
         let is_usual = |from, to| links.of(from, to, settings) == &settings.link;
         let connects = |from, to| passes(partition, links, from, to) && is_usual(from, to);
@@ -294,7 +304,7 @@ impl Cluster {
         change: &dyn Fn(&mut Node, &mut StepOutput),
         consequences: &mut Consequences,
     ) {
-        let Some(position) = self.index_of(id) else { return };
+        let Some(position) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(position) else { return };
         let before = server.summary();
         let mut output = core::mem::take(&mut self.output);

@@ -11,7 +11,7 @@ use raft::{NodeId, Timer};
 
 impl Cluster {
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         let duration = match timer {
@@ -41,7 +41,7 @@ impl Cluster {
     }
 
     pub(crate) fn stop_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(slot) = self.index_of(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
         if running.timer(timer).take().is_some() {

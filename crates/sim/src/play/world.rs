@@ -55,11 +55,12 @@ impl World {
         let mut record = Record::empty();
         let mut cluster = Cluster::new(settings, seed, &mut record.followed);
         // The initial state's servers that are down stop without a record.
-        for id in
-            settings.start.down().and(settings.all()).iter().filter(|_| settings.own.is_none())
-        {
-            _ = Act::from(crate::act::ServerAct::Crash(id))
-                .perform(&mut cluster, &mut Default::default());
+        if settings.own.is_none() {
+            for id in settings.start.down().and(settings.all()).iter() {
+                let crash = Act::from(crate::act::ServerAct::Crash(id));
+                let result = crash.perform(&mut cluster, &mut Consequences::default());
+                debug_assert!(result.is_ok(), "{id} has just started");
+            }
         }
         let firings = [Firing::default(); Rule::ROOM];
         Self {
@@ -99,7 +100,20 @@ impl World {
         self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
+        if cfg!(debug_assertions) {
+            self.assert_invariants();
+        }
         &self.record
+    }
+
+    /// Asserts the invariants of each server that the last record can have changed.
+    fn assert_invariants(&self) {
+        let is_action = matches!(self.record.action, Action::Act(_)) || self.record.did.is_some();
+        for server in self.servers() {
+            if is_action || self.record.followed.server == Some(server.node.id()) {
+                self.cluster.assert_invariants(server);
+            }
+        }
     }
 
     /// Counts the rules of the current record. A disabled rule is reported either as [`Fired::Disregards`] or in
