@@ -66,6 +66,7 @@ impl Pass {
                 return Status::Exhausted;
             }
             let next = self.store.read(self.done, &mut old);
+            debug_assert!(self.done < next && next <= self.store.end());
             self.model.steps(&old, &mut steps);
             for step in &steps {
                 let Some(is_goal) = self.model.next(&old, *step, &mut new) else { continue };
@@ -93,7 +94,9 @@ impl Pass {
             self.model.steps(&old, &mut steps);
             let leads_there =
                 |step: &&Step| self.model.next(&old, **step, &mut new).is_some() && new == wanted;
-            path.extend(steps.iter().find(leads_there));
+            let step = steps.iter().find(leads_there);
+            debug_assert!(step.is_some(), "a stored state is no successor of its parent");
+            path.extend(step);
         }
         path.push(last);
         path

@@ -60,6 +60,7 @@ impl Shrinker {
         });
         match found.filter(|found| played.is_safe_with_rules(found)) {
             Some(found) => {
+                debug_assert!(found.script.acts.len() <= self.best.script.acts.len());
                 self.best = found;
                 self.is_shorter = true;
                 // The next part has moved to this place.

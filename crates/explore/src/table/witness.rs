@@ -129,7 +129,8 @@ impl Driver {
             return None;
         }
         wait_until(&mut self.world, timed.at);
-        self.world.step(timed.act.clone());
+        let record = self.world.step(timed.act.clone());
+        debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.act);
         self.witness.script.acts.push(timed);
         Some(())
     }
