@@ -38,7 +38,10 @@ const PLURALS: &str = "servers nodes peers replicas followers";
 const FOLLOWERS: &str = "follower f other 팔로워 跟随者";
 const FILLERS: &str = "s log logs for of 로그 日志";
 const DOWN: &str = "down crashed dead offline 다운 宕机";
-const NEGATIONS: &str = "not never no former old";
+const NEGATIONS: &str = "not never no non former old ex previous was";
+const ARTICLES: &str = "a the -";
+/// The marks that only join or enclose words. Another one, as in `leader?`, may change their meaning.
+const PUNCTUATION: &str = "( ) [ ] { } < > , ; : = . | \t # // <- ← -> → — _ ' ’ •";
 const LISTS: &str = ", / & + and";
 const RANGES: &str = "- – ~ .. ... … to through";
 
@@ -49,23 +52,27 @@ impl<'a> Facts<'a> {
         let first = tokens.first().filter(|it| it.kind == Kind::Word)?;
         if first.is_variable() {
             let place = tokens.iter().take(3).skip(1).position(|it| it.kind != Kind::Mark)? + 1;
-            let variable = match () {
-                () if first.is(TERMS) => &mut self.term,
-                () if first.is(COMMITS) => &mut self.commit_index,
-                () => &mut self.next_index,
+            let variable = if first.is(TERMS) {
+                &mut self.term
+            } else if first.is(COMMITS) {
+                &mut self.commit_index
+            } else {
+                &mut self.next_index
             };
-            *variable = Some(
-                Some(tokens[place])
-                    .filter(|it| it.kind == Kind::Argument && variable.is_none())?
-                    .text,
-            );
+            if tokens[place].kind != Kind::Argument || variable.is_some() {
+                return None;
+            }
+            *variable = Some(tokens[place].text);
             return Some(place + 1);
         }
-        if let Some(denied) =
-            tokens.get(1).filter(|it| first.is(NEGATIONS) && it.kind == Kind::Word)
-        {
-            self.ignored.extend([first.text, denied.text]);
-            return Some(2);
+        if first.is(NEGATIONS) {
+            let articles = tokens[1..].iter().take_while(|it| it.is(ARTICLES)).count();
+            if let Some(denied) = tokens.get(1 + articles)
+                && denied.kind == Kind::Word
+            {
+                self.ignored.extend([first.text, denied.text]);
+                return Some(articles + 2);
+            }
         }
         let is_leader = first.is("leader 리더 领导者");
         let is_down = first.is(DOWN);
@@ -76,8 +83,9 @@ impl<'a> Facts<'a> {
     /// Reads a remark, which names no server.
     pub(super) fn read_remark(&mut self, mut tokens: &[Token<'a>]) {
         while let Some(first) = tokens.first() {
-            let length = self.read_fact(tokens).filter(|_| !first.is("s"));
-            if length.is_none() && first.kind != Kind::Mark {
+            // `S` is a filler in a label, but here it starts the name of another server.
+            let length = if first.is("s") { None } else { self.read_fact(tokens) };
+            if length.is_none() && !is_punctuation(first) {
                 self.ignored.push(first.text);
             }
             tokens = &tokens[length.unwrap_or(1)..];
@@ -112,12 +120,13 @@ impl<'a> Facts<'a> {
                 );
                 place += length;
             } else if let Some(length) = self.read_fact(&all[place..]) {
-                role = role.or(Some(place).filter(|_| {
-                    self.names.is_empty() && !token.is_variable() && !token.is(FILLERS)
-                }));
+                let is_role = self.names.is_empty() && !token.is_variable() && !token.is(FILLERS);
+                if is_role && role.is_none() {
+                    role = Some(place);
+                }
                 place += length;
             } else {
-                let is_joint = token.kind == Kind::Mark || token.is("and to through");
+                let is_joint = is_punctuation(token) || token.is("and to through");
                 if !is_joint {
                     self.ignored.push(token.text);
                 }
@@ -159,13 +168,17 @@ impl<'a> Facts<'a> {
                 (Some(Name::Letter(last)), Name::Letter(next)) => (last, next, Name::Letter),
                 _ => (0, 0, Name::Number),
             };
-        // A longer range is too large as well.
-        let skipped = (last.saturating_add(1)..next)
-            .take(InitialLogs::MAX_SERVERS)
-            .filter(|_| between.iter().any(|it| it.is(RANGES)));
-        self.names.extend(skipped.map(|it| (of(it), String::new())));
+        if between.iter().any(|it| it.is(RANGES)) {
+            // A longer range is too large as well.
+            let skipped = (last.saturating_add(1)..next).take(InitialLogs::MAX_SERVERS);
+            self.names.extend(skipped.map(|it| (of(it), String::new())));
+        }
         self.names.push((name, text));
     }
+}
+
+fn is_punctuation(token: &Token<'_>) -> bool {
+    token.kind == Kind::Mark && [PUNCTUATION, LISTS, RANGES].iter().any(|marks| token.is(marks))
 }
 
 /// The name at the start of some tokens, and its number of tokens.

@@ -471,3 +471,14 @@ fn a_line_without_terms_among_unlabelled_rows_may_be_an_empty_log() {
         assert_eq!(read(text), Pasted::Certain(table(&[&[1, 1], &[1]])), "{text}");
     }
 }
+
+#[test]
+fn a_role_that_is_doubted_or_denied_needs_a_confirmation() {
+    for row in ["S1 (down?): 1", "S1 (!leader): 1", "S1?: 1", "S1: 1 (leader?)", "S1 ✗: 1"] {
+        assert!(matches!(read(&format!("{row}\nS2: 1")), Pasted::Uncertain(..)), "{row}");
+    }
+    for remark in ["not the leader", "ex-leader", "was down, now back"] {
+        let (state, doubts) = first(&format!("S1 ({remark}): 1\nS2: 1"));
+        assert!(state == "log S1 1; log S2 1" && !doubts.is_empty(), "{remark}: {state}");
+    }
+}
