@@ -270,8 +270,15 @@ impl<'a> Question<'a> {
             }
             (true | false, _) => Vec::new(),
         };
+        let knows_all_copies = self.is_at_rest() && self.unknown().and(self.up).is_empty();
         let safe = |log: &Vec<u64>| {
-            kept.iter().map(|it| common(log, it)).fold(committed(world, log), usize::max)
+            let mut committed = committed(world, log);
+            if knows_all_copies {
+                // A committed entry is gone if all servers that have it stay down.
+                let copies = self.up.iter().map(|id| common(log, self.logs.of(id)));
+                committed = committed.min(copies.max().unwrap_or(0));
+            }
+            kept.iter().map(|it| common(log, it)).fold(committed, usize::max)
         };
         self.doubt().is_none().then(|| self.logs.0.iter().map(safe).collect())
     }

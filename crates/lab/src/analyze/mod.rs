@@ -8,7 +8,7 @@ use crate::arguments::Analyze;
 use crate::input::{Source, played};
 use crate::{Outcome, say};
 use entry::{Entry, Search, vote};
-use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported};
+use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use playback::internal::table;
 use playback::{Destination, Playback};
 use raft::{NodeId, NodeSet};
@@ -32,6 +32,9 @@ struct Analysis {
     assumptions: String,
     /// The reason why other answers are missing.
     unsupported: Option<&'static str>,
+    /// True if `--violation` would search from this moment.
+    #[serde(skip)]
+    can_search: bool,
     history: Vec<String>,
     servers: Vec<Server>,
     recovery: Vec<recovery::Cost>,
@@ -67,6 +70,7 @@ pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
             Analysis { unsupported: Some(table::unsupported(why, language)), ..Analysis::default() }
         }
     };
+    analysis.can_search = refusal(playback.timeline(), Goal::Violation(None)).is_none();
     let about = |entry| Entry::of(playback.timeline(), entry, asked.seconds, language);
     analysis.entry = asked.entry.map(about).transpose()?;
     let search = || Search::of(playback.timeline(), Goal::Violation(None), asked.seconds, language);
@@ -199,19 +203,19 @@ impl Analysis {
         if !asked.is_empty() {
             return asked.join("\n\n");
         }
-        let history = self.history.iter().map(|it| format!("  {it}"));
-        let first: Vec<String> = [self.reason.clone()]
-            .into_iter()
-            .chain(
-                self.history.first().map(|_| scenario::say!(language, "table-history").to_owned()),
-            )
-            .chain(history)
-            .chain(self.followers.iter().map(|it| format!("  {it}")))
-            .chain([self.assumptions.clone()])
-            .chain(self.unsupported.map(str::to_owned))
-            .chain(self.unsupported.map(|_| scenario::say!(language, "analyze-ask").to_owned()))
-            .filter(|it| !it.is_empty())
-            .collect();
+        let mut first = vec![self.reason.clone()];
+        if !self.history.is_empty() {
+            first.push(scenario::say!(language, "table-history").to_owned());
+        }
+        first.extend(self.history.iter().chain(&self.followers).map(|it| format!("  {it}")));
+        first.push(self.assumptions.clone());
+        if let Some(reason) = self.unsupported {
+            first.push(reason.to_owned());
+            if self.can_search {
+                first.push(scenario::say!(language, "analyze-ask").to_owned());
+            }
+        }
+        first.retain(|it| !it.is_empty());
         let mut paragraphs = vec![first.join("\n")];
         paragraphs.extend(self.servers.iter().map(Server::text));
         paragraphs.join("\n\n")

@@ -35,31 +35,25 @@ pub(super) fn costs(world: &World, language: Language) -> Vec<Cost> {
     };
     let cost = |server: &sim::Server, style: RecoveryStyle| {
         let id = server.node().id();
-        let unknown = Cost {
+        let cost = Recovery { server: id, style }.cost(world);
+        let refusal = if let Err(NoCost::Refused(why)) = &cost { Some(why) } else { None };
+        // An unknown log runs as an empty one, so neither a cost nor that refusal says anything about it.
+        let depends_on_log = matches!(refusal, None | Some(Refusal::NotOnDisk(..)));
+        let is_unknown = depends_on_log && world.settings().start.unknown().contains(id);
+        let known = if is_unknown { None } else { cost.as_ref().ok() };
+        Cost {
             server: id.to_string(),
             is_up: server.running().is_some(),
             style: style.id(),
-            possible: true,
-            kept_through: None,
-            lost: None,
-            forced: None,
-            sentence: say!(language, "fate-unknown-logs").to_owned(),
-        };
-        let cost = Recovery { server: id, style }.cost(world);
-        // An unknown log runs as an empty one, so only that refusal says nothing about it.
-        let is_refused_anyway =
-            matches!(&cost, Err(NoCost::Refused(why)) if !matches!(why, Refusal::NotOnDisk(..)));
-        if world.settings().start.unknown().contains(id) && !is_refused_anyway {
-            return unknown;
-        }
-        let known = cost.as_ref().ok();
-        Cost {
-            possible: !matches!(cost, Err(NoCost::Refused(_))),
+            possible: refusal.is_none(),
             kept_through: known.map(|it| it.kept_through.0),
             lost: known.map(|it| writes(&it.lost)),
             forced: known.map(|it| writes(&it.forced)),
-            sentence: explain_cost(&cost, MAX_WRITES, language),
-            ..unknown
+            sentence: if is_unknown {
+                say!(language, "fate-unknown-logs").to_owned()
+            } else {
+                explain_cost(&cost, MAX_WRITES, language)
+            },
         }
     };
     world.servers().iter().flat_map(|it| RecoveryStyle::ALL.map(|style| cost(it, style))).collect()

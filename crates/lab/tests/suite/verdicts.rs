@@ -290,3 +290,20 @@ fn a_line_that_starts_with_a_full_width_comment_sign_is_a_comment() {
     let (code, text, errors) = lab(&["fmt", "-"], scenario);
     assert_eq!((code, text.as_str()), (0, scenario), "{errors}");
 }
+
+#[test]
+fn a_recovery_of_an_unknown_log_is_not_called_possible() {
+    let scenario = "raft-scenario 1\nservers 3\nlog S1 unknown\nlog S2 1\n";
+    let cost = &json(&["analyze", "-", "--recovery", "--json"], scenario)["recovery"][0];
+    assert!(
+        cost["possible"] == false && cost["sentence"] == "It depends on the unknown logs.",
+        "{cost}"
+    );
+}
+
+#[test]
+fn a_committed_entry_is_not_safe_if_all_its_servers_stay_down() {
+    let scenario =
+        "raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 1\nlog S3 1\ncommit S1 2\ndown S1 S2\n";
+    assert_eq!(json(&["analyze", "-", "--json"], scenario)["safe_through"], 1);
+}
