@@ -148,7 +148,7 @@ impl Picture {
         if self.panels.contains(&Panel::Timeline) {
             store.dispatch(Msg::Fit);
         }
-        let frame = Frame::of(&store);
+        let frame = view::internal::panels(&store);
         let motion = Motion::of(&store);
         let palette = Palette::of(self.theme);
         let mut pen = Pen::new(palette, frame.language);
@@ -318,6 +318,6 @@ pub fn show(
     if store.is_moving() {
         store.dispatch(Msg::PlayOrPause);
     }
-    let notice = Frame::of(&store).notice.filter(|notice| notice.is_error);
+    let notice = view::internal::panels(&store).notice.filter(|notice| notice.is_error);
     notice.map_or(Ok(store), |notice| Err(notice.text))
 }

@@ -29,8 +29,9 @@ pub(crate) fn fit(store: &mut Store, width: f64) {
     let count = |cell: f64| {
         (((width - 2.0 * Picture::MARGIN - NAME - COMMIT + GAP) / (cell + GAP)) as usize).max(3)
     };
-    let needed =
-        usize::try_from(Frame::of(store).logs.last.0).unwrap_or(usize::MAX).saturating_add(1);
+    let needed = usize::try_from(view::internal::panels(store).logs.last.0)
+        .unwrap_or(usize::MAX)
+        .saturating_add(1);
     store.dispatch(Msg::Columns(needed.clamp(count(CELL), count(TERM))));
 }
 

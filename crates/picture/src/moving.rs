@@ -89,7 +89,7 @@ impl Picture {
         let (palette, Passage { from, until, slower }) = (Palette::of(self.theme), passage);
         let pace = Pace::new(from, until, slower * store.slower_between(from, until));
         let mut scenes = Scenes::new(self, store, passage, stage);
-        let first = Frame::of(&scenes.store);
+        let first = view::internal::panels(&scenes.store);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
         scenes.play()?;
@@ -145,7 +145,7 @@ impl Scenes {
         // The logs show what they show at the end.
         go(&mut store, until);
         logs::fit(&mut store, width);
-        let first = Frame::of(&store).logs.first;
+        let first = view::internal::panels(&store).logs.first;
         store.dispatch(Msg::ScrollLogs(Some(first)));
         go(&mut store, from);
         Self {
@@ -206,7 +206,7 @@ impl Scenes {
         let markers = self.store.timeline().branch().history().markers();
         let notable: Vec<u64> = markers.iter().map(|marker| marker.record).collect();
         for count in 0.. {
-            let frame = Frame::of(&self.store);
+            let frame = view::internal::panels(&self.store);
             let world = self.store.timeline().world();
             let now = world.now();
             let record = world.record().number;
@@ -229,7 +229,7 @@ impl Scenes {
             }
         }
         go(&mut self.store, self.until);
-        self.see(&Frame::of(&self.store), self.until);
+        self.see(&view::internal::panels(&self.store), self.until);
         Ok(())
     }
 

@@ -59,7 +59,7 @@ pub struct Responsive<'a> {
 #[must_use]
 pub fn responsive(store: &Store, options: Responsive) -> String {
     let Responsive { stage, theme, href, height, animation } = options;
-    let frame = Frame::of(store);
+    let frame = view::internal::panels(store);
     let palette = Palette::of(theme);
     let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let [(wide, wide_height), (narrow, narrow_height)] =

@@ -7,11 +7,18 @@ use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::past::HistoryStep;
 use crate::state::store::{Effect, Request, Store};
+use crate::state::tool_id::ToolId;
 use crate::text::words::parts;
 use core::fmt::Display;
 use scenario::{Language, fill};
 
 pub use crate::host::{events as told, queries as asked};
+
+/// The part of the lab's first run that a page can paint before the program has loaded. Our page paints the first
+/// screen instead.
+pub const PAINTED: sim::Span = sim::Span::ms(220);
+/// The milliseconds for which that part plays, at the lab's initial speed.
+pub const PAINTED_MS: f64 = 4_390.0;
 
 impl Store {
     /// Handles a message, and returns the requests to the browser.
@@ -29,6 +36,25 @@ impl Store {
             }
         };
         self.dispatch(intent).into_iter().filter_map(request).collect()
+    }
+
+    /// All clusters of the imported log.
+    #[must_use]
+    pub fn open_traces(&self) -> &[std::rc::Rc<trace::Trace>] {
+        self.play.log().map_or(&[], |log| &log.clusters)
+    }
+
+    /// Shows another cluster of the imported log, by its position in [`Store::open_traces`].
+    pub fn show_cluster(&mut self, place: usize) {
+        self.delegate(ToolId::Import, Intent::ShowCluster(place));
+    }
+}
+
+impl Msg {
+    /// True if the message can change the run itself, not only the view of it.
+    #[must_use]
+    pub const fn is_deed(&self) -> bool {
+        self.class().changes_run()
     }
 }
 

@@ -13,7 +13,7 @@
 //! (`each_mark_changes_the_picture`).
 //!
 //! The store's fields are private. State changes go through `Store::dispatch`, apart from
-//! `show_cluster`, `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools` and
+//! `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools` and
 //! `of_other`. `state/kind.rs` declares what each message requires and changes.
 //!
 //! # Invariants
@@ -86,24 +86,26 @@ pub mod internal {
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::table::Table;
     pub use crate::geometry::chips::{Chip, chips};
-    pub use crate::page::Page;
+    pub use crate::page::{Page, panels};
     pub use crate::route::{Location, Route};
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::narration::captioned;
     pub use crate::state::embed::autoplays;
     pub use crate::state::past::HistoryStep;
-    pub use crate::state::store::Effect;
+    pub use crate::state::store::{Effect, Toolbox};
+    pub use crate::state::tool_id::ToolGroup;
     pub use crate::text::file_name;
     pub use crate::tools::find::question::answers::Answers;
     pub use crate::tools::find::question::state::SearchMsg;
     pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};
     pub use crate::tools::find::question::worker::{SearchProgress, SearchTask};
-    pub use crate::tools::handler::{ToolGroup, Toolbox};
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::LogReport;
+    pub use crate::tools::list::ToolSet;
     pub use crate::tools::scenario::view::DraftView;
     pub use crate::tools::share::view::Sharing;
     pub use crate::tools::table::state::{Claim, Edit, PRESETS, RowEdit};
     pub use crate::tools::table::view::{EditorRow, EditorView};
+    pub use crate::tools::views::Viewers;
     pub use trace::internal::{Limit, Note, Skipped, is_log};
 }

@@ -9,11 +9,12 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::answers::Answers;
 use crate::tools::find::question::state::FIGURE_8;
-use crate::tools::handler::Views;
 use crate::tools::import::view::LogReport;
+use crate::tools::list::ToolSet;
 use crate::tools::scenario::view::DraftView;
 use crate::tools::share::view::Sharing;
 use crate::tools::table::view::EditorView;
+use crate::tools::views::{Viewers, Views};
 use playback::messages::is_usual;
 use raft::NodeId;
 use sim::internal::{self, Stamped};
@@ -81,20 +82,25 @@ impl Page {
     /// The store is borrowed mutably only to look at the other run; it does not change.
     #[must_use]
     pub fn of(store: &mut Store, is_wide: bool) -> Self {
-        let mut tools = store.tool_views();
+        Self::with_viewers(store, &ToolSet::all().viewers, is_wide)
+    }
+
+    /// Computes the page with only these tools.
+    #[must_use]
+    pub fn with_viewers(store: &mut Store, viewers: &Viewers, is_wide: bool) -> Self {
+        let mut tools = viewers.views(store);
         let frame = Frame::with_tools(store, &mut tools);
         // The drawer and a lesson share the place of the second run.
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
-        let other = has_room.then(|| store.of_other(of_other)).flatten();
-        let (other, (other_table, other_pinned)) =
-            other.map_or_else(Default::default, |(frame, rest)| (Some(frame), rest));
+        let other = if has_room { store.of_other(OtherRun::of) } else { None };
+        let other = other.unwrap_or_default();
         Self {
             annex: Rc::new(Annex::of(store)),
             telling: Narration::of(store, &frame),
             screen: store.screen(),
-            other,
-            other_table,
-            other_pinned,
+            other: other.frame,
+            other_table: other.table,
+            other_pinned: other.pinned,
             pending: store.play.is_manual().then(|| Rc::new(Pending::of(store))),
             pinned: Pinned::of(store).map(Rc::new),
             table: Table::of(store, &frame.logs),
@@ -121,10 +127,26 @@ impl Page {
     }
 }
 
-fn of_other(store: &Store) -> (Rc<Frame>, (Table, Option<Rc<Pinned>>)) {
-    let frame = Frame::with_tools(store, &mut Views::default());
-    let table = Table::of(store, &frame.logs);
-    (Rc::new(frame), (table, Pinned::of(store).map(Rc::new)))
+/// The frame without the tools. Unlike [`Frame::of`], it does not pull every tool into the caller's download.
+#[must_use]
+pub fn panels(store: &Store) -> Frame {
+    Frame::with_tools(store, &mut Views::default())
+}
+
+/// The view model of the compared run.
+#[derive(Default)]
+struct OtherRun {
+    frame: Option<Rc<Frame>>,
+    table: Table,
+    pinned: Option<Rc<Pinned>>,
+}
+
+impl OtherRun {
+    fn of(store: &Store) -> Self {
+        let frame = panels(store);
+        let table = Table::of(store, &frame.logs);
+        Self { frame: Some(Rc::new(frame)), table, pinned: Pinned::of(store).map(Rc::new) }
+    }
 }
 
 fn console(store: &Store) -> Vec<Stamped<Note>> {

@@ -19,7 +19,7 @@ use view::embed::Embed;
 use view::frame::{Frame, Motion};
 use view::geometry::{Lanes, Ring, Scale};
 use view::intent::Intent;
-use view::internal::{Edit, Page};
+use view::internal::{Edit, Page, Viewers};
 use view::msg::Msg;
 use view::queries::{Asked, Question, State};
 use view::stage::Screen;
@@ -75,6 +75,7 @@ pub(crate) struct App {
     /// The page around this one, if it asked for a part of it.
     pub(super) host: Option<Host>,
     pub(super) tools: Tools,
+    pub(super) viewers: Viewers,
     pub(super) downloads: Downloads,
     pub(super) waiting: Waiting,
 }
@@ -88,7 +89,8 @@ impl Component for App {
         let is_embedded = Embed::of(&ports::query()).is_some() || ports::is_embedded();
         let mut store =
             ctx.props().store.take().map_or_else(|| opening::store(is_embedded), |it| *it);
-        let page = page_of(&mut store, is_embedded);
+        let viewers = Viewers::default();
+        let page = page_of(&mut store, &viewers, is_embedded);
         ports::apply_frame(&page.frame);
         ports::keep_place(page.screen == Screen::Lab);
         let (listeners, on_key) = listeners(&link.callback(|heard| heard));
@@ -110,6 +112,7 @@ impl Component for App {
             watch: None,
             host: None,
             tools: Tools::default(),
+            viewers,
             downloads: Downloads::default(),
             waiting: Waiting::default(),
         };
@@ -257,7 +260,7 @@ impl App {
     /// Computes what there is to show. True if the page must be redrawn.
     fn refresh(&mut self, ctx: &Context<Self>) -> bool {
         self.request_missing_tools(ctx);
-        let page = page_of(&mut self.store, self.is_embedded);
+        let page = page_of(&mut self.store, &self.viewers, self.is_embedded);
         // An embed is ready once it has all its panels.
         if page.frame.embed.is_some() && self.host.is_none() && self.store.missing_tools().is_none()
         {
@@ -350,7 +353,7 @@ impl App {
     }
 }
 
-fn page_of(store: &mut Store, is_embedded: bool) -> Page {
+fn page_of(store: &mut Store, viewers: &Viewers, is_embedded: bool) -> Page {
     let is_wide = !is_embedded && store.playback().pair().is_some() && ports::has_room_for_two();
-    Page::of(store, is_wide)
+    Page::with_viewers(store, viewers, is_wide)
 }

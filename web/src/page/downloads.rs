@@ -63,10 +63,11 @@ impl App {
         if self.downloads.installed.contains(&group) {
             return;
         }
-        let (toolbox, components) = factory();
+        let (tools, components) = factory();
         self.downloads.installed.push(group);
         self.tools.0.extend(components);
-        for intent in self.store.install(toolbox) {
+        self.viewers.extend(tools.viewers);
+        for intent in self.store.install(tools.toolbox) {
             self.handle(ctx, intent);
         }
     }

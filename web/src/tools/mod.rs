@@ -17,11 +17,11 @@ use crate::downloads::Failure;
 use crate::split::split;
 use std::rc::Rc;
 use tool::Tool;
-use view::internal::{ToolGroup, Toolbox};
+use view::internal::{ToolGroup, ToolSet};
 use wasm_bindgen::JsValue;
 
 /// A function that creates a group of tools: their code for the store, and their components.
-pub(crate) type Factory = fn() -> (Toolbox, Vec<Rc<dyn Tool>>);
+pub(crate) type Factory = fn() -> (ToolSet, Vec<Rc<dyn Tool>>);
 
 split!(
     tools,
@@ -37,7 +37,7 @@ split!(
                 Rc::new(share::Share::default()),
                 Rc::new(course::Course),
             ];
-            (Toolbox::tools(), tools)
+            (ToolSet::tools(), tools)
         }
     }
 );
@@ -45,7 +45,7 @@ split!(
 split!(
     import,
     fn log_import() -> Factory {
-        || (Toolbox::import(), vec![Rc::new(import::Import::default())])
+        || (ToolSet::import(), vec![Rc::new(import::Import::default())])
     }
 );
 

@@ -74,7 +74,8 @@ pub use why::{Reason, Why};
 use crate::state::choice::{Tab, Theme};
 use crate::state::store::Store;
 use crate::text::words::Language;
-use crate::tools::handler::Views;
+use crate::tools::list::ToolSet;
+use crate::tools::views::Views;
 
 /// The page at one moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -132,7 +133,7 @@ impl Frame {
     /// Everything that the page shows now. A log has the panels of a run, without what needs an engine.
     #[must_use]
     pub fn of(store: &Store) -> Self {
-        Self::with_tools(store, &mut store.tool_views())
+        Self::with_tools(store, &mut ToolSet::all().viewers.views(store))
     }
 
     /// The same, with the drawer and the dialog taken from these views.
@@ -158,7 +159,7 @@ impl Frame {
             lamps: PropertyBadges::of(&shown, store.open_trace(), language),
             client: if is_log { Client::default() } else { Client::of(store) },
             timeline: TimelineView::of(store, &shown),
-            pair: store.play.pair().and_then(|_| Names::of(store)),
+            pair: Names::of(&store.play, language),
             is_looking: store.selected.is_looking && inspector.is_some(),
             inspector,
             menu: MenuView::of(store),

@@ -1,8 +1,8 @@
 //! Two runs side by side: their names, and the warning about an unfair comparison.
 
 use super::clock;
-use crate::state::store::Store;
 use crate::text::words::Language;
+use playback::Playback;
 use raft::Rule;
 use scenario::{Change, Profile, say, say_amount, why_not, written};
 use sim::{Amount, Branch, LeftOut, Refusal, Setting, Settings, World};
@@ -31,9 +31,9 @@ impl Names {
         self.whole(usize::from(self.is_changed))
     }
 
-    pub(crate) fn of(store: &Store) -> Option<Self> {
-        let pair = store.play.pair()?;
-        let (subject, sides) = named(pair.comparison.change, &pair.settings, store.language);
+    pub(crate) fn of(play: &Playback, language: Language) -> Option<Self> {
+        let pair = play.pair()?;
+        let (subject, sides) = named(pair.comparison.change, &pair.settings, language);
         Some(Self { subject, sides, is_changed: pair.is_changed })
     }
 }
@@ -91,9 +91,9 @@ pub(crate) fn named(
 }
 
 /// The runs without and with the difference.
-pub(crate) fn runs(store: &Store) -> Option<[(&Branch, &World); 2]> {
-    let pair = store.play.pair()?;
-    let timeline = store.timeline();
+pub(crate) fn runs(play: &Playback) -> Option<[(&Branch, &World); 2]> {
+    let pair = play.pair()?;
+    let timeline = play.timeline();
     let (_, beside) = timeline.beside()?;
     let worlds = match pair.is_changed {
         true => [beside, timeline.world()],
@@ -113,18 +113,18 @@ pub(crate) fn skipped<'a>(
     })
 }
 
-pub(crate) fn renumbered(store: &Store) -> impl Iterator<Item = String> {
-    sim::internal::renumbered(store.timeline()).map(|timed| {
+pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<Item = String> {
+    sim::internal::renumbered(play.timeline()).map(move |timed| {
         let act = written(&timed.act);
         let clock = clock::clock(timed.at);
-        say!(store.language, "compare-renumbered", act = act, clock = clock)
+        say!(language, "compare-renumbered", act = act, clock = clock)
     })
 }
 
 /// The warning that the two runs have had different actions, so that their difference has more than one cause.
-pub(crate) fn warning(store: &Store) -> Option<String> {
-    let names = Names::of(store)?;
-    let runs = runs(store)?;
+pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
+    let names = Names::of(play, language)?;
+    let runs = runs(play)?;
     // A setting that one run has already, and an action that neither can take, leave the comparison fair.
     let is_unfair = |(side, it): &(usize, &LeftOut)| {
         let is_same = |(of, other): (usize, &LeftOut)| {
@@ -133,8 +133,8 @@ pub(crate) fn warning(store: &Store) -> Option<String> {
         !matches!(it.refusal, Refusal::SameSetting(_)) && !skipped(runs).any(is_same)
     };
     let first = skipped(runs).find(is_unfair);
-    let first = first.map(|(side, it)| not_done(&names.whole(side), it, store.language) + ".");
-    let parts: Vec<String> = first.into_iter().chain(renumbered(store).take(1)).collect();
+    let first = first.map(|(side, it)| not_done(&names.whole(side), it, language) + ".");
+    let parts: Vec<String> = first.into_iter().chain(renumbered(play, language).take(1)).collect();
     (!parts.is_empty()).then(|| parts.join(" "))
 }
 pub(crate) fn not_done(name: &str, left_out: &LeftOut, language: Language) -> String {

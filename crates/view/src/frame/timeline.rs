@@ -193,7 +193,7 @@ impl BesideView {
         let seen = branch.end().min(window.to());
         let servers = world.all();
         Some(Self {
-            names: Names::of(store)?,
+            names: Names::of(&store.play, store.language)?,
             bands: servers.iter().map(|id| band(id, branch.history(), window, seen)).collect(),
             flights: flights(branch.history(), window, seen),
             first: store.play.pair()?.parting.found().map(|found| found.at),

@@ -115,13 +115,7 @@ impl Intent {
 }
 
 impl Msg {
-    /// True if the message can change the run itself, not only the view of it.
-    #[must_use]
-    pub const fn is_deed(&self) -> bool {
-        self.class().changes_run()
-    }
-
-    const fn class(&self) -> Class {
+    pub(crate) const fn class(&self) -> Class {
         match self {
             Self::PlayOrPause
             | Self::StepForward

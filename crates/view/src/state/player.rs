@@ -4,6 +4,9 @@ use crate::geometry::{Round, Rounded};
 use playback::Passage;
 use sim::Time;
 
+/// The time before a violation at which its run is shown.
+pub(crate) const BEFORE_IT_BREAKS: sim::Time = sim::Time::ms(300);
+
 /// Playing, or not, and how fast.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Player {

@@ -2,29 +2,28 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
-use crate::state::choice::{Place, Tab, Theme};
+use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::embed::Embedded;
 use crate::state::groups::Composing;
+use crate::state::intent::Intent;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
 use crate::state::notice::{Notice, Notices};
-use crate::state::past::{HistoryStep, Label, Past};
+use crate::state::past::{Label, Past};
 use crate::state::player::Player;
 use crate::state::request::Opened;
 use crate::state::selection::Selected;
-use crate::state::staging::{Screen, Staging};
+use crate::state::staging::Staging;
+use crate::state::tool_id::ToolId;
 use crate::state::user_code::UserCode;
 use crate::state::window::Window;
 use crate::text::words::Language;
-use crate::tools::compare::state::Choosing;
-use crate::tools::find::finder::Task;
+use crate::tools::compare::state::CompareState;
 use crate::tools::find::question::state::Searches;
-use crate::tools::find::question::worker::SearchTask;
 use crate::tools::find::state::FindState;
-use crate::tools::handler::Toolbox;
 use crate::tools::import::state::ImportState;
 use crate::tools::scenario::state::ScenarioState;
 use crate::tools::settings::state::SettingsState;
@@ -33,16 +32,14 @@ use crate::tools::table::state::Editor;
 use playback::{Done, Opening, Playback, Remark};
 use raft::NodeId;
 use scenario::link::LinkError;
-use scenario::{Moment, OpenedRun, Run, Scenario};
+use scenario::{Moment, Scenario};
 use sim::internal::manual_since;
 use sim::internal::table::{impossible_start, needs_unknown_logs};
-use sim::{Act, MessageId, Script, Settings, Span, Time, Timeline};
+use sim::{Act, MessageId, Script, Settings, Time, Timeline};
+use std::fmt::Debug;
 
-/// The part of the laboratory's first run that a page can paint before the program is there.
-/// Our page paints the first screen; this is for programs that paint the laboratory.
-pub const PAINTED: Span = Span::ms(220);
-/// The milliseconds for which that part plays, at the laboratory's first speed.
-pub const PAINTED_MS: f64 = 4_390.0;
+pub use crate::compat::{PAINTED, PAINTED_MS};
+pub use crate::state::effect::{Effect, Request};
 
 /// The page's state.
 #[derive(Clone, Debug)]
@@ -62,8 +59,7 @@ pub struct Store {
     pub(crate) toolbox: Toolbox,
     pub(crate) settings: SettingsState,
     pub(crate) scenario: ScenarioState,
-    /// The difference that is being chosen for a second run.
-    pub(crate) choosing: Option<Choosing>,
+    pub(crate) compare: CompareState,
     pub(crate) find: FindState,
     pub(crate) share: ShareState,
     pub(crate) import: ImportState,
@@ -92,98 +88,45 @@ pub struct Store {
     pub(crate) foreign: Option<UserCode>,
 }
 
-/// A request to the browser.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
-    /// Keep these for the next visit.
-    Remember(Language, Theme),
-    /// Keep this too.
-    Keep(Learned),
-    /// Search on all processors, in the place of an earlier search; none stops.
-    Search(Option<Task>),
-    /// Save a text as a file of this name.
-    Save(String, String),
-    /// Save the page with the shown log as one file.
-    SaveLog,
-    /// Adds a step to the browser's history, because a person acted.
-    Step,
-    /// Updates the address to the current moment.
-    Follow,
-    /// Move the focus there.
-    Focus(Place),
-    /// Put this into the clipboard.
-    Copy(String),
+/// The part of a tool that changes the store. The player calls it only through this trait, so that the page can download it later.
+pub(crate) trait Handler: Debug {
+    fn id(&self) -> ToolId;
+
+    /// Handles a message that `update/dispatch.rs` has routed to this tool.
+    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request>;
+
+    /// Reacts to a change of the run or the moment. It is called after every message.
+    fn after_message(&self, _: &mut Store) -> Option<Effect> {
+        None
+    }
+
+    /// The word of an address that restores the tool, if its state alone does not tell.
+    fn save(&self, _: &Store) -> Option<String> {
+        None
+    }
 }
 
-/// Something that the browser must do after a message. New kinds go here, because [`Request`] is exhaustive
-/// and released.
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Effect {
-    /// One of the released requests.
-    Request(Request),
-    /// Start or stop reading the log's files as they grow.
-    FollowLog(bool),
-    /// Take a step in the browser's history, other than [`Request::Step`].
-    History(HistoryStep),
-    /// The lesson has moved to this screen.
-    Screen(Screen),
-    /// Run this search about a moment in the place of an earlier one, or none.
-    Search(Option<Box<SearchTask>>),
+/// The tools that a store has, and the messages that wait for the others. The default has none.
+#[derive(Clone, Debug, Default)]
+pub struct Toolbox {
+    pub(crate) installed: Vec<&'static dyn Handler>,
+    pub(crate) waiting: Vec<(ToolId, Intent)>,
+    /// True if the user has cancelled a download. An edited table then waits unseen until its tool arrives.
+    pub(crate) is_cancelled: bool,
+}
+
+impl Toolbox {
+    pub(crate) fn get(&self, id: ToolId) -> Option<&'static dyn Handler> {
+        self.installed.iter().copied().find(|it| it.id() == id)
+    }
+
+    /// The same tools. Messages about the previous run are dropped.
+    pub(crate) fn for_another_run(&self) -> Self {
+        Self { installed: self.installed.clone(), ..Self::default() }
+    }
 }
 
 impl Store {
-    /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the
-    /// reason.
-    #[must_use]
-    pub fn open(address: &str, run: impl AsRef<[u8]>, language: Language, theme: Theme) -> Self {
-        Self::open_with(address, run.as_ref(), language, theme, Toolbox::all())
-    }
-
-    /// The same with only these tools.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn open_with(
-        address: &str,
-        run: &[u8],
-        language: Language,
-        theme: Theme,
-        tools: Toolbox,
-    ) -> Self {
-        match scenario::internal::open_built_in(run) {
-            Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
-            Err(error) => {
-                let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new() };
-                let mut store = Self::showing_with(address, greeting, language, theme, tools);
-                store.notices.show(Notice::NotOpened(error));
-                store
-            }
-        }
-    }
-
-    /// Shows a run that was opened.
-    #[must_use]
-    pub fn showing(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
-        Self::showing_with(address, opened, language, theme, Toolbox::all())
-    }
-
-    fn showing_with(
-        address: &str,
-        opened: OpenedRun,
-        language: Language,
-        theme: Theme,
-        tools: Toolbox,
-    ) -> Self {
-        let playback::Opened { playback, plays, remark } = Playback::open(opened.run);
-        let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
-        store.player.pause();
-        store.begin_run(plays);
-        store.notices.remark(remark);
-        store.show_words(&opened.shown);
-        store.window_shows_now();
-        store
-    }
-
     /// A page with this run and nothing else open.
     pub(crate) fn playing(
         play: Playback,
@@ -218,7 +161,7 @@ impl Store {
             toolbox,
             settings: SettingsState::default(),
             scenario: ScenarioState::default(),
-            choosing: None,
+            compare: CompareState::default(),
             find: FindState::default(),
             share: ShareState::default(),
             import: ImportState::default(),
@@ -273,12 +216,6 @@ impl Store {
     #[must_use]
     pub fn follows_log(&self) -> bool {
         self.import.follows == Some(true)
-    }
-
-    /// All clusters of that log.
-    #[must_use]
-    pub fn open_traces(&self) -> &[std::rc::Rc<trace::Trace>] {
-        self.play.log().map_or(&[], |log| &log.clusters)
     }
 
     /// The language in which it speaks.
@@ -363,9 +300,9 @@ impl Store {
     pub(crate) fn window_shows_now(&mut self) {
         let is_manual = self.play.is_manual();
         if core::mem::replace(&mut self.layout.shows_steps, is_manual) != is_manual {
-            self.window = match manual_since(self.timeline().world()).filter(|_| is_manual) {
-                Some(since) => Window { from: since, length: Window::STEPS },
-                None => Window { from: Time::ZERO, length: Window::USUAL },
+            self.window = match manual_since(self.timeline().world()) {
+                Some(since) if is_manual => Window { from: since, length: Window::STEPS },
+                _ => Window { from: Time::ZERO, length: Window::USUAL },
             };
         }
         match self.reach() {

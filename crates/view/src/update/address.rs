@@ -7,7 +7,7 @@ use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
-use crate::tools::handler::ToolId;
+use crate::state::tool_id::ToolId;
 use crate::tools::table::state::Edit;
 use raft::NodeId;
 use scenario::Pin;

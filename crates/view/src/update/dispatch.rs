@@ -9,7 +9,7 @@ use crate::state::notice::Notice;
 use crate::state::request::Opened;
 use crate::state::selection::Selection;
 use crate::state::store::{Effect, Request, Store};
-use crate::tools::handler::ToolId;
+use crate::state::tool_id::ToolId;
 use playback::Destination;
 use scenario::Pin;
 use sim::{BranchId, MessageId, Time};

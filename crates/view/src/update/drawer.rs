@@ -3,7 +3,7 @@
 use crate::state::choice::{Place, Tool};
 use crate::state::msg::{Copied, DrawerMsg, Msg};
 use crate::state::store::{Request, Store};
-use crate::tools::handler::ToolId;
+use crate::state::tool_id::ToolId;
 use scenario::Scenario;
 
 impl Store {
@@ -76,12 +76,19 @@ impl Store {
         None
     }
 
+    /// Pauses, and opens the questions about this moment.
+    pub(crate) fn open_questions(&mut self) {
+        self.player.pause();
+        self.drawer.tool = Some(Tool::Find);
+    }
+
     /// Opens a tool, or closes it if it was open. A second click while it downloads changes nothing.
     fn toggle_tool(&mut self, tool: Tool) {
         // A tool needs the panels, and Undo brings the table back.
         self.run_table();
         // Invalid text in one tool means nothing in another.
-        (self.settings.invalid, self.choosing) = (None, None);
+        self.settings.invalid = None;
+        self.compare.choosing = None;
         let closes = self.drawer.tool == Some(tool) && self.missing_tools().is_none();
         self.drawer.tool = (!closes).then_some(tool);
     }

@@ -4,10 +4,10 @@ use crate::state::choice::{Panel, Tab};
 use crate::state::embed::{Embed, Embedded, OptionError};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
-use crate::state::store::Store;
+use crate::state::store::{Store, Toolbox};
 use crate::state::window::Window;
 use crate::text::words::Language;
-use crate::tools::handler::Toolbox;
+use crate::tools::list::ToolSet;
 use sim::{Span, Time};
 
 impl Store {
@@ -19,7 +19,7 @@ impl Store {
         (embed, errors): (Embed, Vec<OptionError>),
         preferred: Language,
     ) -> Self {
-        Self::embedded_with(address, fragment, (embed, errors), preferred, Toolbox::all())
+        Self::embedded_with(address, fragment, (embed, errors), preferred, ToolSet::all().toolbox)
     }
 
     /// The same with only these tools.

@@ -2,13 +2,35 @@
 
 use crate::frame::Names;
 use crate::state::choice::Tool;
+use crate::state::notice::Notice;
 use crate::state::store::Store;
+use playback::Remark;
+use scenario::Comparison;
 
 impl Store {
+    /// Plays a second run beside this one.
+    pub(crate) fn start_comparison(&mut self, comparison: Comparison) {
+        self.player.pause();
+        let now = self.play.now();
+        if let Err(error) = self.play.compare(comparison) {
+            self.notices.show(Notice::Run(Remark::NotActed(error)));
+            return;
+        }
+        self.name_pair();
+        self.past.revision += 1;
+        self.drawer.tool = Some(Tool::Compare);
+        // Until the runs differ, the comparison has nothing to show.
+        if let Some(difference) = self.play.find_difference()
+            && now < difference
+        {
+            self.seek(difference);
+        }
+    }
+
     /// The branch with the difference is named after it, until a person names it.
     pub(crate) fn name_pair(&mut self) {
         if let Some(id) = self.play.take_unnamed()
-            && let Some(names) = Names::of(self)
+            && let Some(names) = Names::of(&self.play, self.language)
         {
             self.play.rename(id, names.whole(1));
         }
@@ -17,7 +39,7 @@ impl Store {
     /// Closes the notice, or else the warning about the comparison.
     pub(crate) fn dismiss_notice(&mut self) {
         if self.notices.shown.take().is_none() {
-            self.notices.dismissed_warning = crate::frame::pair::warning(self);
+            self.notices.dismissed_warning = crate::frame::pair::warning(&self.play, self.language);
         }
     }
 

@@ -1,19 +1,71 @@
-//! Opening a run in the place of the current one.
+//! Opening a run: as a new page, or in the place of the current run.
 
-use crate::state::choice::{Tab, Tool};
+use crate::state::choice::{Tab, Theme, Tool};
 use crate::state::notice::Notice;
 use crate::state::past::{Label, Past};
-use crate::state::store::Store;
+use crate::state::player::BEFORE_IT_BREAKS;
+use crate::state::store::{Store, Toolbox};
+use crate::text::words::Language;
+use crate::tools::list::ToolSet;
 use playback::{GREETING_SEED, Opened, Opening, Playback};
-use scenario::{OpenedRun, Scenario};
+use scenario::{OpenedRun, Run, Scenario};
 use sim::{BranchId, Script, Span, Time};
 
-/// The time before a violation at which its run is shown.
-pub(crate) const BEFORE_IT_BREAKS: Time = Time::ms(300);
 /// The time for which a run plays on behind the moment at which it broke without a rule.
 const AFTER_IT_BROKE: Span = Span::ms(20);
 
 impl Store {
+    /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the
+    /// reason.
+    #[must_use]
+    pub fn open(address: &str, run: impl AsRef<[u8]>, language: Language, theme: Theme) -> Self {
+        Self::open_with(address, run.as_ref(), language, theme, ToolSet::all().toolbox)
+    }
+
+    /// The same with only these tools.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn open_with(
+        address: &str,
+        run: &[u8],
+        language: Language,
+        theme: Theme,
+        tools: Toolbox,
+    ) -> Self {
+        match scenario::internal::open_built_in(run) {
+            Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
+            Err(error) => {
+                let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new() };
+                let mut store = Self::showing_with(address, greeting, language, theme, tools);
+                store.notices.show(Notice::NotOpened(error));
+                store
+            }
+        }
+    }
+
+    /// Shows a run that was opened.
+    #[must_use]
+    pub fn showing(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
+        Self::showing_with(address, opened, language, theme, ToolSet::all().toolbox)
+    }
+
+    fn showing_with(
+        address: &str,
+        opened: OpenedRun,
+        language: Language,
+        theme: Theme,
+        tools: Toolbox,
+    ) -> Self {
+        let playback::Opened { playback, plays, remark } = Playback::open(opened.run);
+        let mut store = Self::playing(playback, address.to_owned(), language, theme, tools);
+        store.player.pause();
+        store.begin_run(plays);
+        store.notices.remark(remark);
+        store.show_words(&opened.shown);
+        store.window_shows_now();
+        store
+    }
+
     /// Shows another run in the place of this one.
     pub(crate) fn open_run(&mut self, opening: impl Into<Opening>) {
         let Opened { playback, plays, remark } = Playback::open(opening);

@@ -2,9 +2,9 @@
 
 use crate::state::choice::{Opening, Tool};
 use crate::state::intent::Intent;
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Request, Store, Toolbox};
+use crate::state::tool_id::{ToolGroup, ToolId};
 use crate::tools::find::question::state::SearchMsg;
-use crate::tools::handler::{ToolGroup, ToolId, Toolbox, Views};
 
 impl Store {
     /// Passes a message to its tool, or keeps it until that is installed.
@@ -24,11 +24,13 @@ impl Store {
     #[doc(hidden)]
     #[must_use]
     pub fn install(&mut self, tools: Toolbox) -> Vec<Intent> {
-        let is_new = |it: &&dyn crate::tools::handler::Handler| self.toolbox.get(it.id()).is_none();
-        let added: Vec<_> = tools.installed.into_iter().filter(is_new).collect();
-        self.toolbox.installed.extend(&added);
-        // A tool that has only now arrived has nothing to ask of the browser.
-        added.iter().for_each(|tool| _ = tool.after_message(self));
+        for tool in tools.installed {
+            if self.toolbox.get(tool.id()).is_none() {
+                self.toolbox.installed.push(tool);
+                // A tool that has only now arrived has nothing to ask of the browser.
+                tool.after_message(self);
+            }
+        }
         let waiting = core::mem::take(&mut self.toolbox.waiting).into_iter();
         let (ready, others): (Vec<_>, _) = waiting.partition(|it| self.toolbox.get(it.0).is_some());
         self.toolbox.waiting = others;
@@ -65,12 +67,6 @@ impl Store {
     /// The tool in the drawer. Beside an imported log, only the import has a meaning.
     pub(crate) fn shown_tool(&self) -> Option<Tool> {
         self.drawer.tool.filter(|tool| self.play.log().is_none() || *tool == Tool::Log)
-    }
-
-    pub(crate) fn tool_views(&self) -> Views {
-        let mut views = Views::default();
-        self.toolbox.installed.iter().for_each(|tool| tool.view(self, &mut views));
-        views
     }
 
     pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {

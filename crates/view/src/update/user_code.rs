@@ -2,10 +2,10 @@
 
 use crate::state::choice::Theme;
 use crate::state::msg::Msg;
-use crate::state::store::Store;
+use crate::state::store::{Store, Toolbox};
 use crate::state::user_code::{UserCode, lacks};
 use crate::text::words::Language;
-use crate::tools::handler::Toolbox;
+use crate::tools::list::ToolSet;
 use playback::Playback;
 use scenario::Scenario;
 use sim::{Act, Span};
@@ -20,7 +20,7 @@ impl Store {
         language: Language,
         theme: Theme,
     ) -> Self {
-        Self::user_code_with(address, (play, user_code), language, theme, Toolbox::all())
+        Self::user_code_with(address, (play, user_code), language, theme, ToolSet::all().toolbox)
     }
 
     /// The same with only these tools.

@@ -268,3 +268,16 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
     tell(&mut store, [Msg::Dismiss]);
     assert_eq!(Frame::of(&store).notice, None);
 }
+
+#[test]
+fn choosing_another_rule_keeps_the_form_open() {
+    let without = |rule| {
+        let off = Amount::Rules(raft::RuleSet::NONE.with(rule));
+        Msg::Drawer(DrawerMsg::Differ(Change::Setting(setting("rules off"), off)))
+    };
+    let mut store = open("servers=3&at=1s;compare");
+    tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
+    assert!(view(&store).choosing.is_some_and(|it| it.title.contains("up-to-date-log")));
+    tell(&mut store, [without(raft::Rule::LogNotUpToDate)]);
+    assert_eq!(view(&store).choosing, None);
+}

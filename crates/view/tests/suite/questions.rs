@@ -8,8 +8,8 @@ use scenario::Language;
 use sim::{BranchId, Time};
 use view::choice::Theme;
 use view::intent::Intent;
-use view::internal::Toolbox;
 use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
+use view::internal::{ToolSet, Toolbox};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -409,7 +409,7 @@ fn a_page_that_is_created_from_a_reloaded_store_starts_its_search() {
     let mut reloaded =
         Store::open_with("", b"", Language::ENGLISH, Theme::System, Toolbox::default());
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
-    let waiting = reloaded.install(Toolbox::tools());
+    let waiting = reloaded.install(ToolSet::tools().toolbox);
     assert!(
         task(waiting.into_iter().flat_map(|it| reloaded.dispatch(it)).collect())
             .flatten()

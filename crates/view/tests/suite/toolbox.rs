@@ -2,7 +2,7 @@
 
 use view::choice::{Opening, Theme, Tool};
 use view::intent::Intent;
-use view::internal::{Edit, Page, SearchMsg, ToolGroup, Toolbox};
+use view::internal::{Edit, Page, SearchMsg, ToolGroup, ToolSet, Toolbox, Viewers};
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
@@ -11,11 +11,13 @@ fn open(run: &str, tools: Toolbox) -> Store {
     Store::open_with("https://a.example/", run.as_bytes(), Language::ENGLISH, Theme::System, tools)
 }
 
-fn install(store: &mut Store, group: ToolGroup) {
-    let tools = if group == ToolGroup::Tools { Toolbox::tools() } else { Toolbox::import() };
-    for intent in store.install(tools) {
+/// Installs a group, and returns its viewers.
+fn install(store: &mut Store, group: ToolGroup) -> Viewers {
+    let tools = if group == ToolGroup::Tools { ToolSet::tools() } else { ToolSet::import() };
+    for intent in store.install(tools.toolbox) {
         store.dispatch(intent);
     }
+    tools.viewers
 }
 
 #[test]
@@ -38,16 +40,21 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
     cases.extend(Tool::ALL.iter().map(|it| ("", drawer(DrawerMsg::Open(*it)), ToolGroup::Tools)));
     for (words, intent, group) in cases {
         let run = format!("servers=3&at=1s{words}");
-        let [mut late, mut whole] = [Toolbox::default(), Toolbox::all()].map(|it| open(&run, it));
+        let [mut late, mut whole] =
+            [Toolbox::default(), ToolSet::all().toolbox].map(|it| open(&run, it));
         intent.iter().for_each(|it| _ = (late.dispatch(it.clone()), whole.dispatch(it.clone())));
         assert_eq!(
             (late.missing_tools(), whole.missing_tools()),
             (Some(group), None),
             "{run} {intent:?}"
         );
-        assert!(Page::of(&mut late, false) != Page::of(&mut whole, false), "{run} {intent:?}");
-        install(&mut late, group);
-        assert!(Page::of(&mut late, false) == Page::of(&mut whole, false), "{run} {intent:?}");
+        let page = Page::of(&mut whole, false);
+        assert!(
+            Page::with_viewers(&mut late, &Viewers::default(), false) != page,
+            "{run} {intent:?}"
+        );
+        let viewers = install(&mut late, group);
+        assert!(Page::with_viewers(&mut late, &viewers, false) == page, "{run} {intent:?}");
         assert_eq!((late.missing_tools(), late.visit()), (None, whole.visit()));
     }
 }
@@ -60,7 +67,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
         (";edit", Intent::Edit(Edit::Key("1".into()))),
         (";search", Msg::Fit.into()),
     ] {
-        let mut whole = open(&format!("servers=3&at=1s{words}"), Toolbox::all());
+        let mut whole = open(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
         whole.dispatch(intent);
         let mut bare = open("", Toolbox::default());
         bare.dispatch(Msg::Reload(Box::new(whole.visit())));
@@ -78,13 +85,16 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
         let mut store = open("servers=3", Toolbox::default());
         store.dispatch(Intent::Edit(Edit::Open));
         cancel(&mut store);
-        assert_eq!((store.missing_tools(), store.install(Toolbox::all())), (None, Vec::new()));
+        assert_eq!(
+            (store.missing_tools(), store.install(ToolSet::all().toolbox)),
+            (None, Vec::new())
+        );
     }
 }
 
 #[test]
 fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
-    let mut whole = open("servers=3&at=1s;edit", Toolbox::all());
+    let mut whole = open("servers=3&at=1s;edit", ToolSet::all().toolbox);
     whole.dispatch(Intent::Edit(Edit::Key("1".into())));
     let mut bare = open("", Toolbox::default());
     bare.dispatch(Msg::Reload(Box::new(whole.visit())));
@@ -92,7 +102,7 @@ fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
     assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));
     bare.dispatch(Intent::Edit(Edit::Open));
     assert_eq!(bare.missing_tools(), Some(ToolGroup::Tools));
-    for intent in bare.install(Toolbox::all()) {
+    for intent in bare.install(ToolSet::all().toolbox) {
         bare.dispatch(intent);
     }
     assert_eq!(bare.visit(), whole.visit());

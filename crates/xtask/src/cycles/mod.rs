@@ -1,5 +1,6 @@
 //! Checks that imports form no cycle, neither between files nor between the folders of a crate, and
-//! prints the longest chain of folders. ARCHITECTURE.md must show the crates as they import each other. Re-exports are followed to the file that defines the name.
+//! prints the longest chain of folders. ARCHITECTURE.md must show the crates as they import each other.
+//! Re-exports are followed to the file that defines the name.
 
 mod layers;
 mod source;
@@ -21,11 +22,10 @@ pub(crate) fn check() -> Outcome {
     let mut count = 0;
     let mut longest = (String::new(), Vec::new());
     for source in crates()? {
-        let mut files = edges(&modules(&source)?);
-        // A crate's core holds the state and the interface of its `tools`, which in turn use the core.
-        let is_tool = |module: &Module| module.first().is_some_and(|it| it == "tools");
-        files.retain(|(from, to), _| is_tool(from) || !is_tool(to));
-        let folders = folders(&files);
+        let files = edges(&modules(&source)?);
+        let mut folders = folders(&files);
+        // The store holds the state of the tools that use it, so the folder `tools` is on both sides. Its files are not.
+        folders.retain(|(_, to), _| to != &["tools"]);
         for edges in [&files, &folders] {
             for cycle in cycles(edges) {
                 count += 1;

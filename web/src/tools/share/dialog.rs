@@ -12,7 +12,7 @@ use sim::Time;
 use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Shared, Tab, Theme};
-use view::frame::{Annex, Dialog, FilmView, Frame, PageFile};
+use view::frame::{Annex, Dialog, FilmView, PageFile};
 use view::intent::Intent;
 use view::internal::{Sharing, file_name};
 use view::msg::Msg;
@@ -65,7 +65,11 @@ fn still(store: &Store) -> Result<String, String> {
     let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
     let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
     let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
-    let picture = picture::Picture { panels, theme: Frame::of(store).theme, ..Default::default() };
+    let picture = picture::Picture {
+        panels,
+        theme: view::internal::panels(store).theme,
+        ..Default::default()
+    };
     picture.draw_on(store, stage).map_err(|why| why.to_string())
 }
 

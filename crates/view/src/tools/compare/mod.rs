@@ -4,12 +4,13 @@ pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, Msg};
-use crate::state::store::{Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use view::CompareView;
 
 #[derive(Debug)]
@@ -22,19 +23,16 @@ impl Handler for Compare {
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
-        match msg {
-            DrawerMsg::Differ(change) => store.differ(change),
-            DrawerMsg::DifferBy(typed) => store.differ_by(typed),
-            DrawerMsg::DifferFromStart(is_from_start) => store.differ_from_start(is_from_start),
-            DrawerMsg::Compare => store.compare(),
-            _ => {}
-        }
+        let comparison = store.compare.update(msg, store.play.now())?;
+        store.start_comparison(comparison);
         None
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        if store.shown_tool() == Some(Tool::Compare) {
-            views.drawer = Some(Content::Compare(CompareView::of(store)));
-        }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.shown_tool() == Some(Tool::Compare) {
+        let view = CompareView::of(&store.compare, &store.play, store.language);
+        views.drawer = Some(Content::Compare(view));
     }
 }

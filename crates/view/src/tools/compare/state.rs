@@ -2,18 +2,24 @@
 
 use scenario::Change;
 
+#[derive(Clone, Debug, Default)]
+pub(crate) struct CompareState {
+    /// The open form, if a difference is being chosen.
+    pub(crate) choosing: Option<Choosing>,
+}
+
 /// The difference that is being chosen.
 #[derive(Clone, Debug)]
 pub(crate) struct Choosing {
     pub(crate) change: Change,
     pub(crate) is_from_start: bool,
     /// The invalid value that was typed.
-    pub(crate) wrong: Option<String>,
+    pub(crate) invalid: Option<String>,
 }
 
 impl Choosing {
     /// The difference from now on, or from the beginning if a running cluster cannot change so.
     pub(crate) fn of(change: Change) -> Self {
-        Self { change, is_from_start: !change.is_live(), wrong: None }
+        Self { change, is_from_start: !change.is_live(), invalid: None }
     }
 }

@@ -1,10 +1,10 @@
 //! Two runs side by side: the choice of a difference, and what came of it.
 
+use super::state::CompareState;
 use crate::frame::clock;
 use crate::frame::pair::{Names, named, not_done, renumbered, runs, skipped};
-use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::Pair;
+use playback::{Pair, Playback};
 use raft::Rule;
 use scenario::{Change, Profile, say, say_amount, told_apart};
 use sim::{Amount, Bounds, Difference, Figures, Section, Setting, Settings, Span};
@@ -67,7 +67,7 @@ pub struct FirstView {
 }
 
 /// The difference that is proposed for a setting: its other value, or one that is far from it.
-pub(in crate::tools) fn other_value(setting: &'static Setting, settings: &Settings) -> Change {
+pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Change {
     let now = setting.get(settings);
     let twice = |span: Span| Span(span.0.saturating_mul(2).max(1_000));
     let other = match now {
@@ -86,27 +86,26 @@ pub(in crate::tools) fn other_value(setting: &'static Setting, settings: &Settin
 }
 
 impl ChoosingView {
-    pub(in crate::tools) fn of(store: &Store) -> Option<Self> {
-        let open = store.choosing.as_ref()?;
-        let language = store.language;
-        let world = store.timeline().world();
+    pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Option<Self> {
+        let open = state.choosing.as_ref()?;
+        let world = play.timeline().world();
         let (subject, [_, other]) = named(open.change, world.settings(), language);
-        let acts = store.timeline().branch().script().acts.len();
+        let acts = play.timeline().branch().script().acts.len();
         let value = match open.change {
             Change::Setting(setting, amount)
                 if !matches!(amount, Amount::Switch(_) | Amount::Rules(_)) =>
             {
-                let typed = open.wrong.clone().unwrap_or_else(|| say_amount(amount));
+                let typed = open.invalid.clone().unwrap_or_else(|| say_amount(amount));
                 Some((
                     subject,
                     typed,
-                    scenario::bounds(setting.bounds, open.wrong.is_some(), language),
+                    scenario::bounds(setting.bounds, open.invalid.is_some(), language),
                 ))
             }
             Change::Setting(..) | Change::Profile(_) => None,
         };
         let with = format!("{subject} {other}");
-        let clock = clock::clock(store.timeline().now());
+        let clock = clock::clock(play.timeline().now());
         Some(Self {
             title: say!(language, "compare-same", with = with.trim()),
             told: match acts {
@@ -114,29 +113,29 @@ impl ChoosingView {
                 _ => say!(language, "compare-told", count = acts),
             },
             value,
-            is_wrong: open.wrong.is_some(),
+            is_wrong: open.invalid.is_some(),
             from: open.change.is_live().then(|| say!(language, "compare-from", clock = clock)),
             is_from_start: open.is_from_start,
-            is_possible: open.wrong.is_none() && !open.change.amounts(world.settings()).is_empty(),
+            is_possible: open.invalid.is_none()
+                && !open.change.amounts(world.settings()).is_empty(),
         })
     }
 }
 
 impl CompareView {
-    pub(in crate::tools) fn of(store: &Store) -> Self {
-        let pair = store.play.pair().and_then(|pair| PairView::of(store, pair));
+    pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Self {
+        let pair = play.pair().and_then(|pair| PairView::of(play, language, pair));
         Self {
-            choices: if pair.is_none() { choices(store) } else { Vec::new() },
+            choices: if pair.is_none() { choices(play, language) } else { Vec::new() },
             pair,
-            choosing: ChoosingView::of(store),
+            choosing: ChoosingView::of(state, play, language),
         }
     }
 }
 
 /// The differences that people ask for most: the mechanisms, the number of servers, real systems.
-fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
-    let language = store.language;
-    let settings = store.timeline().world().settings();
+fn choices(play: &Playback, language: Language) -> Vec<(&'static str, Vec<(Change, String)>)> {
+    let settings = play.timeline().world().settings();
     let describe = |change: Change| {
         let (subject, [_, other]) = named(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
@@ -163,10 +162,9 @@ fn choices(store: &Store) -> Vec<(&'static str, Vec<(Change, String)>)> {
 }
 
 impl PairView {
-    fn of(store: &Store, pair: &Pair) -> Option<Self> {
-        let language = store.language;
-        let names = Names::of(store)?;
-        let runs = runs(store)?;
+    fn of(play: &Playback, language: Language, pair: &Pair) -> Option<Self> {
+        let names = Names::of(play, language)?;
+        let runs = runs(play)?;
         let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
         let since = match pair.comparison.from {
             Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
@@ -179,7 +177,7 @@ impl PairView {
                 runs.map(|(branch, world)| Figures::of(branch, world, &pair.since)),
                 language,
             ),
-            left_out: left_out.chain(renumbered(store)).collect(),
+            left_out: left_out.chain(renumbered(play, language)).collect(),
             names,
         })
     }

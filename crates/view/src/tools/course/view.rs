@@ -66,7 +66,7 @@ pub struct LessonRow {
 }
 
 impl Course {
-    pub(in crate::tools) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let learned = &store.learned;
         let language = store.language;
         let row = |(lesson, number): (&Lesson, usize)| {

@@ -7,12 +7,13 @@ pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::{Copied, DrawerMsg, Msg};
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use question::answers::Answers;
 use std::rc::Rc;
 use view::FindView;
@@ -27,35 +28,36 @@ impl Handler for Find {
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let msg = match intent {
-            Intent::Search(msg) => return store.handle_search(msg),
+            Intent::Search(msg) => return question::update::handle_search(store, msg),
             Intent::Msg(Msg::Drawer(msg)) => msg,
             _ => return None,
         };
         match msg {
-            DrawerMsg::Find(rule) => store.find_without(rule),
-            DrawerMsg::Quest(options) => store.set_find_options(options),
-            DrawerMsg::StopFinding => store.stop_random_search(),
-            DrawerMsg::Hear(news, ms) => store.receive_random_progress(&news, ms),
-            DrawerMsg::OpenFound => store.open_found(),
+            DrawerMsg::Find(rule) => update::find_without(store, rule),
+            DrawerMsg::Quest(options) => update::set_find_options(store, options),
+            DrawerMsg::StopFinding => update::stop_random_search(store),
+            DrawerMsg::Hear(news, ms) => update::receive_random_progress(store, &news, ms),
+            DrawerMsg::OpenFound => update::open_found(store),
             DrawerMsg::Copy(Copied::Found) => {
-                Some(Request::Copy(format!("{}#{}", store.address, store.link_to_found())))
+                Some(Request::Copy(format!("{}#{}", store.address, update::link_to_found(store))))
             }
             _ => None,
         }
     }
 
     fn after_message(&self, store: &mut Store) -> Option<Effect> {
-        store.search_effect()
+        question::update::search_effect(store)
     }
 
     fn save(&self, store: &Store) -> Option<String> {
-        store.latest_search_word()
+        question::update::latest_search_word(store)
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        if store.shown_tool() == Some(Tool::Find) {
-            views.drawer = Some(Content::Find(FindView::of(store)));
-            views.answers = Some(Rc::new(Answers::of(store)));
-        }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.shown_tool() == Some(Tool::Find) {
+        views.drawer = Some(Content::Find(FindView::of(store)));
+        views.answers = Some(Rc::new(Answers::of(store)));
     }
 }

@@ -4,6 +4,7 @@ use crate::frame::clock;
 use crate::state::store::Store;
 use crate::tools::find::finder::SearchOptions;
 use crate::tools::find::state::RandomSearch;
+use crate::tools::find::update::can_find_from_now;
 use raft::Rule;
 use scenario::say;
 use sim::Time;
@@ -90,7 +91,7 @@ impl StepsView {
 }
 
 impl FindView {
-    pub(in crate::tools) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let language = store.language;
         let search = store.find.search.as_ref();
         let off = search.map_or(store.timeline().world().settings().raft.off, |search| search.off);
@@ -103,7 +104,7 @@ impl FindView {
         Self {
             off: off.map(|rule| (rule.id(), language.part("off", rule.id(), 0))).collect(),
             quest: store.find.options,
-            can_go_on: store.can_find_from_now(),
+            can_go_on: can_find_from_now(store),
             choices: rules.map(|rule| (rule, language.part("keeps", rule.id(), 0))).collect(),
             is_running: search.is_some_and(|search| search.is_running),
             progress: search.map_or(String::new(), progress),

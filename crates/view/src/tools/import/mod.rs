@@ -4,12 +4,13 @@ pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::{DrawerMsg, Msg};
-use crate::state::store::{Request, Store};
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::{LogReport, LogView};
 
@@ -23,29 +24,30 @@ impl Handler for Import {
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         match intent {
-            Intent::OpenLogs(files) => store.open_logs(files),
-            Intent::Grow(files) => store.grow_log(files),
-            Intent::Load(load) => store.load(load),
+            Intent::OpenLogs(files) => update::open_logs(store, files),
+            Intent::Grow(files) => update::grow_log(store, files),
+            Intent::Load(load) => update::load(store, load),
             Intent::CanFollow(can) => store.import.follows = can.then_some(false),
-            Intent::Follow(does) => store.follow_log(does),
-            Intent::ShowCluster(place) => store.show_cluster(place),
+            Intent::Follow(does) => update::follow_log(store, does),
+            Intent::ShowCluster(place) => update::show_cluster(store, place),
             Intent::Msg(Msg::Drawer(msg)) => match msg {
-                DrawerMsg::OpenLog(name, bytes) => store.open_logs(vec![(name, bytes)]),
-                DrawerMsg::Patterns(typed) => store.type_patterns(typed),
-                DrawerMsg::LogUnit(unit) => store.choose_unit(unit),
-                DrawerMsg::ReadAgain => store.read_again(),
-                DrawerMsg::SaveLog => return store.save_log(),
+                DrawerMsg::OpenLog(name, bytes) => update::open_logs(store, vec![(name, bytes)]),
+                DrawerMsg::Patterns(typed) => update::type_patterns(store, typed),
+                DrawerMsg::LogUnit(unit) => update::choose_unit(store, unit),
+                DrawerMsg::ReadAgain => update::read_again(store),
+                DrawerMsg::SaveLog => return update::save_log(store),
                 _ => {}
             },
             _ => {}
         }
         None
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        if store.shown_tool() == Some(Tool::Log) {
-            views.drawer = Some(Content::Log(LogView::of(store)));
-            views.log = LogReport::of(store).map(Rc::new);
-        }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.shown_tool() == Some(Tool::Log) {
+        views.drawer = Some(Content::Log(LogView::of(store)));
+        views.log = LogReport::of(store).map(Rc::new);
     }
 }

@@ -10,120 +10,117 @@ use sim::{Span, Time};
 use trace::Unit;
 use trace::internal::{Details, Limit, Note, Options};
 
-impl Store {
-    /// Shows a log in the place of the run, which comes back when the log is closed.
-    pub(in crate::tools) fn open_logs(&mut self, files: Vec<(String, Vec<u8>)>) {
-        let chunks = files.into_iter().map(|(path, bytes)| Chunk::whole(path, bytes));
-        self.load(Load::Open(chunks.collect(), Vec::new(), None));
-    }
+/// Shows a log in the place of the run, which comes back when the log is closed.
+pub(super) fn open_logs(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
+    let chunks = files.into_iter().map(|(path, bytes)| Chunk::whole(path, bytes));
+    load(store, Load::Open(chunks.collect(), Vec::new(), None));
+}
 
-    /// Replaces the files of the log with their grown versions.
-    pub(in crate::tools) fn grow_log(&mut self, files: Vec<(String, Vec<u8>)>) {
-        let chunks =
-            files.into_iter().map(|(path, bytes)| Chunk { path, bytes, ..Chunk::default() });
-        self.import.reading = None;
-        self.load(Load::Append(chunks.collect(), Vec::new()));
-    }
+/// Replaces the files of the log with their grown versions.
+pub(super) fn grow_log(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
+    let chunks = files.into_iter().map(|(path, bytes)| Chunk { path, bytes, ..Chunk::default() });
+    store.import.reading = None;
+    load(store, Load::Append(chunks.collect(), Vec::new()));
+}
 
-    pub(in crate::tools) fn load(&mut self, load: Load) {
-        let result = match load {
-            Load::Open(chunks, skipped, follows) => self.open_log(chunks, &skipped, follows),
-            Load::Append(chunks, skipped) => self.append_log(chunks, &skipped),
-            Load::TooLong => Err(Limit::Bytes),
-        };
-        if let Err(limit) = result {
-            (self.import.follows, self.import.reading) = (None, None);
-            self.notices.show(Notice::LogRefused(limit));
+pub(super) fn load(store: &mut Store, load: Load) {
+    let result = match load {
+        Load::Open(chunks, skipped, follows) => open_log(store, chunks, &skipped, follows),
+        Load::Append(chunks, skipped) => append_log(store, chunks, &skipped),
+        Load::TooLong => Err(Limit::Bytes),
+    };
+    if let Err(limit) = result {
+        (store.import.follows, store.import.reading) = (None, None);
+        store.notices.show(Notice::LogRefused(limit));
+    }
+}
+
+fn open_log(
+    store: &mut Store,
+    chunks: Vec<Chunk>,
+    skipped: &[Note],
+    follows: Option<bool>,
+) -> Result<(), Limit> {
+    let log = Reading::new(chunks, skipped, Options::default()).open()?;
+    (store.import.follows, store.import.reading) = (follows, None);
+    store.notices.dismiss();
+    store.leave_run();
+    store.drawer.tool = Some(Tool::Log);
+    store.play.open_log(log);
+    fit_log(store);
+    if follows == Some(true) {
+        follow_log(store, true);
+    }
+    Ok(())
+}
+
+/// Reads more of each file. The newest moment stays shown if it was.
+fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[Note]) -> Result<(), Limit> {
+    let Some(log) = store.play.log() else { return Ok(()) };
+    let position = Position::of(log);
+    let reading = match &mut store.import.reading {
+        Some(reading) => {
+            skipped.iter().for_each(|note| reading.skip(note));
+            chunks.into_iter().enumerate().for_each(|(file, chunk)| reading.push(file, chunk));
+            reading
         }
-    }
+        none => none.insert(Box::new(Reading::new(chunks, skipped, options(log)))),
+    };
+    let grown = reading.open()?;
+    store.play.change_log(|_| position.restore(grown));
+    Ok(())
+}
 
-    fn open_log(
-        &mut self,
-        chunks: Vec<Chunk>,
-        skipped: &[Note],
-        follows: Option<bool>,
-    ) -> Result<(), Limit> {
-        let log = Reading::new(chunks, skipped, Options::default()).open()?;
-        (self.import.follows, self.import.reading) = (follows, None);
-        self.notices.dismiss();
-        self.leave_run();
-        self.drawer.tool = Some(Tool::Log);
-        self.play.open_log(log);
-        self.fit_log();
-        if follows == Some(true) {
-            self.follow_log(true);
-        }
-        Ok(())
+pub(super) fn follow_log(store: &mut Store, does: bool) {
+    store.import.follows = store.import.follows.map(|_| does);
+    if does {
+        let end = store.play.last_moment();
+        store.seek(end);
     }
+}
 
-    /// Reads more of each file. The newest moment stays shown if it was.
-    fn append_log(&mut self, chunks: Vec<Chunk>, skipped: &[Note]) -> Result<(), Limit> {
-        let Some(log) = self.play.log() else { return Ok(()) };
-        let position = Position::of(log);
-        let reading = match &mut self.import.reading {
-            Some(reading) => {
-                skipped.iter().for_each(|note| reading.skip(note));
-                chunks.into_iter().enumerate().for_each(|(file, chunk)| reading.push(file, chunk));
-                reading
-            }
-            none => none.insert(Box::new(Reading::new(chunks, skipped, options(log)))),
-        };
-        let grown = reading.open()?;
-        self.play.change_log(|_| position.restore(grown));
-        Ok(())
-    }
+/// Shows another cluster of the log that is open, by its place in [`Store::open_traces`].
+pub(super) fn show_cluster(store: &mut Store, place: usize) {
+    change_log(store, |log| log.with(place));
+}
 
-    pub(in crate::tools) fn follow_log(&mut self, does: bool) {
-        self.import.follows = self.import.follows.map(|_| does);
-        if does {
-            let end = self.play.last_moment();
-            self.seek(end);
-        }
-    }
+pub(super) fn type_patterns(store: &mut Store, patterns: String) {
+    store.play.change_log(|log| OpenLog { patterns, wrong: None, ..log });
+}
 
-    /// Shows another cluster of the log that is open, by its place in [`Store::open_traces`].
-    pub fn show_cluster(&mut self, place: usize) {
-        self.change_log(|log| log.with(place));
-    }
+pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
+    store.play.change_log(|log| OpenLog { unit: Some(unit), ..log });
+    read_again(store);
+}
 
-    pub(in crate::tools) fn type_patterns(&mut self, patterns: String) {
-        self.play.change_log(|log| OpenLog { patterns, wrong: None, ..log });
+/// Reads the same text with the typed patterns.
+pub(super) fn read_again(store: &mut Store) {
+    change_log(store, OpenLog::read_again);
+    if let Some((reading, log)) = store.import.reading.as_mut().zip(store.play.log()) {
+        reading.resume(&log.trace, options(log));
     }
+}
 
-    pub(in crate::tools) fn choose_unit(&mut self, unit: Unit) {
-        self.play.change_log(|log| OpenLog { unit: Some(unit), ..log });
-        self.read_again();
+fn change_log(store: &mut Store, change: impl FnOnce(OpenLog) -> OpenLog) {
+    store.play.change_log(change);
+    if store.play.log().is_some_and(|log| log.wrong.is_none()) {
+        fit_log(store);
     }
+}
 
-    /// Reads the same text with the typed patterns.
-    pub(in crate::tools) fn read_again(&mut self) {
-        self.change_log(OpenLog::read_again);
-        if let Some((reading, log)) = self.import.reading.as_mut().zip(self.play.log()) {
-            reading.resume(&log.trace, options(log));
-        }
+fn fit_log(store: &mut Store) {
+    let now = store.play.now();
+    let end = store.play.known_end();
+    store.window.fit(end);
+    if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
+        let half = Span(MAX_INITIAL_WINDOW.0 / 2);
+        store.window.length = MAX_INITIAL_WINDOW;
+        store.window.from = Time(now.since(Time::ZERO + half).0);
     }
+}
 
-    fn change_log(&mut self, change: impl FnOnce(OpenLog) -> OpenLog) {
-        self.play.change_log(change);
-        if self.play.log().is_some_and(|log| log.wrong.is_none()) {
-            self.fit_log();
-        }
-    }
-
-    fn fit_log(&mut self) {
-        let now = self.play.now();
-        let end = self.play.known_end();
-        self.window.fit(end);
-        if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
-            let half = Span(MAX_INITIAL_WINDOW.0 / 2);
-            self.window.length = MAX_INITIAL_WINDOW;
-            self.window.from = Time(now.since(Time::ZERO + half).0);
-        }
-    }
-
-    pub(in crate::tools) fn save_log(&self) -> Option<Request> {
-        self.play.log().map(|_| Request::SaveLog)
-    }
+pub(super) fn save_log(store: &Store) -> Option<Request> {
+    store.play.log().map(|_| Request::SaveLog)
 }
 
 /// The choices with which a log was read.

@@ -4,12 +4,13 @@ pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::{Copied, DrawerMsg, Msg};
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::{DraftView, TextView};
 
@@ -23,21 +24,25 @@ impl Handler for Scenario {
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         match intent {
-            Intent::RestoreDraft => store.restore_draft(),
-            Intent::FollowLine(line) => store.follow_line(line),
-            Intent::PresentDraft => store.present(),
+            Intent::RestoreDraft => update::restore_draft(store),
+            Intent::FollowLine(line) => update::follow_line(store, line),
+            Intent::PresentDraft => update::present(store),
             _ => {}
         }
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            DrawerMsg::Write(text, line) => store.edit_text(text, line),
-            DrawerMsg::File(bytes) => store.read_file(&bytes),
-            DrawerMsg::Run => store.run(),
-            DrawerMsg::Correct(place) => store.correct(place),
-            DrawerMsg::NewLesson => store.write(scenario::template(store.language), String::new()),
+            DrawerMsg::Write(text, line) => update::edit_text(store, text, line),
+            DrawerMsg::File(bytes) => update::read_file(store, &bytes),
+            DrawerMsg::Run => update::run(store),
+            DrawerMsg::Correct(place) => update::correct(store, place),
+            DrawerMsg::NewLesson => {
+                update::write(store, scenario::template(store.language), String::new())
+            }
             DrawerMsg::Reread => store.scenario.draft = None,
-            DrawerMsg::Save => return Some(store.saved()),
-            DrawerMsg::Copy(Copied::Text) => return Some(Request::Copy(store.editor_text())),
+            DrawerMsg::Save => return Some(update::saved(store)),
+            DrawerMsg::Copy(Copied::Text) => {
+                return Some(Request::Copy(update::editor_text(store)));
+            }
             _ => {}
         }
         None
@@ -45,15 +50,16 @@ impl Handler for Scenario {
 
     fn after_message(&self, store: &mut Store) -> Option<Effect> {
         if store.play.log().is_none() {
-            store.judge();
+            update::judge(store);
         }
         None
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        if store.shown_tool() == Some(Tool::Text) {
-            views.drawer = Some(Content::Text(TextView::of(store)));
-            views.draft = Some(Rc::new(DraftView::of(store)));
-        }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.shown_tool() == Some(Tool::Text) {
+        views.drawer = Some(Content::Text(TextView::of(store)));
+        views.draft = Some(Rc::new(DraftView::of(store)));
     }
 }

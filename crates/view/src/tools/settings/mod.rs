@@ -3,15 +3,17 @@
 pub(crate) mod network;
 pub(crate) mod rules;
 pub(crate) mod state;
-pub(super) mod update;
+pub(super) mod typed;
+mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::{DrawerMsg, Msg};
-use crate::state::store::{Request, Store};
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use network::NetworkView;
 use rules::RulesView;
 use state::RuleList;
@@ -28,13 +30,13 @@ impl Handler for Settings {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            DrawerMsg::Set(setting, amount) => store.set(setting, amount),
-            DrawerMsg::Type(setting, typed) => store.type_setting(setting, typed),
-            DrawerMsg::Way(from, to) => store.select_link(from, to),
-            DrawerMsg::Dial(ways, dial, typed) => store.turn(ways, dial, typed),
-            DrawerMsg::Same(ways) => store.copy_link_settings(ways),
+            DrawerMsg::Set(setting, amount) => update::set(store, setting, amount),
+            DrawerMsg::Type(setting, typed) => update::type_setting(store, setting, typed),
+            DrawerMsg::Way(from, to) => update::select_link(store, from, to),
+            DrawerMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
+            DrawerMsg::Same(ways) => update::copy_link_settings(store, ways),
             DrawerMsg::Profile(profile) => {
-                profile.in_full().for_each(|(setting, amount)| store.set(setting, amount));
+                profile.in_full().for_each(|(setting, amount)| update::set(store, setting, amount));
             }
             DrawerMsg::List(listed) => store.settings.rules.listed = listed,
             DrawerMsg::Words(words) => store.settings.rules.words = words,
@@ -44,26 +46,29 @@ impl Handler for Settings {
                 store.drawer.tool = Some(Tool::Rules);
             }
             DrawerMsg::Fold(chapter) => store.settings.rules.turn(chapter),
-            DrawerMsg::RunWithout(rule) => store.show_run(scenario::corpus::run_without(rule)),
-            DrawerMsg::RunNamed(name) => store.show_run(scenario::corpus::named(name)),
-            DrawerMsg::Trouble(faults) => store.set_random_faults(faults),
-            DrawerMsg::TroubleEvery(typed) => store.type_fault_interval(&typed),
-            DrawerMsg::Seed(seed) => store.plan_seed(seed),
-            DrawerMsg::TypeSeed(typed) => store.type_seed(typed),
-            DrawerMsg::PutBack => store.reset_settings(),
-            DrawerMsg::Discard => store.discard(),
-            DrawerMsg::Start => store.start_run(),
+            DrawerMsg::RunWithout(rule) => {
+                update::show_run(store, scenario::corpus::run_without(rule))
+            }
+            DrawerMsg::RunNamed(name) => update::show_run(store, scenario::corpus::named(name)),
+            DrawerMsg::Trouble(faults) => update::set_random_faults(store, faults),
+            DrawerMsg::TroubleEvery(typed) => update::type_fault_interval(store, &typed),
+            DrawerMsg::Seed(seed) => update::plan_seed(store, seed),
+            DrawerMsg::TypeSeed(typed) => update::type_seed(store, typed),
+            DrawerMsg::PutBack => update::reset_settings(store),
+            DrawerMsg::Discard => update::discard(store),
+            DrawerMsg::Start => update::start_run(store),
             _ => {}
         }
         None
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        views.drawer = Some(match store.shown_tool() {
-            Some(Tool::Settings) => Content::Settings(SettingsView::of(store)),
-            Some(Tool::Network) => Content::Network(Box::new(NetworkView::of(store))),
-            Some(Tool::Rules) => Content::Rules(RulesView::of(store)),
-            _ => return,
-        });
-    }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    views.drawer = Some(match store.shown_tool() {
+        Some(Tool::Settings) => Content::Settings(SettingsView::of(store)),
+        Some(Tool::Network) => Content::Network(Box::new(NetworkView::of(store))),
+        Some(Tool::Rules) => Content::Rules(RulesView::of(store)),
+        _ => return,
+    });
 }

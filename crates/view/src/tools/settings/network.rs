@@ -6,7 +6,8 @@ use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
-    Amount, Faults, LinkAct, LinkSelector, RandomFaults, Section, Setting, Settings, TroubleAct,
+    Amount, Faults, LinkAct, LinkSelector, RandomFaults, Section, Setting, Settings, Span,
+    TroubleAct,
 };
 
 /// The network tool.
@@ -102,11 +103,11 @@ pub(crate) fn dials() -> impl Iterator<Item = &'static Setting> {
 }
 
 impl NetworkView {
-    pub(in crate::tools) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let language = store.language;
         let servers: Vec<NodeId> = world.all().iter().collect();
-        let chosen = store.selected_link();
+        let chosen = selected_link(store);
         let row = |from: &NodeId| {
             servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
         };
@@ -129,7 +130,7 @@ fn trouble(store: &Store) -> TroubleView {
     let world = store.timeline().world();
     let language = store.language;
     let (made, count) = world.trouble();
-    let wished = store.random_faults();
+    let wished = random_faults(store);
     let kind = |(place, id): (usize, &&'static str)| {
         let faults = wished.faults.switched(place);
         let msg = Msg::Drawer(DrawerMsg::Trouble(RandomFaults { faults, ..wished }));
@@ -205,4 +206,19 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
             .map(|same| (scenario::shown(same, language), Msg::Drawer(DrawerMsg::Same(same))))
             .into(),
     }
+}
+
+/// The selected link, or the first one.
+pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
+    let servers = store.timeline().world().all();
+    let is_there = |way: &(NodeId, NodeId)| servers.contains(way.0) && servers.contains(way.1);
+    let mut first = servers.iter();
+    store.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
+}
+
+/// The faults that happen by themselves, or would.
+pub(super) fn random_faults(store: &Store) -> RandomFaults {
+    let usual = RandomFaults { every: Span::ms(500), faults: Faults::USUAL };
+    let (made, _) = store.timeline().world().trouble();
+    made.or(store.settings.faults).unwrap_or(usual)
 }

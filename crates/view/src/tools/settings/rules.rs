@@ -71,7 +71,7 @@ impl RulesView {
         explained(&self.words, language)
     }
 
-    pub(in crate::tools) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let language = store.language;
         let list = &store.settings.rules;
         let off = store.timeline().world().settings().raft.off;
@@ -224,7 +224,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting
     let switch =
         if rule.can_be_off() { setting.map(|it| (it, Amount::Rules(switched))) } else { None };
     let change = switch.map(|(setting, amount)| Change::Setting(setting, amount));
-    let open = store.choosing.as_ref().map(|open| open.change);
+    let open = store.compare.choosing.as_ref().map(|open| open.change);
     RuleRow {
         rule,
         keeps: keeps(language, rule),
@@ -237,7 +237,11 @@ fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting
         }),
         switch,
         is_off,
-        choosing: if open.is_some() && open == change { ChoosingView::of(store) } else { None },
+        choosing: if open.is_some() && open == change {
+            ChoosingView::of(&store.compare, &store.play, store.language)
+        } else {
+            None
+        },
     }
 }
 

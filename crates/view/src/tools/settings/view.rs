@@ -3,6 +3,7 @@
 use crate::state::store::Store;
 use crate::state::user_code::is_ours;
 use crate::tools::compare::view::{ChoosingView, other_value};
+use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, say, say_amount};
 use sim::{Amount, Bounds, Mutability, Section, Setting, Settings, Span};
 
@@ -78,7 +79,7 @@ impl SettingsView {
     }
 
     pub(crate) fn of(store: &Store) -> Self {
-        let settings = store.next_run().settings;
+        let settings = next_run(store).settings;
         let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
@@ -107,7 +108,7 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
     // Values for a new run are compared with this one, all others with the usual ones.
     let now = setting.get(store.timeline().world().settings());
     let was = if now == amount { setting.unsaid } else { now };
-    let chosen = store.choosing.as_ref().and_then(|open| open.change.setting());
+    let chosen = store.compare.choosing.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
         name: language.part("setting", &id, 0),
@@ -122,7 +123,11 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         takes_new_run: setting.change == Mutability::NewRun,
         hint: hint(store, setting, settings),
         differs: Some(other_value(setting, store.timeline().world().settings())),
-        choosing: if chosen == Some(setting) { ChoosingView::of(store) } else { None },
+        choosing: if chosen == Some(setting) {
+            ChoosingView::of(&store.compare, &store.play, store.language)
+        } else {
+            None
+        },
     }
 }
 

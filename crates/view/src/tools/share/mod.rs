@@ -4,12 +4,13 @@ pub mod animation;
 pub(crate) mod state;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Dialog;
 use crate::state::choice::{Opening, Shared};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use animation::AnimationOptions;
 
 #[derive(Debug)]
@@ -37,21 +38,22 @@ impl Handler for Share {
         }
         None
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        views.sharing.has_draft = store.scenario.draft.is_some();
-        if store.dialogs.open != Some(Opening::Share) {
-            return;
-        }
-        views.dialog = Some(Dialog::Share {
-            said: view::said(store),
-            shared: store.share.form,
-            copied: store.share.is_copied,
-            text: scenario::print(&store.shared_scenario()),
-            film: view::film(store),
-            page: (store.share.form == Shared::Page).then(|| view::page(store)),
-        });
-        views.sharing.in_lab = store.fits_stage().then(|| store.shares_lab());
-        views.sharing.has_other_notes = store.play.shares_other_notes();
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    views.sharing.has_draft = store.scenario.draft.is_some();
+    if store.dialogs.open != Some(Opening::Share) {
+        return;
     }
+    views.dialog = Some(Dialog::Share {
+        said: view::said(store),
+        shared: store.share.form,
+        copied: store.share.is_copied,
+        text: scenario::print(&store.shared_scenario()),
+        film: view::film(store),
+        page: (store.share.form == Shared::Page).then(|| view::page(store)),
+    });
+    views.sharing.in_lab = store.fits_stage().then(|| store.shares_lab());
+    views.sharing.has_other_notes = store.play.shares_other_notes();
 }

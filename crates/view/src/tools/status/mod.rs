@@ -3,11 +3,12 @@
 pub(crate) mod metrics;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use view::StatusView;
 
 #[derive(Debug)]
@@ -21,10 +22,11 @@ impl Handler for Status {
     fn handle(&self, store: &mut Store, _: Intent) -> Option<Request> {
         Some(Request::Copy(StatusView::of(store).map(|it| it.text()).unwrap_or_default()))
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        if store.shown_tool() == Some(Tool::Status) {
-            views.drawer = Some(Content::Status(StatusView::of(store)));
-        }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.shown_tool() == Some(Tool::Status) {
+        views.drawer = Some(Content::Status(StatusView::of(store)));
     }
 }

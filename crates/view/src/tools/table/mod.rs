@@ -4,10 +4,11 @@ pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
-use super::handler::{Handler, ToolId, Views};
+use super::views::Views;
 use crate::state::choice::{Place, Tool};
 use crate::state::intent::Intent;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::EditorView;
 
@@ -23,11 +24,12 @@ impl Handler for Table {
         let Intent::Edit(edit) = intent else { return None };
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
-        store.edit(edit);
+        update::edit(store, edit);
         (!was_open && store.entry.is_some()).then_some(Request::Focus(Place::Drawer))
     }
+}
 
-    fn view(&self, store: &Store, views: &mut Views) {
-        views.editor = store.editor.as_ref().and_then(|it| EditorView::of(store, it).map(Rc::new));
-    }
+/// Adds the view model, if the tool is open.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    views.editor = store.editor.as_ref().and_then(|it| EditorView::of(store, it).map(Rc::new));
 }

@@ -3,6 +3,6 @@
 pub(crate) mod answers;
 pub(crate) mod state;
 pub(crate) mod story;
-mod update;
+pub(super) mod update;
 pub(crate) mod view;
 pub(crate) mod worker;

@@ -1,0 +1,54 @@
+//! The list of tools, by download.
+
+use super::views::{Viewer, Viewers};
+use super::{compare, course, find, import, scenario, settings, share, status, table};
+use crate::state::store::{Handler, Toolbox};
+
+/// Some tools, in the two parts that a page installs.
+#[derive(Clone, Debug, Default)]
+pub struct ToolSet {
+    /// The handlers of their messages, for the store.
+    pub toolbox: Toolbox,
+    /// The functions that compute their view models, for the page.
+    pub viewers: Viewers,
+}
+
+impl ToolSet {
+    /// All tools.
+    #[must_use]
+    pub fn all() -> Self {
+        let mut all = Self::tools();
+        let import = Self::import();
+        all.toolbox.installed.extend(import.toolbox.installed);
+        all.viewers.extend(import.viewers);
+        all
+    }
+
+    /// The group [`Tools`](crate::internal::ToolGroup::Tools).
+    #[must_use]
+    pub fn tools() -> Self {
+        let mut set = Self::default();
+        set.add(&settings::Settings, settings::add_view);
+        set.add(&scenario::Scenario, scenario::add_view);
+        set.add(&compare::Compare, compare::add_view);
+        set.add(&status::Status, status::add_view);
+        set.add(&find::Find, find::add_view);
+        set.add(&table::Table, table::add_view);
+        set.add(&share::Share, share::add_view);
+        set.add(&course::Course, course::add_view);
+        set
+    }
+
+    /// The group [`Import`](crate::internal::ToolGroup::Import).
+    #[must_use]
+    pub fn import() -> Self {
+        let mut set = Self::default();
+        set.add(&import::Import, import::add_view);
+        set
+    }
+
+    fn add(&mut self, handler: &'static dyn Handler, viewer: Viewer) {
+        self.toolbox.installed.push(handler);
+        self.viewers.0.push(viewer);
+    }
+}

@@ -1,0 +1,47 @@
+//! The view models of the tools.
+//!
+//! A tool's view model is computed from the store, so the store must not know its type. The functions that compute
+//! them are therefore kept apart from the store's `Toolbox`, by whoever draws the page.
+
+use super::find::question::answers::Answers;
+use super::import::view::LogReport;
+use super::scenario::view::DraftView;
+use super::share::view::Sharing;
+use super::table::view::EditorView;
+use crate::frame::{Content, Dialog};
+use crate::state::store::Store;
+use std::rc::Rc;
+
+/// The view models of the open tools.
+#[derive(Default)]
+pub(crate) struct Views {
+    pub(crate) drawer: Option<Content>,
+    pub(crate) draft: Option<Rc<DraftView>>,
+    pub(crate) dialog: Option<Dialog>,
+    pub(crate) editor: Option<Rc<EditorView>>,
+    pub(crate) answers: Option<Rc<Answers>>,
+    pub(crate) log: Option<Rc<LogReport>>,
+    pub(crate) sharing: Sharing,
+}
+
+/// A function that adds a tool's view model, if the tool is open.
+pub(crate) type Viewer = fn(&Store, &mut Views);
+
+/// The viewers of the tools that a page has. The default has none.
+#[derive(Clone, Debug, Default)]
+pub struct Viewers(pub(super) Vec<Viewer>);
+
+impl Viewers {
+    /// Adds the viewers of further tools.
+    pub fn extend(&mut self, more: Self) {
+        self.0.extend(more.0);
+    }
+
+    pub(crate) fn views(&self, store: &Store) -> Views {
+        let mut views = Views::default();
+        for viewer in &self.0 {
+            viewer(store, &mut views);
+        }
+        views
+    }
+}
