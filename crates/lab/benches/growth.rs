@@ -15,7 +15,7 @@ struct Case {
     input: fn(usize) -> String,
 }
 
-const CASES: [Case; 7] = [
+const CASES: [Case; 8] = [
     Case { name: "commas in one line", command: "run", size: 100_000, input: commas },
     Case { name: "rules in one line", command: "run", size: 9_000, input: rules },
     Case { name: "rows of a table", command: "analyze", size: 180, input: rows },
@@ -23,6 +23,7 @@ const CASES: [Case; 7] = [
     Case { name: "writes", command: "analyze", size: 100, input: writes },
     Case { name: "writes", command: "analyze", size: 999, input: writes },
     Case { name: "writes to a minority", command: "analyze", size: 999, input: minority_writes },
+    Case { name: "forced recoveries", command: "run", size: 333, input: recoveries },
 ];
 
 const ROUNDS: usize = 5;
@@ -56,6 +57,15 @@ fn writes(count: usize) -> String {
 fn minority_writes(count: usize) -> String {
     let partition = "at 0us timeout S1\nat 300ms partition S1 S2 | S3 S4 S5";
     format!("raft-scenario 1\n{partition}\n{}", puts(count, " to S1"))
+}
+
+fn recoveries(count: usize) -> String {
+    let mut text = "raft-scenario 1\nservers 3\n".to_owned();
+    for second in 1..=count {
+        text += &format!("at {second}s put x {second}\nat {second}.1s crash S1\n");
+        text += &format!("at {second}.2s force-recovery S1 etcd\n");
+    }
+    text
 }
 
 fn puts(count: usize, target: &str) -> String {

@@ -307,3 +307,16 @@ fn a_committed_entry_is_not_safe_if_all_its_servers_stay_down() {
         "raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 1\nlog S3 1\ncommit S1 2\ndown S1 S2\n";
     assert_eq!(json(&["analyze", "-", "--json"], scenario)["safe_through"], 1);
 }
+
+#[test]
+fn a_sentence_names_only_the_first_of_many_recoveries() {
+    let round = |it| {
+        format!("at {it}s put x {it}\nat {it}.1s crash S1\nat {it}.2s force-recovery S1 etcd\n")
+    };
+    let (_, text) =
+        on(&["run", "-"], &format!("servers 3\n{}", (1..=9).map(round).collect::<String>()));
+    assert!(
+        text.contains("at 5.2s, further forced recoveries (4)") && !text.contains("at 6.2s"),
+        "{text}"
+    );
+}

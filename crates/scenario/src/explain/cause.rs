@@ -17,10 +17,16 @@ use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{PastDepartures, PastRecovery, past_departures, recoveries};
 use sim::{Property, Settings, Violation, World};
 
+/// The maximum number of forced recoveries that a sentence names.
+const MAX_RECOVERIES: usize = 5;
+
 /// The things in a run that are outside Raft's guarantees.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Circumstances {
+    /// The first forced recoveries.
     recoveries: Vec<PastRecovery>,
+    /// The number of later ones.
+    more_recoveries: usize,
     /// The harmful variants that are or were on, in the words of a scenario.
     variants: Vec<String>,
     /// The rules that are off, or were skipped while they were.
@@ -45,12 +51,13 @@ impl Circumstances {
         let variants = departures(&with_variants).into_iter();
         let was_off =
             |rule: &Rule| settings.raft.off.contains(*rule) || 0 < world.firing(*rule).missed;
-        let recoveries: Vec<PastRecovery> =
-            recoveries(world).iter().filter(|it| it.record <= record).copied().collect();
+        let count = recoveries(world).partition_point(|it| it.record <= record);
+        let recoveries = recoveries(world)[..count.min(MAX_RECOVERIES)].to_vec();
         // Only a recovery's sentence needs this, and it takes a search.
         let is_start_impossible = !recoveries.is_empty()
             && (impossible_start(settings).is_some() || needs_unknown_logs(settings));
         Self {
+            more_recoveries: count - recoveries.len(),
             recoveries,
             variants: variants.map(|it| it.what).collect(),
             disabled_rules: Rule::ALL.iter().copied().filter(was_off).collect(),
@@ -92,14 +99,23 @@ impl Circumstances {
     }
 
     fn list(&self, language: Language) -> String {
-        let recoveries = self.recoveries.iter().map(|past| {
-            say!(language, "non-standard-recovery", server = past.recovery.server, time = past.time)
-        });
-        let rules = self.disabled_rules.iter().map(|rule| format!("{} off", rule.id()));
-        let disks =
-            self.damaged_disks.iter().map(|id| say!(language, "non-standard-disk", server = id));
-        let all: Vec<String> =
-            recoveries.chain(disks).chain(rules).chain(self.variants.clone()).collect();
+        let mut all = Vec::new();
+        for PastRecovery { recovery, time, .. } in &self.recoveries {
+            all.push(say!(
+                language,
+                "non-standard-recovery",
+                server = recovery.server,
+                time = time
+            ));
+        }
+        if 0 < self.more_recoveries {
+            all.push(say!(language, "non-standard-more", count = self.more_recoveries));
+        }
+        for id in self.damaged_disks.iter() {
+            all.push(say!(language, "non-standard-disk", server = id));
+        }
+        all.extend(self.disabled_rules.iter().map(|rule| format!("{} off", rule.id())));
+        all.extend(self.variants.iter().cloned());
         all.join(comma(language))
     }
 }
