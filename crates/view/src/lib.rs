@@ -81,7 +81,7 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::frame::manual_keys::manual_key;
+    pub use crate::frame::key_modes::Keystroke;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::table::Table;

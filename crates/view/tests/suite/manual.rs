@@ -7,7 +7,7 @@ use sim::{Act, MessageAct, ServerAct, Several, Span, Time};
 use view::choice::Theme;
 use view::frame::{Frame, Motion};
 use view::intent::Intent;
-use view::internal::{Page, Pending, manual_key};
+use view::internal::{Keystroke, Page, Pending};
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -30,8 +30,9 @@ fn pending(store: &mut Store) -> Pending {
     (*Page::of(store, false).pending.expect("manual mode")).clone()
 }
 
-fn press(store: &mut Store, key: &str) {
-    store.dispatch(manual_key(key, store).expect("a key of manual mode"));
+pub(crate) fn press(store: &mut Store, key: &str) -> Vec<view::internal::Effect> {
+    let intent = Keystroke { key, store, is_embedded: false }.intent();
+    store.dispatch(intent.expect("a key with a meaning"))
 }
 
 const ELECTION: &str = "raft-scenario 1\nservers 3\nseed 0\nmanual on\n\nstep timeout S1\nstep deliver S1->S2\n\

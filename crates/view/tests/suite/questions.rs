@@ -421,7 +421,7 @@ fn a_page_that_is_created_from_a_reloaded_store_starts_its_search() {
 fn q_asks_about_a_server_whose_log_is_empty() {
     let mut store = open("raft-scenario 1\nservers 5\nlog S1 1\nlog S2 1\n");
     store.dispatch(Msg::Select(server(3)));
-    let effects = store.dispatch(view::internal::manual_key("q", &store).expect("a key"));
+    let effects = crate::manual::press(&mut store, "q");
     assert!(
         effects
             .contains(&Effect::Request(view::store::Request::Focus(view::choice::Place::Drawer)))

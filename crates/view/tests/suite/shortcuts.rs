@@ -65,3 +65,20 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
     );
     assert_eq!(Frame::of(&store).menu, None);
 }
+
+#[test]
+fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
+    use view::intent::Intent;
+    use view::internal::Keystroke;
+    use view::stage::Screen;
+    let mut store = open("lesson/cut-off-leader");
+    store.dispatch(Intent::Screen(Screen::Stage));
+    let intent = |store: &view::store::Store, key, is_embedded| {
+        Keystroke { key, store, is_embedded }.intent()
+    };
+    assert_eq!(intent(&store, "PageDown", false), Some(Intent::Advance));
+    assert_eq!(intent(&store, "w", false), Some(Intent::Screen(Screen::Present)));
+    assert_eq!(intent(&store, "w", true), None);
+    store.dispatch(Intent::Screen(Screen::Lab));
+    assert!(matches!(intent(&store, "PageDown", false), Some(Intent::Msg(Msg::Leap(_)))));
+}

@@ -4,7 +4,7 @@ use crate::manual::{open, server};
 use sim::Time;
 use view::frame::Frame;
 use view::intent::Intent;
-use view::internal::{Claim, Edit, EditorView, PRESETS, Page, RowEdit, manual_key};
+use view::internal::{Claim, Edit, EditorView, PRESETS, Page, RowEdit};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -28,14 +28,14 @@ fn logs(store: &mut Store) -> Vec<Vec<u8>> {
 fn typing_changes_the_answers_and_undo_restores_them() {
     let mut store = open("servers=3");
     for key in ["L", "1", " ", "1", "2", "Enter", "1", " ", "2"] {
-        store.dispatch(manual_key(key, &store).unwrap());
+        crate::manual::press(&mut store, key);
     }
     assert_eq!(
         (logs(&mut store), editor(&mut store).is_possible),
         (vec![vec![1, 12], vec![1, 2], vec![]], Some(true))
     );
     for key in ["Home", "3"] {
-        store.dispatch(manual_key(key, &store).unwrap());
+        crate::manual::press(&mut store, key);
     }
     let view = editor(&mut store);
     assert_eq!(
@@ -130,7 +130,7 @@ fn escape_keeps_a_table_that_a_reload_has_restored() {
     edit(&mut store, Edit::Key("2".to_owned()));
     let mut reloaded = open("servers=3");
     reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
-    reloaded.dispatch(manual_key("Escape", &reloaded).expect("the editor takes keys"));
+    crate::manual::press(&mut reloaded, "Escape");
     assert_eq!(logs(&mut reloaded)[0], [2]);
 }
 

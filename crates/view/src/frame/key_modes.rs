@@ -1,0 +1,111 @@
+//! The meanings of keys that depend on a mode, and so need more than the released `Situation`.
+//!
+//! Each function belongs to one row of the table in `keys.rs`, and gets only that row's keys.
+
+use super::LessonView;
+use super::pending::{Pending, oldest_first};
+use crate::state::choice::Opening;
+use crate::state::intent::Intent;
+use crate::state::msg::Msg;
+use crate::state::staging::Screen;
+use crate::state::store::Store;
+use crate::tools::find::question::state::SearchMsg;
+use crate::tools::table::state::{Edit, Editor};
+use sim::internal::set_manual;
+use sim::{Act, MessageAct};
+
+/// A key that was pressed on a page.
+#[derive(Clone, Copy, Debug)]
+pub struct Keystroke<'a> {
+    /// The key, as [`name`](crate::keys::name) calls it.
+    pub key: &'a str,
+    /// The page.
+    pub store: &'a Store,
+    /// True if the page is inside another one, where it presents no lesson.
+    pub is_embedded: bool,
+}
+
+fn perform(act: impl Into<Act>) -> Intent {
+    Intent::Msg(Msg::Act(act.into()))
+}
+
+pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+    set_manual(!store.play.is_manual()).map(perform)
+}
+
+/// Selects, delivers or duplicates a pending message.
+pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent> {
+    let selected = store.selected.message();
+    if key == "D" {
+        return Some(perform(MessageAct::Duplicate(selected?)));
+    }
+    if !store.play.is_manual() {
+        return None;
+    }
+    if key == "Enter" {
+        return Some(perform(MessageAct::Deliver(selected?)));
+    }
+    if key == " " {
+        return Pending::of(store).next.map(perform);
+    }
+    let messages = oldest_first(store.timeline().world());
+    let position = match messages.iter().position(|message| Some(message.id) == selected) {
+        Some(position) if key == "ArrowUp" => position.checked_sub(1)?,
+        Some(position) => position + 1,
+        None => 0,
+    };
+    Some(Intent::Preview(messages.get(position)?.id))
+}
+
+/// Opens the field for a note, or closes it while it is empty: a slip of the finger must not discard a text.
+pub(super) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent> {
+    if key == "A" {
+        return Some(Intent::BeginNote);
+    }
+    let is_empty = store.note.as_ref().is_some_and(String::is_empty);
+    if is_empty { Some(Intent::TypeNote(None)) } else { None }
+}
+
+/// Opens the questions. With a server selected, it asks about the last entry, and then about each one before it.
+pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+    if let Some((id, index)) = store.entry {
+        return Some(Intent::Edit(Edit::Select(id, index.saturating_sub(1))));
+    }
+    let Some(id) = store.selected.server() else {
+        return Some(Intent::Search(SearchMsg::Open));
+    };
+    let last_index = store.timeline().world().server(id)?.node().log().last_index();
+    Some(Intent::Edit(Edit::Select(id, last_index.0 as usize)))
+}
+
+/// Starts or ends a presentation, and handles a presenter's remote on the stage.
+pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> Option<Intent> {
+    if is_embedded || LessonView::of(store).is_none() {
+        return None;
+    }
+    let screen = if store.staging.presents_lab { Screen::Present } else { store.screen() };
+    let has_notice = store.notices.shown.is_some();
+    match (key, screen) {
+        ("w" | "Escape", Screen::Present) => Some(Intent::Screen(Screen::Stage)),
+        ("w", _) => Some(Intent::Screen(Screen::Present)),
+        (_, Screen::Lab) => None,
+        ("PageDown", _) => Some(Intent::Advance),
+        ("PageUp", _) => Some(Msg::PreviousNote.into()),
+        ("Escape", _) if !has_notice => Some(Msg::Open(Opening::Lessons).into()),
+        _ => None,
+    }
+}
+
+/// The meaning of a key in the log editor, which takes all keys that the browser does not need.
+pub(super) fn in_log_editor(key: &str, editor: &Editor) -> Option<Intent> {
+    let is_function_key = 1 < key.len() && key.starts_with('F');
+    if key == "Tab" || is_function_key {
+        return None;
+    }
+    let is_unchanged = editor.is_copy && editor.undo.is_empty();
+    Some(Intent::Edit(match key {
+        "Escape" if editor.text.is_some() => Edit::Type(None),
+        "Escape" if is_unchanged => Edit::Close,
+        _ => Edit::Key(key.to_owned()),
+    }))
+}
