@@ -46,7 +46,6 @@ mod host;
 mod page;
 pub mod portable;
 mod route;
-mod saved;
 pub mod stage;
 pub mod start;
 mod state;

@@ -1,7 +1,6 @@
 //! The log tables.
 
 use super::table::Table;
-use crate::saved::is_safe;
 use crate::state::layout::Layout;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -9,6 +8,7 @@ use playback::messages::{self, Concern, command, entry};
 use playback::{Observed, OpenLog, Seen};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
+use sim::internal::is_committed;
 use sim::{RoleKind, Server, World};
 
 /// The log tables.
@@ -173,7 +173,7 @@ fn row(
             (cell.label, cell.brief) = Default::default();
         }
         // A crash loses what a server knows of commits, and nothing that was saved.
-        let is_saved = || is_down && is_safe(world, index, entry.term);
+        let is_saved = || is_down && is_committed(world, LogPosition { term: entry.term, index });
         Some(Cell { is_corrupt, is_committed: cell.is_committed || is_saved(), ..cell })
     });
     LogRow {

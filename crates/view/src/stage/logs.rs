@@ -1,10 +1,10 @@
 //! The logs below the servers.
 
-use crate::saved::is_safe;
 use crate::state::plan::Plan;
 use playback::Playback;
 use playback::messages::entry::{UNKNOWN, label, short};
-use raft::{Entry, Index, Node, Payload, Term};
+use raft::{Entry, Index, LogPosition, Node, Payload, Term};
+use sim::internal::is_committed;
 use sim::{Asked, Command, World};
 
 /// An entry, or a snapshot.
@@ -42,7 +42,7 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
         text: text(world, node, (index, entry), if plan.columns < 7 { spaced } else { short }),
         index,
         term: entry.term,
-        is_safe: is_safe(world, index, entry.term),
+        is_safe: is_committed(world, LogPosition { term: entry.term, index }),
         is_writing: world.settings().own.is_none() && node.durable_index() < index,
         conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
         ..EntryView::default()
@@ -97,7 +97,7 @@ pub fn saved(play: &Playback, key: &str) -> Option<String> {
         let mut found = None;
         for (index, entry) in entries {
             if let Some(value) = value(entry, key)
-                && is_safe(world, index, entry.term)
+                && is_committed(world, LogPosition { term: entry.term, index })
             {
                 found = Some((index, value));
             }

@@ -3,13 +3,13 @@
 //! Invariant: a sentence follows from the state of the cluster. The run slows down so that each can be
 //! read, and none is skipped.
 
-use crate::saved::is_safe;
 use crate::stage::{has, saved};
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::internal::typography::{join, reading_length};
 use scenario::{Line, key};
+use sim::internal::is_committed;
 use sim::{Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time};
 
 /// The sentence, by what it is about.
@@ -232,7 +232,7 @@ impl Live {
     }
 
     fn has_saved(&self, play: &Playback) -> bool {
-        self.entries.iter().any(|it| is_safe(play.timeline().world(), it.index, it.term))
+        self.entries.iter().any(|it| is_committed(play.timeline().world(), *it))
     }
 
     /// Asks the leader for the value, unless that one has it. True if somebody leads.

@@ -207,3 +207,16 @@ fn share_warns_about_timed_notes_from_another_branch() {
     act(&mut store, ServerAct::Crash(server(2)));
     assert!(warns(&mut store));
 }
+
+#[test]
+fn an_entry_on_a_majority_of_the_voters_stays_committed_when_they_crash() {
+    let mut store = open(
+        "raft-scenario 1\nservers 5\nat 0us timeout S1\nat 100ms remove S5\nat 200ms remove S4\n\
+        at 300ms crash S3\nat 300ms crash S4\nat 300ms crash S5\nat 310ms put x 1\n\
+        at 500ms crash S1\nat 500ms crash S2\n",
+    );
+    store.dispatch(Msg::Seek(Time::ms(600)));
+    let cells = &Frame::of(&store).logs.rows[0].cells;
+    let committed: Vec<bool> = cells.iter().flatten().map(|it| it.is_committed).collect();
+    assert_eq!(committed, [true; 4]);
+}
