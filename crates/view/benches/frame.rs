@@ -18,22 +18,22 @@ const ROUNDS: usize = 200;
 /// A run of so many records, with a crash or a restart and a request now and then.
 fn played(records: u64) -> Store {
     let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
-    store.update(Msg::Speed(40));
+    store.dispatch(Msg::Speed(40));
     let mut step = 0_u64;
     while Frame::of(&store).timeline.record < records {
         if !store.is_moving() {
-            store.update(Msg::PlayOrPause);
+            store.dispatch(Msg::PlayOrPause);
         }
         for _ in 0..8 {
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
         }
         let server = NodeId::new((step / 2 % 5 + 1) as u8).expect("S1 to S5");
-        store.update(Msg::Act(match step % 2 {
+        store.dispatch(Msg::Act(match step % 2 {
             0 => ServerAct::Crash(server).into(),
             _ => ServerAct::Restart(server).into(),
         }));
-        store.update(Msg::Type(format!("put x {step}")));
-        store.update(Msg::Send);
+        store.dispatch(Msg::Type(format!("put x {step}")));
+        store.dispatch(Msg::Send);
         step += 1;
     }
     store
@@ -44,7 +44,7 @@ fn median(store: &mut Store, msg: impl Fn(usize) -> Msg) -> f64 {
     let mut times: Vec<f64> = (0..ROUNDS)
         .map(|round| {
             let start = Instant::now();
-            store.update(msg(round));
+            store.dispatch(msg(round));
             black_box(Frame::of(store));
             start.elapsed().as_secs_f64() * 1e6
         })
@@ -58,11 +58,11 @@ fn main() {
     println!("records      draws      pans     zooms     whole   (µs a frame, median)");
     for records in [1_000, 30_000, 1_000_000] {
         let mut store = played(records);
-        store.update(Msg::Seek(Time::ms(500)));
+        store.dispatch(Msg::Seek(Time::ms(500)));
         let draws = median(&mut store, |_| Msg::Dismiss);
         let pans = median(&mut store, |round| Msg::Pan(0.1 * turn(round)));
         let zooms = median(&mut store, |round| Msg::Zoom(1.5_f64.powf(turn(round))));
-        store.update(Msg::Fit);
+        store.dispatch(Msg::Fit);
         let whole = median(&mut store, |_| Msg::Dismiss);
         println!("{records:>9} {draws:>9.0} {pans:>9.0} {zooms:>9.0} {whole:>9.0}");
     }

@@ -142,6 +142,17 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_released_entry_points_return_the_released_requests() {
+        let theme = crate::choice::Theme::Light;
+        let mut store = Store::open("", "servers=3&at=1s", Language::ENGLISH, theme);
+        assert_eq!(store.update(Msg::StepBack), [Request::Follow]);
+        assert_eq!(store.update(Msg::Open(crate::choice::Opening::Help)), []);
+        // The new run takes the dialog's entry in the browser's history, which these callers know as a step.
+        assert_eq!(store.intend(Msg::Restart(3).into()), [Request::Step]);
+        assert_eq!(store.timeline().branch().script().seed, 3);
+    }
+
+    #[test]
     fn sheets_look_up_texts_and_compare_languages() {
         let sheets =
             Sheets { english: "a: one {n}\nb: two", korean: "a: 하나 {n}\nb: 둘 | 셋" };

@@ -207,11 +207,11 @@ mod tests {
     #[test]
     fn who_opens_a_shared_link_sees_what_was_shown() {
         let mut store = open("lesson/cut-off-leader");
-        store.update(Msg::Seek(sim::Time::ms(1_100)));
+        store.dispatch(Msg::Seek(sim::Time::ms(1_100)));
         assert_eq!(store.shared_link(), store.link());
-        store.update(Msg::Select(NodeId::new(2).unwrap()));
-        store.update(Msg::Show(Tab::Roles));
-        store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+        store.dispatch(Msg::Select(NodeId::new(2).unwrap()));
+        store.dispatch(Msg::Show(Tab::Roles));
+        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
         let link = store.shared_link().unwrap();
         assert!(link.ends_with(";S2;roles;rules"), "{link}");
         let other = open(&link);
@@ -226,7 +226,7 @@ mod tests {
     fn the_link_of_a_lesson_never_opens_its_text() {
         for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
             let mut store = open(run);
-            store.update(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+            store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
             assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
         }
     }
@@ -259,10 +259,10 @@ mod tests {
     #[test]
     fn a_message_is_not_named_since_it_is_gone_when_the_reader_comes() {
         let mut store = open("");
-        store.update(Msg::PlayOrPause);
+        store.dispatch(Msg::PlayOrPause);
         let id = store.timeline().world().messages().next().unwrap().id;
-        store.update(Msg::SelectMessage(id));
-        store.update(Msg::Menu(MenuOf::Nothing));
+        store.dispatch(Msg::SelectMessage(id));
+        store.dispatch(Msg::Menu(MenuOf::Nothing));
         assert_eq!(store.shared_link(), store.link());
     }
 }

@@ -220,7 +220,7 @@ mod tests {
 
     fn play(store: &mut Store, ms: u32) {
         for _ in 0..ms / 16 {
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
         }
     }
 
@@ -238,7 +238,7 @@ mod tests {
         play(&mut store, 500);
         assert!(!store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(600));
-        store.update(Msg::PlayOrPause);
+        store.dispatch(Msg::PlayOrPause);
         assert!(store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(500));
     }
@@ -249,7 +249,7 @@ mod tests {
         let mut turns = 0;
         for _ in 0..60 {
             let before = store.timeline().now();
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
             let now = store.timeline().now();
             assert!(Time::ms(500) <= now && now <= Time::ms(600), "{now:?}");
             turns += u32::from(now < before);
@@ -272,17 +272,17 @@ mod tests {
         let mut store = embedded("?embed&readonly&start=1s", "");
         let digest = store.timeline().world().digest();
         let id = store.timeline().world().servers()[0].node().id();
-        store.update(Msg::Act(ServerAct::Crash(id).into()));
-        store.update(Msg::Drag(id, None));
-        store.update(Msg::Send);
-        store.update(Msg::Restart(9));
+        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Drag(id, None));
+        store.dispatch(Msg::Send);
+        store.dispatch(Msg::Restart(9));
         assert_eq!(store.timeline().world().digest(), digest);
         assert!(store.timeline().branch().script().acts.is_empty());
         // One may look.
-        store.update(Msg::Select(id));
+        store.dispatch(Msg::Select(id));
         assert!(Frame::of(&store).inspector.is_some());
         let mut open = embedded("?embed&start=1s", "");
-        open.update(Msg::Act(ServerAct::Crash(id).into()));
+        open.dispatch(Msg::Act(ServerAct::Crash(id).into()));
         assert_eq!(open.timeline().branch().script().acts.len(), 1);
     }
 
@@ -290,7 +290,7 @@ mod tests {
     fn the_way_out_leads_to_what_is_shown() {
         let mut store = embedded("?embed&start=1s", "");
         let id = store.timeline().world().servers()[0].node().id();
-        store.update(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
         let embedded = store.embedded.clone().unwrap();
         let other =
             Store::open("https://a.example/", &embedded.link, Language::ENGLISH, Theme::System);
@@ -317,7 +317,7 @@ mod tests {
             "scenario/raft-scenario%201%0Aservers%20x",
         );
         for msg in [Msg::Dismiss, Msg::PlayOrPause, Msg::Option("theme".into(), "dark".into())] {
-            store.update(msg);
+            store.dispatch(msg);
         }
         let page = crate::page::Page::of(&mut store, false);
         let text = &page.frame.notice.as_ref().unwrap().text;
@@ -326,14 +326,14 @@ mod tests {
         for ask in [Question::State, Question::Play] {
             assert_eq!(Asked { id: 1, ask, with: String::new() }.msg(&store), Err(text.clone()));
         }
-        store.update(Msg::Fragment("lesson/cut-off-leader".to_owned()));
+        store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
         assert!(!crate::page::Page::of(&mut store, false).has_no_run);
     }
 
     #[test]
     fn another_run_can_be_shown_in_the_same_frame() {
         let mut store = embedded("?embed&start=1s&end=2s&autoplay", "");
-        store.update(Msg::Fragment("lesson/cut-off-leader".to_owned()));
+        store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
         assert!(!store.is_moving());
         assert_eq!(Frame::of(&store).header.title, "A cut-off leader cannot commit");
         assert!(store.embedded.is_some());
@@ -343,7 +343,7 @@ mod tests {
     fn an_element_that_was_moved_stands_where_it_stood_and_begins_where_it_began() {
         let mut store = embedded("?embed&start=500ms&end=600ms&at=600ms", "");
         assert_eq!(store.timeline().now(), Time::ms(600));
-        store.update(Msg::PlayOrPause);
+        store.dispatch(Msg::PlayOrPause);
         assert!(store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(500));
     }
@@ -363,17 +363,17 @@ mod tests {
     fn options_that_change_later_are_followed_and_undo_nothing_of_the_readers() {
         let option = |name: &str, value: &str| Msg::Option(name.to_owned(), value.to_owned());
         let mut store = embedded("?embed&speed=1", "lesson/clean-election");
-        store.update(Msg::Speed(5));
-        store.update(option("theme", "dark"));
+        store.dispatch(Msg::Speed(5));
+        store.dispatch(option("theme", "dark"));
         assert_eq!(store.player.speed(), 5);
-        store.update(option("speed", "2"));
+        store.dispatch(option("speed", "2"));
         assert_eq!(store.player.speed(), 33);
-        store.update(option("loop", ""));
+        store.dispatch(option("loop", ""));
         let end = store.scenario().end;
         assert_eq!(store.reach().map(Window::to), Some(end));
-        store.update(option("panels", "cluster,rules"));
+        store.dispatch(option("panels", "cluster,rules"));
         assert!(Frame::of(&store).drawer.is_some());
-        store.update(option("panels", "cluster"));
+        store.dispatch(option("panels", "cluster"));
         assert!(Frame::of(&store).drawer.is_none());
     }
 
@@ -381,7 +381,7 @@ mod tests {
     fn what_cannot_be_opened_changes_nothing() {
         let mut store = embedded("?embed&start=1s", "");
         let id = store.timeline().world().servers()[0].node().id();
-        store.update(Msg::Act(ServerAct::Crash(id).into()));
+        store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
         for with in ["lesson/none", "raft-scenario 1\nservers many", "servers=many", "Ag7-nothing"]
         {
             let asked = Asked { id: 1, ask: Question::Open, with: with.to_owned() };
@@ -397,9 +397,9 @@ mod tests {
         const BUSY: &str =
             "servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms";
         let mut store = embedded("?embed&autoplay&start=3s", BUSY);
-        store.update(Msg::Option("theme".to_owned(), "dark".to_owned()));
+        store.dispatch(Msg::Option("theme".to_owned(), "dark".to_owned()));
         assert!(store.is_on_its_way());
-        store.update(Msg::PlayOrPause);
+        store.dispatch(Msg::PlayOrPause);
         assert!(!store.is_moving());
     }
 }

@@ -146,13 +146,13 @@ mod tests {
     #[test]
     fn what_is_far_off_is_reached_frame_by_frame() {
         let mut store = open(BUSY);
-        store.update(Msg::Seek(Time::ms(3_000)));
+        store.dispatch(Msg::Seek(Time::ms(3_000)));
         let first = store.timeline().now();
         assert!(first < Time::ms(3_000), "{first:?}");
         assert!(store.is_moving());
         let mut frames = 0;
         while store.is_moving() {
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
             frames += 1;
         }
         assert!(3 < frames, "{frames}");
@@ -162,9 +162,9 @@ mod tests {
     #[test]
     fn what_lies_beyond_all_patience_is_not_gone_to() {
         let mut store = open(BUSY);
-        store.update(Msg::Seek(Time::ms(86_400_000)));
+        store.dispatch(Msg::Seek(Time::ms(86_400_000)));
         while store.is_moving() {
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
         }
         assert!((MAX_RECORDS..MAX_RECORDS + 10_000).contains(&store.timeline().record()));
         assert!(matches!(store.notices.shown, Some(Notice::Run(Remark::TooFar))));
@@ -174,9 +174,9 @@ mod tests {
     fn whoever_asks_for_something_else_stays_where_it_came_to() {
         for msg in [Msg::PlayOrPause, Msg::StepBack, Msg::ToStart] {
             let mut store = open(BUSY);
-            store.update(Msg::Seek(Time::ms(60_000)));
+            store.dispatch(Msg::Seek(Time::ms(60_000)));
             assert!(store.is_moving());
-            store.update(msg.clone());
+            store.dispatch(msg.clone());
             assert!(!store.is_moving(), "{msg:?}");
         }
     }
@@ -184,9 +184,9 @@ mod tests {
     #[test]
     fn a_link_that_lies_far_off_is_compared_when_it_is_reached() {
         let mut store = open(BUSY);
-        store.update(Msg::Seek(Time::ms(2_500)));
+        store.dispatch(Msg::Seek(Time::ms(2_500)));
         while store.is_moving() {
-            store.update(Msg::Tick(16.0));
+            store.dispatch(Msg::Tick(16.0));
         }
         let link = store.link().unwrap();
         let mut wrong = scenario::link::decode(&link).unwrap();
@@ -197,7 +197,7 @@ mod tests {
             assert!(store.is_moving());
             assert!(store.notices.shown.is_none());
             while store.is_moving() {
-                store.update(Msg::Tick(16.0));
+                store.dispatch(Msg::Tick(16.0));
             }
             assert_eq!(store.notices.shown.is_some(), differs);
             assert_eq!(store.timeline().now(), Time::ms(2_500));

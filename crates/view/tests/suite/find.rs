@@ -6,6 +6,7 @@ use sim::{Property, Time};
 use view::choice::{Theme, Tool};
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
 use view::frame::{Content, FindView, FoundView, Frame};
+use view::internal::Effect;
 use view::msg::{Copied, DrawerMsg, Msg};
 use view::store::{Request, Store};
 use view::words::Language;
@@ -28,17 +29,10 @@ fn view(store: &Store) -> FindView {
 }
 
 /// The task that the threads of a search get.
-fn asked(requests: Vec<Request>) -> Option<Option<Task>> {
-    requests.into_iter().find_map(|request| match request {
-        Request::Search(task) => Some(task),
-        Request::Remember(..)
-        | Request::Keep(_)
-        | Request::Save(..)
-        | Request::SaveLog
-        | Request::Step
-        | Request::Follow
-        | Request::Focus(_)
-        | Request::Copy(_) => None,
+fn asked(effects: Vec<Effect>) -> Option<Option<Task>> {
+    effects.into_iter().find_map(|effect| {
+        let Effect::Request(Request::Search(task)) = effect else { return None };
+        Some(task)
     })
 }
 
@@ -46,7 +40,7 @@ fn asked(requests: Vec<Request>) -> Option<Option<Task>> {
 fn search(store: &mut Store, task: Task) -> FoundView {
     let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
     for _ in 0..200 {
-        store.update(Msg::Drawer(DrawerMsg::Hear(finder.advance(), 100.0)));
+        store.dispatch(Msg::Drawer(DrawerMsg::Hear(finder.advance(), 100.0)));
         if let Some(found) = view(store).found {
             return found;
         }
@@ -58,20 +52,20 @@ fn search(store: &mut Store, task: Task) -> FoundView {
 fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
     let mut store = open();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
-    let task = asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+    let task = asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
     assert_eq!(view(&store).off.len(), 1);
     let found = search(&mut store, task);
     assert!(found.breaks.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
     let reached = view(&store).reached;
     let rules = reached.split(' ').find_map(|word| word.parse::<u32>().ok());
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
-    let stops = asked(store.update(Msg::Drawer(DrawerMsg::OpenFound)));
+    let stops = asked(store.dispatch(Msg::Drawer(DrawerMsg::OpenFound)));
     assert_eq!(stops, Some(None), "the threads end");
     let frame = Frame::of(&store);
     assert!(frame.broken.is_some() && !store.is_moving(), "it stands where it breaks");
     assert!(frame.header.raft.contains("commits"), "{}", frame.header.raft);
     // The search is still there, with its run.
-    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
     assert_eq!(view(&store).found, Some(found));
 }
 
@@ -83,7 +77,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
         let mut store = open();
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
         let task =
-            asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+            asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
         let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
         let mut news = (0..200).map(|_| finder.advance());
         let text = news.find_map(|news| news.found).expect("a run breaks");
@@ -102,19 +96,19 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
 #[test]
 fn a_search_ends_and_news_of_an_old_one_change_nothing() {
     let mut store = open();
-    store.update(Msg::Drawer(DrawerMsg::Find(None)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Find(None)));
     assert!(view(&store).off.is_empty(), "all rules are on: there is nothing to search for");
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
-    store.update(Msg::Drawer(DrawerMsg::Find(rule)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)));
     let run = "raft-scenario 1\nrules off commits\nat 1s crash S1\n".to_owned();
     let of_another = News { search: 7, worlds: 5, found: Some(run), ..News::default() };
-    store.update(Msg::Drawer(DrawerMsg::Hear(of_another, 10.0)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Hear(of_another, 10.0)));
     assert_eq!(view(&store).found, None);
     let late = News { search: 1, worlds: 5, ..News::default() };
-    let stops = asked(store.update(Msg::Drawer(DrawerMsg::Hear(late.clone(), 31_000.0))));
+    let stops = asked(store.dispatch(Msg::Drawer(DrawerMsg::Hear(late.clone(), 31_000.0))));
     assert_eq!((stops, view(&store).is_running), (Some(None), false), "after half a minute");
     let before = view(&store);
-    store.update(Msg::Drawer(DrawerMsg::Hear(late, 32_000.0)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Hear(late, 32_000.0)));
     assert_eq!(view(&store), before);
 }
 
@@ -122,24 +116,26 @@ fn a_search_ends_and_news_of_an_old_one_change_nothing() {
 fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment() {
     let mut store = open();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log");
-    let first = asked(store.update(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
-    store.update(Msg::Seek(Time::ms(500)));
+    let first =
+        asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+    store.dispatch(Msg::Seek(Time::ms(500)));
     let mix = Mix::default().with(Fault::Crashes, Share::Never);
     let quest =
         SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
-    let task = asked(store.update(Msg::Drawer(DrawerMsg::Quest(quest)))).flatten().expect("a task");
+    let task =
+        asked(store.dispatch(Msg::Drawer(DrawerMsg::Quest(quest)))).flatten().expect("a task");
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
     assert!(found.breaks.starts_with("“Leader Completeness”"), "{found:?}");
     assert!(found.acts.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
     assert!(found.acts.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
-    let copied = store.update(Msg::Drawer(DrawerMsg::Copy(Copied::Found)));
-    let link = copied
-        .into_iter()
-        .find_map(|request| if let Request::Copy(text) = request { Some(text) } else { None });
+    let copied = store.dispatch(Msg::Drawer(DrawerMsg::Copy(Copied::Found)));
+    let link = copied.into_iter().find_map(|request| {
+        if let Effect::Request(Request::Copy(text)) = request { Some(text) } else { None }
+    });
     let link = link.expect("a link");
     let (_, fragment) = link.split_once('#').expect("a fragment");
     let mut shared = Store::open("https://a.example/", fragment, Language::ENGLISH, Theme::System);
-    shared.update(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
+    shared.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
     assert!(Frame::of(&shared).broken.is_some(), "it opens where it breaks");
 }

@@ -5,6 +5,7 @@ use raft::NodeId;
 use sim::ServerAct;
 use view::choice::{Opening, Theme};
 use view::frame::{Course, Dialog, Frame, LessonView};
+use view::internal::Effect;
 use view::keys::{self, Situation};
 use view::msg::{DrawerMsg, LessonAsk, Msg};
 use view::store::{Request, Store};
@@ -19,9 +20,9 @@ fn lesson(store: &Store) -> LessonView {
 }
 
 fn course(store: &mut Store) -> Course {
-    store.update(Msg::Open(Opening::Lessons));
+    store.dispatch(Msg::Open(Opening::Lessons));
     let Some(Dialog::Lessons(course)) = Frame::of(store).dialog else { panic!("no dialog") };
-    store.update(Msg::Close);
+    store.dispatch(Msg::Close);
     course
 }
 
@@ -30,13 +31,13 @@ fn play(store: &mut Store) {
         if !store.is_moving() {
             return;
         }
-        store.update(Msg::Tick(16.0));
+        store.dispatch(Msg::Tick(16.0));
     }
     panic!("the run does not stop");
 }
 
 fn next(store: &mut Store) {
-    store.update(Msg::NextNote);
+    store.dispatch(Msg::NextNote);
     play(store);
 }
 
@@ -66,17 +67,17 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
             let here = store.clone();
             for place in 0..question.answers.len() {
                 store = here.clone();
-                store.update(Msg::Lesson(LessonAsk::Answer(place)));
+                store.dispatch(Msg::Lesson(LessonAsk::Answer(place)));
                 play(&mut store);
                 let after = lesson(&store);
                 assert_eq!(after.place, lesson(&here).place + 1, "{name}");
                 // The note after it may ask again; then its own question has the place.
-                store.update(Msg::PreviousNote);
+                store.dispatch(Msg::PreviousNote);
                 let shown = lesson(&store).question.expect("the question");
                 assert!(!shown.is_open && shown.answers[place].is_yours, "{name}");
                 let right = shown.answers.iter().filter(|answer| answer.is_right).count();
                 assert!((1..shown.answers.len()).contains(&right), "{name}");
-                store.update(Msg::NextNote);
+                store.dispatch(Msg::NextNote);
                 play(&mut store);
             }
         }
@@ -119,26 +120,26 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
     let goal = lesson(&store).goal.expect("a goal");
     assert!(goal.reached.is_none() && goal.aims.iter().all(|aim| !aim.is_reached));
     let crash = |store: &mut Store, number: u8| {
-        store.update(Msg::Act(ServerAct::Crash(NodeId::new(number).unwrap()).into()));
+        store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(number).unwrap()).into()));
     };
     crash(&mut store, 3);
     crash(&mut store, 4);
     let goal = lesson(&store).goal.unwrap();
     assert_eq!((goal.faults, &*goal.aims[0].stands), (2, "S3, S4"));
     assert!(goal.aims[0].is_reached && !lesson(&store).is_left);
-    store.update(Msg::Type("put x 2".to_owned()));
-    store.update(Msg::Send);
-    store.update(Msg::PlayOrPause);
+    store.dispatch(Msg::Type("put x 2".to_owned()));
+    store.dispatch(Msg::Send);
+    store.dispatch(Msg::PlayOrPause);
     play(&mut store);
     let goal = lesson(&store).goal.unwrap();
     assert_eq!(goal.faults, 2);
     assert!(goal.reached.is_some_and(|reason| reason.starts_with("Three of five")));
-    store.update(Msg::Lesson(LessonAsk::StartAgain));
+    store.dispatch(Msg::Lesson(LessonAsk::StartAgain));
     let again = lesson(&store);
     assert_eq!((again.place, again.goal.unwrap().faults), (last, 0));
     assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
-    store.update(Msg::PlayOrPause);
-    (0..60).for_each(|_| drop(store.update(Msg::Tick(16.0))));
+    store.dispatch(Msg::PlayOrPause);
+    (0..60).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(lesson(&store).goal.unwrap().reached.is_none(), "no act of the first attempt is left");
 }
 
@@ -151,12 +152,12 @@ fn the_course_knows_what_was_read_and_goes_on_there() {
         begin.chapters.iter().map(|it| it.lessons.len()).sum::<usize>(),
         scenario::lessons::ALL.len()
     );
-    store.update(Msg::OpenLesson("three-roles"));
+    store.dispatch(Msg::OpenLesson("three-roles"));
     next(&mut store);
     let next_lesson = course(&mut store).next.unwrap();
     assert_eq!((next_lesson.row.name, next_lesson.place), ("three-roles", 2));
-    store.update(Msg::Restart(7));
-    store.update(Msg::Lesson(LessonAsk::GoOnWith("three-roles")));
+    store.dispatch(Msg::Restart(7));
+    store.dispatch(Msg::Lesson(LessonAsk::GoOnWith("three-roles")));
     assert_eq!(lesson(&store).place, 2);
     while lesson(&store).place < lesson(&store).of {
         next(&mut store);
@@ -172,31 +173,24 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 #[test]
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     let mut store = open("");
-    store.update(Msg::Drawer(DrawerMsg::NewLesson));
+    store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
     assert!(Frame::of(&store).drawer.is_some(), "the editor opens");
-    store.update(Msg::Drawer(DrawerMsg::Write(OWN.to_owned(), String::new())));
-    let requests = store.update(Msg::Drawer(DrawerMsg::Run));
-    let kept = requests.into_iter().find_map(|request| match request {
-        Request::Keep(learned) => Some(learned),
-        Request::Remember(..)
-        | Request::Save(..)
-        | Request::SaveLog
-        | Request::Search(_)
-        | Request::Step
-        | Request::Follow
-        | Request::Focus(_)
-        | Request::Copy(_) => None,
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(OWN.to_owned(), String::new())));
+    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    let kept = requests.into_iter().find_map(|effect| {
+        let Effect::Request(Request::Keep(learned)) = effect else { return None };
+        Some(learned)
     });
     // The browser gives it back at the next visit.
     let mut later = open("").with_learned(kept.expect("it is kept"));
     assert_eq!(course(&mut later).own, [("Mine".to_owned(), 0)]);
-    later.update(Msg::Lesson(LessonAsk::OpenOwn(0)));
+    later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
     assert_eq!(lesson(&later).note, "A.");
-    later.update(Msg::Open(Opening::Lessons));
-    later.update(Msg::Lesson(LessonAsk::DropOwn(0)));
+    later.dispatch(Msg::Open(Opening::Lessons));
+    later.dispatch(Msg::Lesson(LessonAsk::DropOwn(0)));
     let Some(Dialog::Lessons(course)) = Frame::of(&later).dialog else { panic!("no dialog") };
     assert_eq!((course.own.len(), course.dropped.as_deref()), (0, Some("Mine")));
-    later.update(Msg::Lesson(LessonAsk::PutBackOwn));
+    later.dispatch(Msg::Lesson(LessonAsk::PutBackOwn));
     let Some(Dialog::Lessons(course)) = Frame::of(&later).dialog else { panic!("no dialog") };
     assert_eq!((course.own.len(), course.dropped), (1, None));
 }
@@ -216,8 +210,8 @@ fn a_link_keeps_questions_and_goals_of_the_readers_own_lesson() {
 }
 
 fn copied_text(store: &mut Store) -> String {
-    let requests = store.update(Msg::Drawer(DrawerMsg::Copy(view::msg::Copied::Text)));
-    let copied = |it| if let Request::Copy(text) = it { Some(text) } else { None };
+    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Copy(view::msg::Copied::Text)));
+    let copied = |it| if let Effect::Request(Request::Copy(text)) = it { Some(text) } else { None };
     requests.into_iter().find_map(copied).expect("a text is copied")
 }
 
@@ -226,13 +220,14 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
     let mut store = open("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
-        store.update(Msg::Drawer(DrawerMsg::Write(draft.clone(), String::new())));
+        store.dispatch(Msg::Drawer(DrawerMsg::Write(draft.clone(), String::new())));
         assert_eq!(copied_text(&mut store), draft);
     }
-    let requests = store.update(Msg::Drawer(DrawerMsg::Run));
-    let kept = |it| if let Request::Keep(learned) = it { Some(learned) } else { None };
+    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    let kept =
+        |it| if let Effect::Request(Request::Keep(learned)) = it { Some(learned) } else { None };
     let mut later = open("").with_learned(requests.into_iter().find_map(kept).unwrap());
-    later.update(Msg::Lesson(LessonAsk::OpenOwn(0)));
+    later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
     assert_eq!(copied_text(&mut later), typed);
 }
 
@@ -240,8 +235,8 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
     let mut store = open("");
-    store.update(Msg::Drawer(DrawerMsg::Write(text.clone(), String::new())));
-    store.update(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.clone(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(copied_text(&mut store), text);
     for store in [store, open(&text)] {
         let frame = Frame::of(&store);

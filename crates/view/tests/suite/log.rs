@@ -9,7 +9,7 @@ use view::words::Language;
 
 fn open(text: &str) -> Store {
     let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-    store.update(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), text.into())));
+    store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), text.into())));
     store
 }
 

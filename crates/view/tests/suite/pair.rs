@@ -23,16 +23,16 @@ at 1100ms put z 9
 fn open(run: &str) -> Store {
     let mut store = Store::open("https://a.example/", run, Language::ENGLISH, Theme::System);
     if store.is_moving() {
-        store.update(Msg::PlayOrPause);
+        store.dispatch(Msg::PlayOrPause);
     }
     store
 }
 
 fn tell(store: &mut Store, msgs: impl IntoIterator<Item = Msg>) {
     for msg in msgs {
-        store.update(msg);
+        store.dispatch(msg);
         for _ in 0..100 {
-            store.update(Msg::Tick(0.0));
+            store.dispatch(Msg::Tick(0.0));
         }
         assert!(!store.needs_time());
     }

@@ -22,10 +22,10 @@ fn row(menu: &MenuView, label: &str) -> MenuRow {
 #[test]
 fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
     let mut store = Store::open("https://a.example/", LAGGING, Language::ENGLISH, Theme::System);
-    store.update(Msg::Seek(sim::Time::ms(700)));
+    store.dispatch(Msg::Seek(sim::Time::ms(700)));
     let digest = store.timeline().world().digest();
-    store.update(Msg::Menu(MenuOf::Server(NodeId::new(3).expect("a server"))));
-    store.update(row(&menu(&store), "Forced recovery…").items[0].message.clone());
+    store.dispatch(Msg::Menu(MenuOf::Server(NodeId::new(3).expect("a server"))));
+    store.dispatch(row(&menu(&store), "Forced recovery…").items[0].message.clone());
     assert_eq!(store.timeline().world().digest(), digest, "nothing has happened yet");
     let costs = menu(&store);
     let names: Vec<_> = costs.sections.iter().map(|it| it.name.as_str()).collect();
@@ -33,14 +33,14 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
     assert_eq!(row(&costs, "etcd").hint, "Acknowledged writes lost (1): “put y 2”.");
     assert_eq!(costs.sections[1].rows[0].hint, "Loses no acknowledged write.");
 
-    store.update(row(&costs, "etcd").items[0].message.clone());
+    store.dispatch(row(&costs, "etcd").items[0].message.clone());
     assert!(Frame::of(&store).menu.is_none());
     assert_eq!(sim::internal::recoveries(store.timeline().world()).len(), 1);
     let mut undone = store.clone();
-    undone.update(Msg::Undo);
+    undone.dispatch(Msg::Undo);
     assert_eq!(undone.timeline().world().digest(), digest);
 
-    store.update(Msg::Seek(sim::Time::ms(1_500)));
+    store.dispatch(Msg::Seek(sim::Time::ms(1_500)));
     let lamps = Frame::of(&store).lamps.named;
     let sentences: Vec<_> = lamps.iter().filter_map(|it| it.broken.as_ref()).collect();
     assert!(!sentences.is_empty());
@@ -57,7 +57,7 @@ fn a_write_is_lost_only_if_no_running_server_has_committed_it() {
     let text = LAGGING.replace("end 3s", later);
     let mut store = Store::open("https://a.example/", &text, Language::ENGLISH, Theme::System);
     let mut outcome = |ms| {
-        store.update(Msg::Seek(sim::Time::ms(ms)));
+        store.dispatch(Msg::Seek(sim::Time::ms(ms)));
         let requests = Frame::of(&store).client.requests;
         requests.into_iter().find(|it| it.text == "put y 2").expect("the write").outcome
     };
@@ -71,7 +71,7 @@ fn two_writes_at_one_index_and_term_are_each_in_one_history() {
         at 550ms crash S3\nat 600ms force-recovery S3 etcd\nat 1s put y 2\nat 1.1s restart S1\n\
         at 1.1s restart S2\nat 1.5s crash S3\nat 1.6s put y 3\nat 1.7s restart S3\nend 2.2s";
     let mut store = Store::open("https://a.example/", text, Language::ENGLISH, Theme::System);
-    store.update(Msg::Seek(sim::Time::ms(2_100)));
+    store.dispatch(Msg::Seek(sim::Time::ms(2_100)));
     let requests = Frame::of(&store).client.requests;
     let outcome = |text| &requests.iter().find(|it| it.text == text).expect("the write").outcome;
     assert_eq!(outcome("put x 1"), "acknowledged");

@@ -22,7 +22,7 @@ fn told(store: &Store) -> Narration {
 
 fn play(store: &mut Store) {
     for _ in 0..300 {
-        store.update(Msg::Tick(100.0));
+        store.dispatch(Msg::Tick(100.0));
     }
 }
 
@@ -30,14 +30,14 @@ fn play(store: &mut Store) {
 fn after(name: &str, steps: usize) -> Store {
     let mut store = open(name);
     for _ in 0..steps {
-        store.update(Msg::NextNote);
+        store.dispatch(Msg::NextNote);
         play(&mut store);
     }
     store
 }
 
 fn press(store: &mut Store, number: u8) {
-    store.intend(Intent::Press(Press::Server(NodeId::new(number).unwrap())));
+    store.dispatch(Intent::Press(Press::Server(NodeId::new(number).unwrap())));
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_lesson_opens_in_the_lab_or_keeps_one_stage_to_its_end() {
                 "{large}"
             );
             assert_eq!(scene.stage.plan, plan);
-            store.update(Msg::NextNote);
+            store.dispatch(Msg::NextNote);
             play(&mut store);
         }
     }
@@ -100,7 +100,7 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
     press(&mut store, 2);
     play(&mut store);
     assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
-    store.intend(Intent::Press(Press::Button));
+    store.dispatch(Intent::Press(Press::Button));
     play(&mut store);
     assert_eq!(told(&store).large, "✓ Done.");
 }
@@ -109,12 +109,12 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
 fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() {
     let mut store = after("cut-off-leader", 2);
     let (link, on_stage) = (store.link(), store.visit());
-    store.intend(Intent::Screen(Screen::Lab));
+    store.dispatch(Intent::Screen(Screen::Lab));
     assert_eq!(store.link(), link);
     assert_eq!(open(&store.shared_link().unwrap()).screen(), Screen::Lab);
     for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
         store.return_to(&visit);
-        store.update(Msg::OpenLesson("snapshots"));
+        store.dispatch(Msg::OpenLesson("snapshots"));
         assert_eq!(store.screen(), screen);
     }
 }
@@ -123,7 +123,7 @@ fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() 
 fn a_tool_opens_the_lab() {
     assert_eq!(open("lesson/snapshots;rules").screen(), Screen::Lab);
     let mut store = open("lesson/snapshots");
-    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
     assert_eq!(store.screen(), Screen::Lab);
 }
 
@@ -131,7 +131,7 @@ fn a_tool_opens_the_lab() {
 fn a_remote_passes_an_open_question_at_its_second_press() {
     let mut store = after("up-to-date-log", 1);
     for moves in [false, true] {
-        store.intend(Intent::Advance);
+        store.dispatch(Intent::Advance);
         assert_eq!(store.is_moving(), moves);
     }
 }
@@ -144,7 +144,7 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
     };
     let mut store = embed("lesson/leader-crashes");
     assert_eq!(told(&store).large, "S1 crashed right after it sent put x 2.");
-    store.update(Msg::Seek(Time::ms(1_200)));
+    store.dispatch(Msg::Seek(Time::ms(1_200)));
     press(&mut store, 4);
     assert_eq!(told(&store).large, "S4 is leader in term 2.");
     assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
@@ -155,10 +155,10 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
 #[test]
 fn the_acts_of_a_step_are_named_one_at_a_time() {
     let (mut store, mut said) = (after("why-consensus", 2), Vec::new());
-    store.update(Msg::NextNote);
+    store.dispatch(Msg::NextNote);
     while store.is_moving() {
         said.extend(Some(told(&store).status).filter(|it| !it.is_empty()));
-        store.update(Msg::Tick(100.0));
+        store.dispatch(Msg::Tick(100.0));
     }
     let tenths: Vec<usize> = said.chunk_by(|a, b| a == b).map(<[String]>::len).collect();
     assert!(tenths.len() == 3 && tenths.iter().all(|it| 20 <= *it), "{tenths:?}");
@@ -184,7 +184,7 @@ fn terms_stores_and_clients_are_shown_where_the_text_speaks_of_them() {
 fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let mut store = after("conflicting-logs", 1);
     let (index, place) = told(&store).scene.answers[1];
-    store.intend(Intent::Press(Press::Answer(place)));
+    store.dispatch(Intent::Press(Press::Answer(place)));
     play(&mut store);
     let Narration { scene, large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));

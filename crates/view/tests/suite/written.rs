@@ -22,14 +22,14 @@ fn text(store: &Store) -> String {
 fn comments_stay_until_the_run_is_another_one() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open("");
-    store.update(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
-    store.update(Msg::Drawer(DrawerMsg::Write(own.to_owned(), String::new())));
-    store.update(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(own.to_owned(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(text(&store), own);
-    store.update(Msg::Seek(Time::ms(3_000)));
+    store.dispatch(Msg::Seek(Time::ms(3_000)));
     assert_eq!(text(&store), own, "also beyond its end");
     let server = store.timeline().world().servers()[1].node().id();
-    store.update(Msg::Act(ServerAct::Crash(server).into()));
+    store.dispatch(Msg::Act(ServerAct::Crash(server).into()));
     assert!(text(&store).contains("at 3s crash S2") && !text(&store).contains('#'));
 }
 
@@ -44,9 +44,9 @@ fn the_end_of_a_scenario_is_where_it_says() {
     ] {
         let fragment = format!("scenario/raft-scenario 1\nservers 3\nseed 7\n{text}");
         let mut store = open(&fragment);
-        store.update(Msg::ToEnd);
+        store.dispatch(Msg::ToEnd);
         while store.is_on_its_way() {
-            store.update(Msg::Tick(0.0));
+            store.dispatch(Msg::Tick(0.0));
         }
         assert_eq!(store.timeline().now(), Time::ms(ms), "{text}");
     }

@@ -149,7 +149,7 @@ mod tests {
 
     fn open() -> Store {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-        store.update(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), LOG.into())));
+        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), LOG.into())));
         store
     }
 
@@ -163,16 +163,16 @@ mod tests {
         let mut store = open();
         assert_eq!(now(&store), (3, Time::ms(700)));
         assert!(Frame::of(&store).broken.is_some());
-        store.update(Msg::StepBack);
+        store.dispatch(Msg::StepBack);
         assert_eq!(now(&store), (2, Time::ms(300)));
         assert!(Frame::of(&store).broken.is_none());
-        store.update(Msg::Jump(Jump::Election, false));
+        store.dispatch(Msg::Jump(Jump::Election, false));
         assert_eq!(now(&store), (1, Time::ms(100)));
-        store.update(Msg::Seek(Time::ms(400)));
+        store.dispatch(Msg::Seek(Time::ms(400)));
         assert_eq!(now(&store), (2, Time::ms(400)));
-        store.update(Msg::Speed(30));
-        store.update(Msg::PlayOrPause);
-        (0..100).for_each(|_| drop(store.update(Msg::Tick(16.0))));
+        store.dispatch(Msg::Speed(30));
+        store.dispatch(Msg::PlayOrPause);
+        (0..100).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
         assert_eq!(now(&store), (3, Time::ms(700)), "it stops where a property breaks");
         assert!(!store.is_moving());
     }
@@ -182,11 +182,11 @@ mod tests {
         let mut store = open();
         let before = (store.timeline().now(), store.timeline().branch().script().clone());
         let server = raft::NodeId::new(1).expect("a server");
-        store.update(Msg::Act(ServerAct::Crash(server).into()));
-        store.update(Msg::Seek(Time::ms(200)));
-        store.update(Msg::Undo);
+        store.dispatch(Msg::Act(ServerAct::Crash(server).into()));
+        store.dispatch(Msg::Seek(Time::ms(200)));
+        store.dispatch(Msg::Undo);
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
-        store.update(Msg::Drawer(DrawerMsg::CloseLog));
+        store.dispatch(Msg::Drawer(DrawerMsg::CloseLog));
         assert!(store.play.log().is_none());
         assert_eq!(Frame::of(&store).header.servers, 5);
     }
@@ -202,14 +202,14 @@ mod tests {
         let one = [line("a", 1, 1), line("b", 1, 1)].concat();
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
         let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
-        store.intend(Intent::OpenLogs(files));
+        store.dispatch(Intent::OpenLogs(files));
         let view = Annex::of(&store);
         let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
-        store.intend(Intent::ShowCluster(1));
+        store.dispatch(Intent::ShowCluster(1));
         assert!(Annex::of(&store).clusters[1].is_shown);
     }
 
@@ -221,22 +221,22 @@ mod tests {
         };
         let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
         let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
-        store.intend(Intent::OpenLogs(files(&lines)));
+        store.dispatch(Intent::OpenLogs(files(&lines)));
         assert_eq!(Annex::of(&store).follows, None);
-        store.intend(Intent::CanFollow(true));
-        store.intend(Intent::Follow(true));
+        store.dispatch(Intent::CanFollow(true));
+        store.dispatch(Intent::Follow(true));
         assert!(store.follows_log());
         lines.push(line(300, 3, 3));
-        store.intend(Intent::Grow(files(&lines)));
+        store.dispatch(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (3, Time::ms(300)));
-        store.update(Msg::Seek(Time::ms(100)));
+        store.dispatch(Msg::Seek(Time::ms(100)));
         lines.push(line(400, 1, 4));
-        store.intend(Intent::Grow(files(&lines)));
+        store.dispatch(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (1, Time::ms(100)));
-        store.update(Msg::ToEnd);
+        store.dispatch(Msg::ToEnd);
         // A broken property is shown, also when more comes after it.
         lines.extend([line(500, 2, 4), line(600, 3, 5)]);
-        store.intend(Intent::Grow(files(&lines)));
+        store.dispatch(Intent::Grow(files(&lines)));
         assert_eq!(now(&store), (5, Time::ms(500)));
     }
 
@@ -244,7 +244,7 @@ mod tests {
     fn a_property_with_a_warning_is_not_shown_as_holding() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
-        store.update(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         let frame = Frame::of(&store);
         assert_eq!((frame.header.raft.as_str(), frame.header.is_standard), ("1 warning", false));
         let lamps = &frame.lamps.named;
@@ -255,7 +255,7 @@ mod tests {
     fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
-        store.update(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         assert_eq!(now(&store).0, 2);
         assert_eq!(Frame::of(&store).roles.majority, (0, 0));
     }
@@ -277,18 +277,18 @@ mod tests {
     #[test]
     fn a_lesson_takes_the_place_of_a_log() {
         let mut store = open();
-        store.update(Msg::OpenLesson("cut-off-leader"));
+        store.dispatch(Msg::OpenLesson("cut-off-leader"));
         assert!(store.play.log().is_none() && store.play.lesson().is_some());
     }
 
     #[test]
     fn typed_patterns_are_read_or_told_to_be_wrong() {
         let mut store = open();
-        store.update(Msg::Drawer(DrawerMsg::Patterns("{server} {role".to_owned())));
-        store.update(Msg::Drawer(DrawerMsg::ReadAgain));
+        store.dispatch(Msg::Drawer(DrawerMsg::Patterns("{server} {role".to_owned())));
+        store.dispatch(Msg::Drawer(DrawerMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_some()));
-        store.update(Msg::Drawer(DrawerMsg::Patterns("{server}hing".to_owned())));
-        store.update(Msg::Drawer(DrawerMsg::ReadAgain));
+        store.dispatch(Msg::Drawer(DrawerMsg::Patterns("{server}hing".to_owned())));
+        store.dispatch(Msg::Drawer(DrawerMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_none()));
     }
 }

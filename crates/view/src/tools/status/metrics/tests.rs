@@ -12,11 +12,11 @@ fn shown(store: &Store) -> MetricsView {
 fn busy() -> Store {
     let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
     for value in 0..10 {
-        store.update(Msg::Seek(Time::ms(700 + 100 * value)));
-        store.update(Msg::Type(format!("put x {value}")));
-        store.update(Msg::Send);
+        store.dispatch(Msg::Seek(Time::ms(700 + 100 * value)));
+        store.dispatch(Msg::Type(format!("put x {value}")));
+        store.dispatch(Msg::Send);
     }
-    store.update(Msg::Seek(Time::ms(2_000)));
+    store.dispatch(Msg::Seek(Time::ms(2_000)));
     store
 }
 
@@ -66,7 +66,7 @@ fn every_plot_counts_what_happened_up_to_now() {
 #[test]
 fn plots_end_now_and_not_where_the_run_is_known() {
     let mut store = busy();
-    store.update(Msg::Seek(Time::ms(1_050)));
+    store.dispatch(Msg::Seek(Time::ms(1_050)));
     let view = shown(&store);
     assert_eq!(view.now, Time::ms(1_050));
     let throughput = &view.plots[4];
@@ -92,7 +92,7 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
         (0..layers[0].len()).map(|place| (at(place), bar(place))).collect()
     };
     let before = shown(&store);
-    store.update(Msg::Pan(0.13));
+    store.dispatch(Msg::Pan(0.13));
     let after = shown(&store);
     assert_eq!(before.bar, after.bar);
     assert_eq!(after.from.0 % after.bar.0, 0);
@@ -105,7 +105,7 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
 fn an_hour_and_a_moment_have_few_bars() {
     let mut store = busy();
     for factor in [0.001, 0.001, 1e9, 1e9] {
-        store.update(Msg::ZoomAt(factor, Time::ms(1_000)));
+        store.dispatch(Msg::ZoomAt(factor, Time::ms(1_000)));
         let view = shown(&store);
         assert!(view.plots.iter().all(|plot| plot.layers[0].values.len() <= 49));
         assert!(0 < view.bar.0 && view.from < view.to);
