@@ -14,6 +14,32 @@ use playback::Destination;
 use scenario::Pin;
 use sim::{BranchId, MessageId, Time};
 
+/// The position of a paused run, as its address names it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Position {
+    branch: BranchId,
+    time: Time,
+    record: u64,
+    note: Option<usize>,
+}
+
+impl Position {
+    const fn record(self) -> (BranchId, u64) {
+        (self.branch, self.record)
+    }
+}
+
+/// The element that gets the focus after a message.
+fn focus_after(intent: &Intent) -> Option<Place> {
+    if let Intent::Msg(msg) = intent {
+        msg.focus()
+    } else if *intent == Intent::ClusterMenu {
+        Some(Place::Menu)
+    } else {
+        None
+    }
+}
+
 impl Store {
     /// Handles a message or an intent, and returns what the browser must do.
     #[doc(hidden)]
@@ -23,28 +49,34 @@ impl Store {
 
     fn handle(&mut self, intent: Intent) -> Vec<Effect> {
         let screen = self.screen();
-        let follows = self.follows_log();
-        let mut effects = self.admit(intent).map_or(Vec::new(), |intent| self.apply(intent));
-        effects.extend((screen != self.screen()).then(|| Effect::Screen(self.screen())));
-        effects.extend((follows != self.follows_log()).then_some(Effect::FollowLog(!follows)));
+        let followed_log = self.follows_log();
+        let mut effects = match self.admit(intent) {
+            Some(intent) => self.apply(intent),
+            None => Vec::new(),
+        };
+        if self.screen() != screen {
+            effects.push(Effect::Screen(self.screen()));
+        }
+        if self.follows_log() != followed_log {
+            effects.push(Effect::FollowLog(self.follows_log()));
+        }
         effects.extend(self.notify_tools());
         effects
     }
 
-    /// Turns a press into the message that it stands for, and drops what the embed or the log does not allow.
-    fn admit(&mut self, intent: Intent) -> Option<Intent> {
-        let has_run = self.play.log().is_none();
-        let intent = if let (Intent::Press(press), true) = (&intent, has_run) {
-            self.press(*press)?.into()
-        } else if intent == Intent::Advance && has_run {
-            self.advance()?.into()
-        } else {
-            intent
-        };
+    /// Turns a click on the stage into its message, and drops what the embed or the log does not allow.
+    fn admit(&mut self, mut intent: Intent) -> Option<Intent> {
+        if self.play.log().is_none() {
+            if let Intent::Press(press) = intent {
+                intent = self.press(press)?.into();
+            } else if intent == Intent::Advance {
+                intent = self.advance()?.into();
+            }
+        }
+        let is_refused = self.embedded.as_ref().is_some_and(|it| !it.embed.accepts(&intent));
         let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
-        if self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&intent))
-            || needs_run && self.embed_error().is_some()
-        {
+        let has_no_run = self.embed_error().is_some();
+        if is_refused || needs_run && has_no_run {
             return None;
         }
         if self.play.log().is_some() {
@@ -60,63 +92,69 @@ impl Store {
 
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Effect> {
-        let before = self.before(&intent);
         let Class { kind, edits_draft, is_background, .. } = intent.class();
-        let mut requests = Vec::new();
-        let actions = self.past.revision;
-        let previous = self.standing_place();
-        let here = (self.timeline().current(), self.play.now(), self.play.is_manual());
-        let asked = self.entry;
-        let preferences = (self.language, self.theme);
-        let focus = if let Intent::Msg(msg) = &intent {
-            msg.focus()
-        } else {
-            (intent == Intent::ClusterMenu).then_some(Place::Menu)
-        };
+        let before = self.before(&intent);
+        let old_revision = self.past.revision;
+        let old_position = self.paused_position();
+        let old_moment = self.shown_moment();
+        let old_entry = self.entry;
+        let old_preferences = (self.language, self.theme);
+        let focus = focus_after(&intent);
         let draft = self.draft_at_risk(&intent);
-        let is_stopped = !is_background && self.play.stop();
-        // Play/Pause during a long seek cancels the seek.
-        if is_stopped && intent == Msg::PlayOrPause.into() {
+
+        let mut requests = Vec::new();
+        let was_seeking = !is_background && self.play.stop();
+        if was_seeking && intent == Msg::PlayOrPause.into() {
+            // Play/Pause during a long seek only cancels the seek.
             self.player.pause();
         } else {
             self.handle_intent(intent, &mut requests);
         }
-        draft.into_iter().for_each(|it| self.keep_draft(it));
+        if let Some(draft) = draft {
+            self.keep_draft(draft);
+        }
+
+        let is_navigation = kind == Kind::Address;
         if self.play.log().is_none() {
-            self.follow_run(self.past.revision == actions && kind != Kind::Address);
+            self.follow_run(self.past.revision == old_revision && !is_navigation);
         }
         self.follow_stage();
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
-        if here != (self.timeline().current(), self.play.now(), self.play.is_manual()) {
+        if self.shown_moment() != old_moment {
             self.window_shows_now();
             self.follow_notes();
         }
-        let current = self.standing_place();
-        // An answer holds for one moment.
-        let has_moved = current.map(|it| (it.0, it.2)) != previous.map(|it| (it.0, it.2));
-        if self.entry == asked && kind != Kind::Address && has_moved
-            || self.drawer.tool != Some(Tool::Find)
-        {
+
+        // An answer holds for one record, unless this message or its address has just asked for it.
+        let position = self.paused_position();
+        let is_other_record = position.map(Position::record) != old_position.map(Position::record);
+        let is_answer_outdated = is_other_record && self.entry == old_entry && !is_navigation;
+        if is_answer_outdated || self.drawer.tool != Some(Tool::Find) {
             self.entry = None;
         }
-        let is_elsewhere = current.is_some() && current != previous;
-        if self.past.revision != actions || is_elsewhere {
+        let has_paused_elsewhere = position.is_some() && position != old_position;
+        if self.past.revision != old_revision || has_paused_elsewhere {
             self.note_link();
         }
-        let follow = (is_elsewhere || edits_draft).then_some(Effect::Request(Request::Follow));
-        let step = before.and_then(|it| self.record(it)).or(follow);
-        let mut effects: Vec<Effect> =
-            requests.drain(..).map(Effect::Request).chain(step).collect();
-        if (self.language, self.theme) != preferences {
-            requests.push(Request::Remember(self.language, self.theme));
+
+        let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
+        if let Some(step) = before.and_then(|before| self.record(before)) {
+            effects.push(step);
+        } else if has_paused_elsewhere || edits_draft {
+            effects.push(Effect::Request(Request::Follow));
+        }
+        if (self.language, self.theme) != old_preferences {
+            effects.push(Effect::Request(Request::Remember(self.language, self.theme)));
         }
         if let Some(lesson) = self.play.lesson() {
             self.learned.follow(lesson);
         }
         if core::mem::take(&mut self.learned.is_new) {
-            requests.push(Request::Keep(self.learned.clone()));
+            effects.push(Effect::Request(Request::Keep(self.learned.clone())));
         }
-        effects.extend(requests.into_iter().chain(focus.map(Request::Focus)).map(Effect::Request));
+        if let Some(place) = focus {
+            effects.push(Effect::Request(Request::Focus(place)));
+        }
         effects
     }
 
@@ -246,12 +284,23 @@ impl Store {
         }
     }
 
-    /// The position of the run, unless it is playing. A log has no address.
-    fn standing_place(&self) -> Option<(BranchId, Time, u64, Option<usize>)> {
+    /// The position of the run, unless it is playing. An imported log has none, because it has no address.
+    fn paused_position(&self) -> Option<Position> {
+        if self.is_moving() || self.play.log().is_some() {
+            return None;
+        }
         let timeline = self.timeline();
-        let note = self.play.lesson().map(|lesson| lesson.place);
-        let place = (timeline.current(), timeline.now(), timeline.record(), note);
-        (!self.is_moving() && self.play.log().is_none()).then_some(place)
+        Some(Position {
+            branch: timeline.current(),
+            time: timeline.now(),
+            record: timeline.record(),
+            note: self.play.lesson().map(|lesson| lesson.place),
+        })
+    }
+
+    /// The values that the timeline's window follows: the branch, the time, and true in manual mode.
+    fn shown_moment(&self) -> (BranchId, Time, bool) {
+        (self.timeline().current(), self.play.now(), self.play.is_manual())
     }
 
     /// Updates the explanation of a broken property. It is shown where the property broke, until

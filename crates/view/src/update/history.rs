@@ -93,69 +93,104 @@ impl Store {
     pub(crate) fn record(&mut self, before: Before) -> Option<Effect> {
         let Before { mut change, revision, views, tool, has_edited_table, cause } = before;
         let now = self.play.visit();
-        let open = self.open_views();
-        let is_changed = self.past.revision != revision
-            || !change.visit.has_same_run(&now)
-            || has_edited_table && self.editor.is_none();
-        let extends = cause == Cause::Typing && self.past.is_typing;
+        let has_left_table = has_edited_table && self.editor.is_none();
+        let is_changed =
+            self.past.revision != revision || !change.visit.has_same_run(&now) || has_left_table;
+        // All typing between two other changes is one step.
+        let continues_typing = cause == Cause::Typing && self.past.is_typing;
         change.label = core::mem::take(&mut self.past.label);
         if is_changed || change.visit.has_other_pins(&now) {
             self.past.is_typing = cause == Cause::Typing;
-            if !extends && !matches!(cause, Cause::Undo | Cause::Reload) {
+            if !continues_typing && !matches!(cause, Cause::Undo | Cause::Reload) {
                 self.push_change(change);
             }
-            if let Some(draft) = &mut self.scenario.draft
-                && is_changed
-                && !matches!(cause, Cause::Typing | Cause::Reload)
-            {
-                (draft.is_applied, draft.is_outdated) = (false, true);
-            }
         }
-        // Once its view is closed, an entry equals the one before it. One with the log editor or a question is worth a return.
-        let entry_view = self.past.entry_view.take();
-        let others: Vec<View> =
-            views.iter().copied().filter(|it| Some(*it) != entry_view).collect();
-        self.past.entry_view = if others == self.past.earlier_views { entry_view } else { None };
-        let is_spent = self.past.entry_view.is_some_and(|it| {
-            !views.contains(&it) || !open.contains(&it) && (it == View::Dialog || !is_changed)
-        });
+        let outdates_draft = is_changed && !matches!(cause, Cause::Typing | Cause::Reload);
+        if outdates_draft && let Some(draft) = &mut self.scenario.draft {
+            draft.is_applied = false;
+            draft.is_outdated = true;
+        }
+
+        // The browser's current entry may have been added only to open a view. That is forgotten once another view
+        // has opened or closed beside it.
+        let entry_view = self.past.entry_view;
+        let other_views = views.iter().filter(|view| Some(**view) != entry_view);
+        if !other_views.eq(&self.past.earlier_views) {
+            self.past.entry_view = None;
+        }
         if matches!(cause, Cause::Navigation | Cause::Reload) {
-            let was_closed = self.past.entry_view.take().is_some_and(|it| !views.contains(&it));
-            return (was_closed && !is_changed).then_some(Effect::History(HistoryStep::Back));
+            // An entry whose view was closed equals the one before it, so Back goes one further.
+            let was_closed = self.past.entry_view.take().is_some_and(|view| !views.contains(&view));
+            if was_closed && !is_changed {
+                return Some(Effect::History(HistoryStep::Back));
+            }
+            return None;
         }
-        // An imported log has no address.
-        let opened =
-            open.iter().copied().find(|it| !views.contains(it) && self.play.log().is_none());
-        if !is_changed && opened.is_none() {
-            let is_other_view = open != views || tool != self.drawer.tool;
-            return is_other_view.then_some(Effect::History(HistoryStep::Replace(false)));
-        }
-        self.past.entry_view = if is_changed { None } else { opened };
-        if !is_spent {
-            self.past.earlier_views = views;
-        }
-        Some(match (is_spent || extends, is_changed) {
-            (true, _) => Effect::History(HistoryStep::Replace(is_changed)),
-            (false, true) => Effect::Request(Request::Step),
-            (false, false) => Effect::History(HistoryStep::Push),
-        })
+        self.history_step(views, tool, is_changed, continues_typing)
     }
 
+    /// The step in the browser's history after a user's message. `old_views` and `old_tool` were open before it.
+    fn history_step(
+        &mut self,
+        old_views: Vec<View>,
+        old_tool: Option<Tool>,
+        is_changed: bool,
+        continues_typing: bool,
+    ) -> Option<Effect> {
+        let views = self.open_views();
+        // An imported log has no address, so its views add no entry.
+        let opened = match self.play.log() {
+            Some(_) => None,
+            None => views.iter().copied().find(|view| !old_views.contains(view)),
+        };
+        if !is_changed && opened.is_none() {
+            if views != old_views || old_tool != self.drawer.tool {
+                return Some(Effect::History(HistoryStep::Replace(false)));
+            }
+            return None;
+        }
+        // Once its view is closed, an entry equals the one before it, and can be reused. If a tool or the log editor
+        // closes by changing the run, its entry is worth a return.
+        let reuses_entry = self.past.entry_view.is_some_and(|view| {
+            let was_closed = !old_views.contains(&view);
+            let closes_now = !views.contains(&view);
+            was_closed || closes_now && (view == View::Dialog || !is_changed)
+        });
+        self.past.entry_view = if is_changed { None } else { opened };
+        if !reuses_entry {
+            self.past.earlier_views = old_views;
+        }
+        if reuses_entry || continues_typing {
+            Some(Effect::History(HistoryStep::Replace(is_changed)))
+        } else if is_changed {
+            Some(Effect::Request(Request::Step))
+        } else {
+            Some(Effect::History(HistoryStep::Push))
+        }
+    }
+
+    /// Adds a change, and drops the oldest ones beyond the limits.
     fn push_change(&mut self, change: Change) {
         let changes = &mut self.past.changes;
         changes.push(change);
-        let mut whole = changes.iter().enumerate().rev().filter(|it| it.1.run.is_some());
-        let too_old = whole.nth(MAX_WHOLE_RUNS).map_or(0, |it| it.0 + 1);
-        changes.drain(..too_old.max(changes.len().saturating_sub(MAX_CHANGES)));
+        let whole_runs = |changes: &[Change]| changes.iter().filter(|it| it.run.is_some()).count();
+        while MAX_CHANGES < changes.len() || MAX_WHOLE_RUNS < whole_runs(changes) {
+            changes.remove(0);
+        }
     }
 
     fn open_views(&self) -> Vec<View> {
-        let views = [
-            (View::Dialog, self.dialogs.open.is_some()),
-            (View::Drawer, self.drawer.tool.is_some()),
-            (View::LogEditor, self.editor.is_some()),
-        ];
-        views.into_iter().filter(|it| it.1).map(|it| it.0).collect()
+        let mut views = Vec::new();
+        if self.dialogs.open.is_some() {
+            views.push(View::Dialog);
+        }
+        if self.drawer.tool.is_some() {
+            views.push(View::Drawer);
+        }
+        if self.editor.is_some() {
+            views.push(View::LogEditor);
+        }
+        views
     }
 
     /// Restores the state before the last change. The open tool and unsaved texts stay.
