@@ -271,12 +271,6 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     })
 }
 
-/// True if the servers of this run have had their time to agree, and do not.
-#[must_use]
-pub fn never_agrees(script: &Script, world: &World) -> bool {
-    must_agree(script) && quiet_end(script) <= world.now() && is_stuck(world)
-}
-
 /// The same script with our program and all rules on.
 fn with_rules(script: &Script) -> Script {
     let mut script = script.clone();

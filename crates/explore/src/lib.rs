@@ -39,6 +39,7 @@
 extern crate alloc;
 
 mod combined;
+mod compat;
 mod exhaustive;
 mod faults;
 mod judge;
@@ -54,8 +55,9 @@ pub mod history {
     pub use crate::linearizability::*;
 }
 
+pub use compat::*;
 pub use faults::{Fault, Mix, Share};
-pub use judge::{Failure, Found, MAX_RECORDS, Wanted, never_agrees};
+pub use judge::{Failure, Found, MAX_RECORDS, Wanted};
 pub use random::coverage::Reached;
 pub use random::search::{Phase, Progress, Search};
 pub use shrink::effect::{Effect, effects};
@@ -80,6 +82,3 @@ pub mod internal {
     pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, is_safely_committed};
     pub use crate::table::witness::{Driver, Origin, Witness};
 }
-
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::MAX_RECORDS as MOST_RECORDS;

@@ -86,10 +86,6 @@ pub const COURSE: [Task; 4] = [
     },
 ];
 
-/// The whole server, then the first three exercises. The length is part of the released type, so it does not grow.
-pub const EXERCISES: [Exercise; 4] =
-    [COURSE[COURSE.len() - 1].files, COURSE[0].files, COURSE[1].files, COURSE[2].files];
-
 /// The reference server, extended to a cluster of one, in which no reply ever arrives. [`SERVER`] itself
 /// cannot change, because links depend on its lines.
 #[must_use]

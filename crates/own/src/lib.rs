@@ -29,6 +29,7 @@
 //! - Both QuickJS builds give the same digest, and user code cannot reach the browser
 //!   (`web/tests/own.test.mjs`).
 
+mod compat;
 mod exercises;
 mod host;
 mod js;
@@ -37,7 +38,8 @@ mod prepared;
 mod refused;
 pub mod tokens;
 
-pub use exercises::{EXERCISES, Exercise};
+pub use compat::*;
+pub use exercises::Exercise;
 pub use host::program::OwnServer;
 pub use js::engine::SERVER;
 pub use judge::trail::Trail;

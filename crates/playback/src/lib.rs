@@ -18,6 +18,7 @@
 //! - Nothing here depends on a page, a browser or a clock.
 
 pub mod clock;
+mod compat;
 pub mod messages;
 mod playback;
 mod remark;
@@ -25,6 +26,7 @@ mod shown;
 mod state;
 mod update;
 
+pub use compat::*;
 pub use playback::Playback;
 pub use remark::Remark;
 pub use shown::{Observed, Seen};
@@ -39,9 +41,6 @@ pub use update::lesson::Next;
 pub use update::open::{GREETING_SEED, Opened, Opening};
 pub use update::seek::Destination;
 pub use update::visit::Visit;
-
-// The name in earlier releases.
-pub use messages as told;
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]

@@ -44,8 +44,7 @@ mod snapshot;
 mod storage;
 mod types;
 
-#[allow(deprecated, reason = "programs written for earlier versions keep working")]
-pub use compat::Property;
+pub use compat::*;
 pub use config::Config;
 pub use io::message::{Body, Conflict, Message, SnapshotInfo, Verdict};
 pub use io::{Answer, Effect, Input, Out, Output, ReadMode, Request, Timer};
@@ -64,6 +63,3 @@ pub use types::node_set::NodeSet;
 pub use types::{
     Command, Index, LocalSpan, LocalTime, LogPosition, NodeId, RequestId, Round, Term,
 };
-
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::StableHash as Words;

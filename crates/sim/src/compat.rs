@@ -1,4 +1,13 @@
-//! Earlier names, so that programs written for them keep working.
+//! Released names and items that our own code does not use. They keep earlier programs working.
+
+// Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+#[doc(hidden)]
+pub use crate::Consequences as Followed;
+pub use crate::{
+    CausalChain as Account, ClientOperation as Wish, DivergenceSearch as Parting,
+    LinkSelector as Ways, Prior as Usual, RandomFaults as Trouble, RequestCost as Spent,
+    RequestStatus as Life, RoleKind as Standing, TimedAction as Cue,
+};
 
 /// [`Mutability`](crate::Mutability).
 #[deprecated(note = "renamed to Mutability")]

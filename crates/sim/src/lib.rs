@@ -67,9 +67,6 @@ pub use check::properties::{Property, Violation};
 pub use client::request::{
     ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
 };
-/// The name of earlier versions.
-#[doc(hidden)]
-pub use cluster::consequences::Consequences as Followed;
 pub use cluster::consequences::{Consequences, Rerouted};
 pub use cluster::faults::{Faults, RandomFaults};
 pub use cluster::refusal::Refusal;
@@ -109,15 +106,7 @@ pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};
 pub use time::{Span, SpanRange, Time};
 
-#[allow(deprecated, reason = "programs written for earlier versions keep working")]
-pub use compat::{Change, Clients, Store};
+pub use compat::*;
 
 /// The version of the engine: it grows when the same script gives another digest than before.
 pub const ENGINE_VERSION: u32 = 3;
-
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::{
-    CausalChain as Account, ClientOperation as Wish, DivergenceSearch as Parting,
-    LinkSelector as Ways, Prior as Usual, RandomFaults as Trouble, RequestCost as Spent,
-    RequestStatus as Life, RoleKind as Standing, TimedAction as Cue,
-};

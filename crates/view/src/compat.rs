@@ -1,4 +1,4 @@
-//! Released entry points. They only forward, except [`Sheets`], which reads texts that its caller supplies.
+//! Released names and items that our own code does not use. They keep earlier programs working.
 
 use crate::stage::Scene;
 use crate::stage::drawing::wins;
@@ -12,7 +12,15 @@ use crate::text::words::parts;
 use core::fmt::Display;
 use scenario::{Language, fill};
 
+// Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use crate::animation::AnimationOptions as Film;
+pub use crate::finder::SearchOptions as Quest;
+pub use crate::frame::PropertyBadges as Lamps;
 pub use crate::host::{events as told, queries as asked};
+pub use crate::msg::DrawerMsg as Ask;
+pub use crate::stage::{EntryView as Saved, Narration as Telling};
+pub use crate::user_code::UserCode as Foreign;
+pub use crate::{animation as film, user_code as foreign};
 
 /// The part of the lab's first run that a page can paint before the program has loaded. Our page paints the first
 /// screen instead.

@@ -70,10 +70,8 @@ pub mod words {
     pub use crate::text::words::{Language, of_codes, parts, refusal};
 }
 
-// The names in earlier releases.
-pub use {animation as film, user_code as foreign};
+pub use compat::{film, foreign};
 
-/// The names of earlier versions.
 #[doc(hidden)]
 pub use compat::{asked, told};
 

@@ -1,4 +1,10 @@
-//! Released entry points that only forward.
+//! Released names and items that our own code does not use. They keep earlier programs working.
+
+// Unlike type aliases, re-exports keep `use Old::*` and constructors working.
+pub use crate::ViewModel as Sheet;
+
+use crate::exercise::Exercise;
+use own::internal::COURSE;
 
 use scenario::Language;
 
@@ -7,3 +13,7 @@ use scenario::Language;
 pub fn text(language: Language, key: &str) -> String {
     crate::texts::row(language, key)
 }
+
+/// The first three exercises, and the whole server. The length is part of the released type, so it does not grow.
+pub static EXERCISES: [Exercise; 4] =
+    [Exercise::at(0), Exercise::at(1), Exercise::at(2), Exercise::at(COURSE.len() - 1)];

@@ -33,10 +33,6 @@ pub static ALL: [Exercise; COURSE.len()] = {
     all
 };
 
-/// The first three exercises, and the whole server. The length is part of the released type, so it does not grow.
-pub static EXERCISES: [Exercise; 4] =
-    [Exercise::at(0), Exercise::at(1), Exercise::at(2), Exercise::at(COURSE.len() - 1)];
-
 /// The correction of one mistake.
 #[derive(Clone, Debug)]
 pub(crate) struct Step {
@@ -51,7 +47,7 @@ pub(crate) struct Step {
 }
 
 impl Exercise {
-    const fn at(place: usize) -> Self {
+    pub(crate) const fn at(place: usize) -> Self {
         let (task, (ms, asked)) = (&COURSE[place], OPENINGS[place]);
         Self {
             name: task.alias,

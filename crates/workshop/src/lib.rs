@@ -33,10 +33,10 @@ mod trial;
 mod update;
 mod view_model;
 
-pub use compat::text;
+pub use compat::*;
 pub use dots::Dots;
 pub use editor::{CellView, Line, Mark, Tone};
-pub use exercise::{EXERCISES, Exercise};
+pub use exercise::Exercise;
 pub use job::{Job, News, Work};
 pub use proof::Proof;
 pub use state::{Kept, Msg, Request, Workshop};
@@ -50,6 +50,3 @@ pub mod internal {
     pub use crate::exercise::ALL;
     pub use crate::texts::row;
 }
-
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::ViewModel as Sheet;

@@ -51,13 +51,7 @@ pub struct Sums {
     pub new: Sum,
 }
 
-impl Sums {
-    /// True if they decide: both, if there are two.
-    #[must_use]
-    pub fn are_enough(self) -> bool {
-        self.new.is_enough() && self.old.is_none_or(Sum::is_enough)
-    }
-}
+impl Sums {}
 
 impl VoteResult {
     /// The state of an election among `voters`. Without voters it is won.

@@ -56,13 +56,6 @@ impl Scenario {
         acts.chain(notes).chain(expects).max().unwrap_or_default()
     }
 
-    /// The note to read at `moment`: the last one that is not later.
-    #[must_use]
-    pub fn note_at(&self, moment: Moment) -> Option<&Note> {
-        let after = self.notes.partition_point(|note| note.moment <= moment);
-        after.checked_sub(1).map(|last| &self.notes[last])
-    }
-
     /// Adds a text to the note at `moment`.
     pub fn say(&mut self, moment: Moment, language: Language, text: &str) {
         let place = self.notes.partition_point(|note| note.moment < moment);

@@ -27,9 +27,4 @@ pub const MAX_LETTERS: usize = 1 << 16;
 /// The most records of one run: a script of few lines can ask for more than anyone waits for.
 pub const MAX_RECORDS: u64 = 2_000_000;
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::{
-    MAX_ACTS as MOST_ACTS, MAX_ANSWERS as MOST_ANSWERS, MAX_BYTES as MOST_BYTES,
-    MAX_EXPECTS as MOST_EXPECTS, MAX_LETTERS as MOST_LETTERS, MAX_LINES as MOST_LINES,
-    MAX_MINUTES as MOST_MINUTES, MAX_NOTES as MOST_NOTES, MAX_RECORDS as MOST_RECORDS,
-};
+pub use crate::compat::limits::*;

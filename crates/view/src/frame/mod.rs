@@ -185,5 +185,4 @@ impl Frame {
     }
 }
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::PropertyBadges as Lamps;
+pub use crate::compat::Lamps;

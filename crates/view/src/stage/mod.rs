@@ -30,5 +30,4 @@ pub use narration::{Narration, caption};
 pub use scene::{Button, Kind, Place, Scene};
 pub use texts::unbroken;
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::{EntryView as Saved, Narration as Telling};
+pub use crate::compat::{Saved, Telling};

@@ -309,5 +309,4 @@ pub enum Copied {
     Status,
 }
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::DrawerMsg as Ask;
+pub use crate::compat::Ask;

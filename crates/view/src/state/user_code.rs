@@ -78,5 +78,4 @@ pub(crate) fn lacks(act: &Act) -> bool {
         )
 }
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::UserCode as Foreign;
+pub use crate::compat::Foreign;

@@ -125,5 +125,4 @@ pub fn as_scenario(found: &Found) -> Scenario {
     scenario
 }
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::SearchOptions as Quest;
+pub use crate::compat::Quest;

@@ -80,8 +80,7 @@ impl AnimationOptions {
     }
 }
 
-// The names in earlier releases. Unlike type aliases, re-exports keep `use Old::*` and constructors working.
-pub use self::AnimationOptions as Film;
+pub use crate::compat::Film;
 
 #[cfg(test)]
 mod tests {
