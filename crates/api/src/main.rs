@@ -18,7 +18,9 @@ fn main() -> ExitCode {
         _ => Err("expected three folders: RELEASED CURRENT LISTS".into()),
     };
     let objections = objections.unwrap_or_else(|why| vec![why.to_string()]);
-    objections.iter().for_each(|it| eprintln!("{it}"));
+    for it in &objections {
+        eprintln!("{it}");
+    }
     if objections.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
