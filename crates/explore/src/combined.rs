@@ -85,8 +85,12 @@ impl Combined {
 
     /// Continues an earlier search of the same moment, which has finished these bounds and played so many runs.
     pub fn resume(&mut self, finished: &[Bounds], random_runs: u64) {
-        self.exhaustive.iter_mut().for_each(|it| it.skip(finished));
-        self.random.iter_mut().for_each(|it| it.0.reseed(1 + random_runs));
+        if let Some(it) = &mut self.exhaustive {
+            it.skip(finished);
+        }
+        if let Some(it) = &mut self.random {
+            it.0.reseed(1 + random_runs);
+        }
         self.report.random_runs = random_runs;
     }
 
@@ -116,8 +120,9 @@ impl Combined {
             && let Some(example) = self.play()
         {
             self.report.answer = Answer::Found(example);
-            (self.report.is_random, self.report.is_shortest, self.report.depth) =
-                (true, false, None);
+            self.report.is_random = true;
+            self.report.is_shortest = false;
+            self.report.depth = None;
         }
         &self.report
     }

@@ -140,7 +140,8 @@ impl Played {
         while records < self.most + MAX_WAITING && run.step(script, end).is_some() {
             records += 1;
         }
-        (self.worlds, self.records) = (self.worlds + 1, self.records + records);
+        self.worlds += 1;
+        self.records += records;
         is_stuck(run.world()).then_some((Failure::Stuck, end))
     }
 
@@ -149,7 +150,8 @@ impl Played {
         let mut run = Run::new(script);
         let mut watch = None;
         let mut liveness = None;
-        (self.worlds, self.records) = (self.worlds + 1, self.records + 1);
+        self.worlds += 1;
+        self.records += 1;
         for _ in 0..self.most + MAX_WAITING {
             if liveness.is_none() && run.acts_done() == script.acts.len() {
                 let world = run.world();

@@ -354,7 +354,8 @@ fn merged(operations: &[Operation]) -> Vec<Operation> {
         same.begin = same.begin.min(operation.begin);
         let is_earlier = operation.end.is_some_and(|end| same.end.is_none_or(|it| end < it));
         if is_earlier {
-            (same.end, same.answer) = (operation.end, operation.answer.clone());
+            same.end = operation.end;
+            same.answer = operation.answer.clone();
         }
         same.place = [same.place, operation.place].into_iter().flatten().min();
     }

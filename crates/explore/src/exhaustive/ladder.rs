@@ -147,7 +147,9 @@ pub fn requirement(rule: Rule) -> Option<Requirement> {
 pub fn small_cluster(off: RuleSet) -> Settings {
     let mut settings = Settings { servers: 3, manual: true, ..Settings::default() };
     settings.raft.off = off;
-    off.iter().filter_map(requirement).for_each(|it| it.meet(&mut settings));
+    for it in off.iter().filter_map(requirement) {
+        it.meet(&mut settings);
+    }
     settings
 }
 

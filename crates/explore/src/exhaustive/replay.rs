@@ -50,7 +50,8 @@ pub(super) fn replay(
     for id in start.stalled.iter() {
         let fewer = stalled.without([id].into_iter().collect());
         if let Some(shorter) = play(fewer, &recovery) {
-            (stalled, witness) = (fewer, shorter);
+            stalled = fewer;
+            witness = shorter;
         }
     }
     for place in (0..recovery.len()).rev() {

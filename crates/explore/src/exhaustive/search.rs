@@ -238,7 +238,8 @@ impl Exhaustive {
         let report = &mut self.report;
         match self.ladder.as_mut().and_then(|it| it.next(&report.finished, &self.start.settings)) {
             Some(next) => {
-                (report.bounds, report.states) = (next, 1);
+                report.bounds = next;
+                report.states = 1;
                 self.pass = pass(&self.start, self.goal, next);
             }
             None => report.halt = Some(Halt::Complete),

@@ -110,7 +110,9 @@ impl Start {
 
     /// Lets each server lose its unfinished writes in a crash that counts against no bound.
     pub(super) fn allow_lost_writes(&mut self) {
-        self.replicas.iter_mut().for_each(|it| it.has_free_crash = !it.writes.is_empty());
+        for it in &mut self.replicas {
+            it.has_free_crash = !it.writes.is_empty();
+        }
     }
 }
 

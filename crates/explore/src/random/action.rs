@@ -75,12 +75,15 @@ impl ActionKind {
             },
             Self::Wipe => ServerAct::Wipe(rng.of(&down)?).into(),
             Self::Divide => {
-                let group: NodeSet = all.iter().copied().filter(|_| rng.once_in(2)).collect();
+                let group = random_half(&all, rng);
                 LinkAct::Partition([group].into()).into()
             }
             Self::Isolate => {
-                let leader = world.leader().filter(|_| !rng.once_in(4));
-                LinkAct::Cut(LinkSelector::around(leader.or_else(|| rng.of(&up))?)).into()
+                let server = match world.leader() {
+                    Some(leader) if !rng.once_in(4) => leader,
+                    _ => rng.of(&up)?,
+                };
+                LinkAct::Cut(LinkSelector::around(server)).into()
             }
             Self::Heal => LinkAct::Heal().into(),
             Self::Put => ClientAct::Put(key(), count.to_string(), target).into(),
@@ -123,13 +126,28 @@ pub(crate) fn restartable(world: &World) -> Vec<NodeId> {
     down.map(|it| it.node().id()).filter(|id| !stay_down(world).contains(*id)).collect()
 }
 
-/// A change of the members.
+/// Each server with a probability of one half.
+fn random_half(servers: &[NodeId], rng: &mut Rng) -> NodeSet {
+    let mut half = NodeSet::EMPTY;
+    for server in servers {
+        if rng.once_in(2) {
+            half.insert(*server);
+        }
+    }
+    half
+}
+
+/// The size at which a random cluster stops growing.
+const MAX_SERVERS: usize = 7;
+
+/// A membership change.
 fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
     Some(match rng.below(4) {
-        0 | 1 => MemberAct::Add(world.next_server().filter(|_| all.len() < 7)?).into(),
+        0 | 1 if MAX_SERVERS <= all.len() => return None,
+        0 | 1 => MemberAct::Add(world.next_server()?).into(),
         2 => MemberAct::Remove(rng.of(all)?).into(),
         _ => {
-            let voters: NodeSet = all.iter().copied().filter(|_| rng.once_in(2)).collect();
+            let voters = random_half(all, rng);
             let voters =
                 if voters.is_empty() { all.iter().copied().take(1).collect() } else { voters };
             MemberAct::Become([voters].into()).into()
@@ -144,11 +162,11 @@ fn message(world: &World, rng: &mut Rng) -> Option<Act> {
     let flights = world.messages().count();
     let flight = world.messages().nth(rng.below(flights));
     // The number of a message changes with everything before it, the kind does not.
-    let alike = flight.filter(|_| rng.once_in(2)).map(|flight| {
+    if let Some(flight) = flight
+        && rng.once_in(2)
+    {
         let kind = MessageKind::from(&flight.message.body);
-        Several::Way(flight.id.from, flight.id.to, kind)
-    });
-    if let Some(alike) = alike {
+        let alike = Several::Way(flight.id.from, flight.id.to, kind);
         return Some(match rng.below(4) {
             0 => MessageAct::DropAll(alike).into(),
             1 => MessageAct::DuplicateAll(alike).into(),

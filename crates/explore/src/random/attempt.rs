@@ -114,7 +114,8 @@ impl Attempt {
         self.fault = record.followed.fault.as_ref().map(|_| record.time);
         if let Some(target) = &self.target {
             let world = self.run.world();
-            (self.broken, self.fault) = (None, target.is_reached(world).then(|| world.now()));
+            self.broken = None;
+            self.fault = target.is_reached(world).then(|| world.now());
         }
         let missed = missed(&self.run);
         Some(core::mem::replace(&mut self.missed, missed) < missed)

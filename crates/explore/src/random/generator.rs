@@ -129,8 +129,8 @@ impl Generator {
             attempt.play(attempt.end);
         }
         self.last = Some((attempt.script.clone(), term));
-        (played.worlds, played.records) =
-            (played.worlds + 1, played.records + attempt.records - records + 1);
+        played.worlds += 1;
+        played.records = played.records + attempt.records - records + 1;
         self.is_at_limit = attempt.is_at_limit();
         if self.is_at_limit {
             // One more record takes a replay over the limit.

@@ -120,7 +120,9 @@ impl<'a> Schedule<'a> {
         };
         let unreachable = self.rng.of(&unreachable).unwrap_or(0);
         self.cut(leader, unreachable);
-        (0..self.rng.of(&commands).unwrap_or(0)).for_each(|_| self.write(leader));
+        for _ in 0..self.rng.of(&commands).unwrap_or(0) {
+            self.write(leader);
+        }
         for _ in 0..rounds.start + self.rng.below(rounds.len()) {
             self.wait(|_| false);
             self.release(leader);
@@ -161,9 +163,11 @@ impl<'a> Schedule<'a> {
 
     /// Waits for messages of one of these kinds, and holds them back, duplicates them, or both.
     fn interfere(&mut self, kinds: &[MessageKind]) {
-        let Some(kind) = self.rng.of(kinds).filter(|_| self.mix.has(Fault::Messages)) else {
+        // The draw comes first, so that the mix does not shift later ones.
+        let Some(kind) = self.rng.of(kinds) else { return };
+        if !self.mix.has(Fault::Messages) {
             return;
-        };
+        }
         let since = self.attempt.run.world().now();
         let is_it =
             |it: &&InFlight| since <= it.sent_at && MessageKind::from(&it.message.body) == kind;

@@ -36,8 +36,12 @@ impl Theme {
     /// A theme of the rules that are off, or any theme.
     pub(crate) fn of(off: RuleSet, rng: &mut Rng) -> Self {
         let mut rules = Rule::ALL.iter().copied().filter(|rule| off.contains(*rule));
-        let of_rule = rules.find_map(Self::of_rule).filter(|_| !rng.once_in(8));
-        of_rule.or_else(|| rng.of(&Self::ALL)).unwrap_or(Self::Elections)
+        if let Some(theme) = rules.find_map(Self::of_rule)
+            && !rng.once_in(8)
+        {
+            return theme;
+        }
+        rng.of(&Self::ALL).unwrap_or(Self::Elections)
     }
 
     /// A theme of elections and the log, which is all that another program has.

@@ -115,7 +115,8 @@ impl Shrinker {
                 let (at, _) = acts.filter(is_rough).nth(place)?;
                 let mut round = script.clone();
                 let timed = &mut round.acts[at];
-                (timed.at, timed.after) = (rounded(timed), 0);
+                timed.at = rounded(timed);
+                timed.after = 0;
                 sim::ascend(&mut round.acts, |timed| (timed.at, timed.after));
                 Some(round)
             }

@@ -35,7 +35,9 @@ pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Lea
             let lacks = |id: &NodeId| *id != low && !logs.of(*id).starts_with(&copy);
             let copies: Vec<_> =
                 upper.iter().copied().filter(lacks).map(|id| (id, fork + 1)).collect();
-            copies.iter().for_each(|(id, _)| logs.0[row(*id)].clone_from(&copy));
+            for (id, _) in &copies {
+                logs.0[row(*id)].clone_from(&copy);
+            }
             add(leader, 0, copies);
         }
     }

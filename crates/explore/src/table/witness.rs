@@ -201,9 +201,12 @@ impl Driver {
             for (follower, copied) in &leadership.copies {
                 self.copy(leadership.leader, *follower, Index(*copied as u64))?;
             }
-            for (from, _) in leadership.copies.iter().filter(|_| 0 < leadership.commits) {
-                let acknowledgement = MessageId { from: *from, to: leadership.leader, number: 0 };
-                while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
+            if 0 < leadership.commits {
+                for (from, _) in &leadership.copies {
+                    let acknowledgement =
+                        MessageId { from: *from, to: leadership.leader, number: 0 };
+                    while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
+                }
             }
             self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
         }

@@ -145,7 +145,9 @@ impl Model {
                 (!it.is_stalled && may(Bound::Stalls), Event::Stall),
                 (it.is_stalled, Event::Sync),
             ];
-            events.into_iter().filter(|it| it.0).for_each(|(_, event)| add(server, event, false));
+            for (_, event) in events.into_iter().filter(|it| it.0) {
+                add(server, event, false);
+            }
         }
     }
 
@@ -178,7 +180,9 @@ impl Model {
     /// The servers' symmetry keys, ascending.
     fn symmetry_keys(&self, head: &Head) -> [u32; MAX_SERVERS] {
         let mut all = [0; MAX_SERVERS];
-        (0..self.size).for_each(|server| all[server] = self.info(head, server).symmetry_key);
+        for (server, key) in all[..self.size].iter_mut().enumerate() {
+            *key = self.info(head, server).symmetry_key;
+        }
         sim::ascend(&mut all[..self.size], |it| *it);
         all
     }
@@ -198,7 +202,8 @@ impl Model {
         {
             return None;
         }
-        (new.head, new.left) = (old.head, old.left);
+        new.head = old.head;
+        new.left = old.left;
         let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
         let is_free = step.event == Event::Crash && before.has_free_crash;
         if !is_free && let Some(bound) = cost(step, may_repeat) {

@@ -122,7 +122,8 @@ impl Replica {
             Event::Crash => {
                 new.node.crash(disk.clone());
                 configure(&mut new.node, context.settings);
-                (new.has_election_timer, new.has_heartbeat_timer) = (true, false);
+                new.has_election_timer = true;
+                new.has_heartbeat_timer = false;
                 new.writes.clear();
                 None
             }
@@ -135,7 +136,9 @@ impl Replica {
             }
             Event::Receive(_) => message.cloned().map(Input::Receive),
         };
-        input.into_iter().for_each(|input| new.step(input, context));
+        if let Some(input) = input {
+            new.step(input, context);
+        }
         while !new.is_stalled && !new.writes.is_empty() {
             let (id, write) = new.writes.remove(0);
             disk.write(&write);
@@ -178,7 +181,9 @@ impl Replica {
 pub(crate) fn hash_log(log: &Log, state: &mut impl Hasher) {
     log.last_index().hash(state);
     let recent = log.iter_from(Index(log.last_index().0.saturating_sub(8).max(1)));
-    recent.for_each(|(_, entry)| entry.words(&mut |word| state.write_u64(word)));
+    for (_, entry) in recent {
+        entry.words(&mut |word| state.write_u64(word));
+    }
 }
 
 impl Hash for Replica {
@@ -192,7 +197,9 @@ impl Hash for Replica {
             Role::PreCandidate(it) => (it.tally.votes, 0_u8).hash(state),
             Role::Candidate(it) => it.tally.votes.hash(state),
             Role::Leader(it) => {
-                it.peers.iter().for_each(|peer| (peer.next_index, peer.match_index).hash(state));
+                for peer in &it.peers {
+                    (peer.next_index, peer.match_index).hash(state);
+                }
             }
         }
     }

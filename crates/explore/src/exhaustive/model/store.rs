@@ -85,14 +85,20 @@ impl Layout {
     /// Writes a state, and returns the length of its key.
     fn encode(&self, State { head, left, messages }: &State, bytes: &mut Vec<u8>) -> usize {
         bytes.clear();
-        head.servers[..self.servers].iter().for_each(|it| write(bytes, *it));
+        for it in &head.servers[..self.servers] {
+            write(bytes, *it);
+        }
         write(bytes, head.monitor);
         write(bytes, head.phase);
         let head_end = bytes.len();
         let mut last = 0;
-        self.counted.iter().for_each(|it| write(bytes, left[*it].into()));
+        for it in &self.counted {
+            write(bytes, left[*it].into());
+        }
         write(bytes, messages.len() as u32);
-        messages.iter().for_each(|it| write(bytes, it - core::mem::replace(&mut last, *it)));
+        for it in messages {
+            write(bytes, it - core::mem::replace(&mut last, *it));
+        }
         if self.covers { head_end } else { bytes.len() }
     }
 
@@ -100,10 +106,16 @@ impl Layout {
     fn key<'a>(&self, bytes: &'a [u8], at: u32) -> &'a [u8] {
         let all = &bytes[at as usize + self.header()..];
         let mut rest = all;
-        (0..self.servers + 2).for_each(|_| _ = read(&mut rest));
+        for _ in 0..self.servers + 2 {
+            read(&mut rest);
+        }
         if !self.covers {
-            self.counted.iter().for_each(|_| _ = read(&mut rest));
-            (0..read(&mut rest)).for_each(|_| _ = read(&mut rest));
+            for _ in &self.counted {
+                read(&mut rest);
+            }
+            for _ in 0..read(&mut rest) {
+                read(&mut rest);
+            }
         }
         &all[..all.len() - rest.len()]
     }
@@ -182,8 +194,12 @@ impl Store {
     pub(crate) fn read(&self, at: usize, State { head, left, messages }: &mut State) -> usize {
         let bytes = &mut &self.bytes[at + self.layout.header()..];
         head.servers[..self.layout.servers].fill_with(|| read(bytes));
-        (head.monitor, head.phase, *left) = (read(bytes), read(bytes), self.layout.first);
-        self.layout.counted.iter().for_each(|it| left[*it] = read(bytes) as u8);
+        head.monitor = read(bytes);
+        head.phase = read(bytes);
+        *left = self.layout.first;
+        for it in &self.layout.counted {
+            left[*it] = read(bytes) as u8;
+        }
         let mut last = 0;
         messages.clear();
         for _ in 0..read(bytes) {
