@@ -112,7 +112,8 @@ pub(crate) fn scan(html: &[u8]) -> Page {
         // The offsets are those of the original bytes.
         let decoded = scan_bytes(encoding.decode(html).0.as_bytes());
         for (found, decoded) in page.embeds.iter_mut().zip(decoded.embeds) {
-            (found.text, found.attributes) = (decoded.text, decoded.attributes);
+            found.text = decoded.text;
+            found.attributes = decoded.attributes;
         }
     }
     page
@@ -174,7 +175,8 @@ impl Scanner {
         match tag.name.as_str() {
             "pre" | "script" => {
                 found.text.clear();
-                (found.text_start, found.is_collecting) = (tag.span.end, true);
+                found.text_start = tag.span.end;
+                found.is_collecting = true;
             }
             "br" if found.is_collecting => found.text.push('\n'),
             "svg" | "img" if found.is_element() && !found.has_picture => {
@@ -189,7 +191,8 @@ impl Scanner {
     }
 
     fn end(&mut self, name: &str, span: Range<usize>) {
-        (self.is_in_script, self.is_in_line_number) = (false, false);
+        self.is_in_script = false;
+        self.is_in_line_number = false;
         if name == "head" {
             self.page.head_end.get_or_insert(span.start);
         }
