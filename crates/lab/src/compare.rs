@@ -49,11 +49,9 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     let comparison = given.transpose()?.or(scenario.teaching.comparison).ok_or_else(none)?;
     let before = scenario.script.settings;
     let mut after = scenario.script.settings;
-    comparison
-        .change
-        .amounts(&before)
-        .into_iter()
-        .for_each(|(it, amount)| _ = it.set(&mut after, amount));
+    for (it, amount) in comparison.change.amounts(&before) {
+        it.set(&mut after, amount);
+    }
     for id in
         before.all().without(after.all()).iter().filter(|id| !before.start.log(*id).is_empty())
     {

@@ -60,7 +60,9 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         wanted.settings = sim::internal::revised(wanted.settings);
     }
     wanted.settings.own = session.as_ref().map(|it| it.program());
-    script.iter_mut().for_each(|it| it.settings.own = wanted.settings.own);
+    if let Some(it) = &mut script {
+        it.settings.own = wanted.settings.own;
+    }
     let campaign = Campaign {
         wanted,
         begin: script.zip(asked.at),

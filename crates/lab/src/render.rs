@@ -33,7 +33,9 @@ pub(crate) fn render(asked: &Render) -> Outcome<ExitCode> {
         match render_page(&html, (&site, &path), asked.playground.as_deref(), &read) {
             Ok(rendered) => {
                 figures += rendered.figures;
-                rendered.warnings.iter().for_each(|warning| note!("{warning}"));
+                for warning in &rendered.warnings {
+                    note!("{warning}");
+                }
                 changed.extend((rendered.html != html).then_some((file, rendered.html)));
             }
             Err(found) => errors.extend(found),

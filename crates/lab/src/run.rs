@@ -22,7 +22,9 @@ pub(crate) fn run(asked: &Run) -> Outcome<ExitCode> {
     if asked.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         say(&format!("{json}\n"))?;
-        failures.iter().for_each(|failed| note!("{}", failed.told()));
+        for failed in &failures {
+            note!("{}", failed.told());
+        }
     } else {
         let title = scenario.title.read(language);
         let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
@@ -141,9 +143,9 @@ fn requests(world: &World) -> String {
         RequestStatus::Pending | RequestStatus::Watching(_) => None,
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    ended
-        .chain(world.pending().map(|_| "pending"))
-        .for_each(|end| *counts.entry(end).or_default() += 1);
+    for end in ended.chain(world.pending().map(|_| "pending")) {
+        *counts.entry(end).or_default() += 1;
+    }
     if counts.is_empty() {
         return "none".to_owned();
     }

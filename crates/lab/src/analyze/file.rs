@@ -32,7 +32,9 @@ pub(super) fn read(
             let list = || (1..).zip(&all).map(show).collect::<Vec<_>>().join("\n");
             let chosen = reading.and_then(|it| all.get(it.checked_sub(1)?));
             let chosen = chosen.ok_or_else(|| format!("{name}: this table needs a confirmation; add the option of the correct reading, or change the text\n{}", list()))?;
-            paste::doubts(chosen, language).iter().for_each(|it| note!("{name}: {it}"));
+            for it in &paste::doubts(chosen, language) {
+                note!("{name}: {it}");
+            }
             chosen.rows.clone()
         }
     };

@@ -67,7 +67,8 @@ impl Finding {
     fn judged(mut found: Found, server: &Server, judgement: Judgement) -> Outcome<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
         found.script.acts.retain(|timed| timed.at <= at);
-        (found.at, found.failure) = (at, Failure::Stuck);
+        found.at = at;
+        found.failure = Failure::Stuck;
         let (kind, says) = match outcome {
             Judged::Violation(violation) => {
                 found.failure = Failure::Broken(violation);

@@ -47,7 +47,8 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
                 }
             };
             if let Some(worlds) = line.worlds {
-                (clusters, has_summary) = (clusters.saturating_add(worlds), true);
+                clusters = clusters.saturating_add(worlds);
+                has_summary = true;
                 continue;
             }
             let Some(acts) = line.acts else {
@@ -67,7 +68,9 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
     if shortest.is_empty() && !unfinished.is_empty() {
         return Err(unfinished.join("\n"));
     }
-    unfinished.iter().for_each(|it| note!("{it}"));
+    for it in &unfinished {
+        note!("{it}");
+    }
     if shortest.is_empty() {
         note!("nothing found in {clusters} clusters");
     }

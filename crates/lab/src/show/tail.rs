@@ -73,7 +73,8 @@ impl Tail {
                 if let Some(next) = next.take_if(|it| chunk.bytes.is_empty() && has_begun(it)) {
                     current.read(&mut chunk).map_err(describe_error)?;
                     if chunk.bytes.is_empty() {
-                        (*current, chunk.is_restart) = (next, true);
+                        *current = next;
+                        chunk.is_restart = true;
                         current.read(&mut chunk).map_err(describe_error)?;
                     }
                 }
@@ -97,7 +98,9 @@ impl Open {
         let mut last = vec![0; self.last.len()];
         self.file.seek(SeekFrom::Start(self.offset - last.len() as u64))?;
         if self.file.read_exact(&mut last).is_err() || last != self.last {
-            (self.offset, self.last, chunk.is_restart) = (0, Vec::new(), true);
+            self.offset = 0;
+            self.last = Vec::new();
+            chunk.is_restart = true;
             self.file.rewind()?;
         }
         self.offset += (&self.file).take(MAX as u64).read_to_end(&mut chunk.bytes)? as u64;

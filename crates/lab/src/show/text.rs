@@ -215,7 +215,9 @@ fn leaders(trace: &Trace, asked: &Show) -> String {
     let first = MAX_LEADERS / 3;
     let last = all.len() - MAX_LEADERS / 3;
     let mut counts: Sorted<&str, usize> = Sorted::new();
-    all[first..last].iter().for_each(|it| *counts.entry(&it.server, || 0) += 1);
+    for it in &all[first..last] {
+        *counts.entry(&it.server, || 0) += 1;
+    }
     let servers: Vec<String> =
         counts.iter().take(MAX_LEADERS).map(|(name, count)| format!("{name} ×{count}")).collect();
     lines.extend(all[..first].iter().map(line));

@@ -116,7 +116,9 @@ impl Server {
         let Message { from, to, term, body } = *message;
         let answer = |term, body| Received::Answered(Message { from: to, to: from, term, body });
         if self.term < term {
-            (self.term, self.state, self.voted_for) = (term, State::Follower, None);
+            self.term = term;
+            self.state = State::Follower;
+            self.voted_for = None;
             return Received::Stays;
         }
         match body {
@@ -168,7 +170,8 @@ impl Server {
             }
             Body::Success { matched } => {
                 if term == self.term {
-                    (self.next[from], self.matched[from]) = (matched + 1, matched);
+                    self.next[from] = matched + 1;
+                    self.matched[from] = matched;
                 }
                 Received::Leaves
             }
@@ -209,7 +212,8 @@ impl Spec {
     pub(super) fn timeout(&mut self, i: Id) {
         let server = &mut self.servers[i];
         server.term += 1;
-        (server.state, server.voted_for) = (State::Candidate, None);
+        server.state = State::Candidate;
+        server.voted_for = None;
         server.responded.clear();
         server.granted.clear();
         self.steps.push(Step::Timeout(i));
