@@ -86,7 +86,9 @@ fn replace(value: &mut Value, book: &Book, mistakes: &mut Vec<String>) {
                     }
                 }
             }
-            fields.values_mut().for_each(|field| replace(field, book, mistakes));
+            for field in fields.values_mut() {
+                replace(field, book, mistakes);
+            }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
