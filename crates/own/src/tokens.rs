@@ -62,7 +62,8 @@ fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
             '}' if 0 < depth => depth -= 1,
             _ => {}
         }
-        (is_escaped, last) = (sign == '\\', sign);
+        is_escaped = sign == '\\';
+        last = sign;
         depth == 0 && quotes.contains(&sign) || sign == '\n' && !is_template
     });
     end.map(|(at, sign)| at + sign.len_utf8())
@@ -73,7 +74,8 @@ fn end_of_pattern(text: &str) -> Option<usize> {
     let mut is_in_class = false;
     let end = text.lines().next()?.find(|sign| {
         let sign = if is_escaped { ' ' } else { sign };
-        (is_escaped, is_in_class) = (sign == '\\', sign == '[' || is_in_class && sign != ']');
+        is_escaped = sign == '\\';
+        is_in_class = sign == '[' || is_in_class && sign != ']';
         sign == '/' && !is_in_class
     });
     end.map(|at| at + 1)

@@ -147,9 +147,9 @@ impl Memory {
             out.effect(Effect::Reset(begins));
         }
         if led && !leads {
-            self.waiting.drain(..).for_each(|(.., id)| {
+            for (.., id) in self.waiting.drain(..) {
                 out.effect(Effect::Reply(id, Answer::Unknown));
-            });
+            }
         }
         if applied < last_applied {
             out.effect(Effect::Apply { first: applied.next(), last: last_applied });

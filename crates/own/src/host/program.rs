@@ -185,7 +185,9 @@ impl OwnServer {
             }
             Input::Client(request) => self.serve(own, node, request, out),
             Input::Clients(requests) => {
-                requests.into_iter().for_each(|one| self.serve(own, node, one, out));
+                for one in requests {
+                    self.serve(own, node, one, out);
+                }
             }
             Input::Read(id, _) | Input::Change(id, _) => {
                 out.effect(Effect::Reply(id, Answer::Refused));
@@ -234,7 +236,9 @@ impl OwnServer {
                 Err(mistake) => return self.stop(own, handler, &mistake, out),
             };
         let printed = step.result.as_ref().map_or_else(|(_, printed)| printed, |it| &it.printed);
-        printed.iter().for_each(|line| out.print(Arc::clone(line)));
+        for line in printed {
+            out.print(Arc::clone(line));
+        }
         let report = match &step.result {
             Ok(report) => report,
             Err((mistake, _)) => return self.stop(own, handler, mistake, out),

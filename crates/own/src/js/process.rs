@@ -127,7 +127,8 @@ impl Machine {
         for step in past.iter().skip(instance.position) {
             call(step.handler, &step.arguments)?;
         }
-        (instance.position, instance.used) = (past.len() + 1, self.calls);
+        instance.position = past.len() + 1;
+        instance.used = self.calls;
         Report::read(&call(handler, arguments)?).ok_or_else(|| {
             Refused::new(
                 "type",

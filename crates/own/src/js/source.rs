@@ -54,7 +54,9 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
             ["export", ..] => (";", 1),
             _ => continue,
         };
-        places.iter().skip(at).take(count).for_each(|place| pieces[*place] = "");
+        for place in places.iter().skip(at).take(count) {
+            pieces[*place] = "";
+        }
         pieces[places[at]] = replacement;
     }
     pieces.extend(exported.into_iter().flat_map(|name| ["\n;module.exports = ", name]));

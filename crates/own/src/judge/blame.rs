@@ -64,7 +64,9 @@ impl Blame {
         } else if is_step_down {
             let changed = changed?;
             assignments.find(|line| line.abs_diff(changed) <= 3).unwrap_or(changed)
-        } else if let Some(changed) = changed.filter(|_| part == Part::Role) {
+        } else if let Some(changed) = changed
+            && part == Part::Role
+        {
             // Becoming leader is right in itself; the last condition before it counted the votes.
             let before = lines.split_inclusive(|line| *line == changed).next()?;
             *before.iter().rfind(|line| line_with(text(**line), "if").is_some()).unwrap_or(&changed)

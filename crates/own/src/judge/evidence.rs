@@ -215,14 +215,14 @@ impl Evidence {
                     _ => false,
                 }
         });
-        let voters = [Some(server), other]
-            .into_iter()
-            .flatten()
-            .filter(|_| property != Property::LeaderCompleteness);
-        let forgotten = || {
-            voters.filter(|id| is_involved(*id)).find_map(|id| self.forgotten(id, term, u64::MAX))
-        };
-        causes.next().map(|it| self.origin(it, Index::ZERO)).or_else(forgotten)
+        if let Some(cause) = causes.next() {
+            return Some(self.origin(cause, Index::ZERO));
+        }
+        if property == Property::LeaderCompleteness {
+            return None;
+        }
+        let voters = [Some(server), other].into_iter().flatten();
+        voters.filter(|id| is_involved(*id)).find_map(|id| self.forgotten(id, term, u64::MAX))
     }
 
     /// The last mistake with the entry of the violation, unless several kinds of mistake touched it.

@@ -73,7 +73,8 @@ pub(super) fn marked(code: &str) -> String {
                 _ => Place::Inside,
             };
             is_case |= is_in_block && last != "." && ["case", "default"].contains(&piece);
-            (last, last_line) = (this, line);
+            last = this;
+            last_line = line;
         }
         line += piece.matches('\n').count();
         text += piece;
