@@ -51,7 +51,8 @@ struct Timeout {
 fn see<T: PartialEq>(known: &mut Vec<Seen<T>>, now: Time, there: impl Iterator<Item = T>) {
     let first = known.len();
     for seen in known.iter_mut().filter(|seen| seen.is_there) {
-        (seen.span.1, seen.is_there) = (now, false);
+        seen.span.1 = now;
+        seen.is_there = false;
     }
     for what in there {
         // A message that is still there was there until now.

@@ -154,7 +154,9 @@ impl Picture {
         let mut pen = Pen::new(palette, frame.language);
         let scene = stage.map(|plan| staged(&store, plan));
         self.panels(&mut pen, &frame, &motion, scene.as_ref());
-        Pinned::of(&store).iter().for_each(|it| pins::draw(&mut pen, it, width));
+        if let Some(it) = Pinned::of(&store) {
+            pins::draw(&mut pen, &it, width);
+        }
         (pen, frame)
     }
 

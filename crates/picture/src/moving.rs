@@ -168,10 +168,14 @@ impl Scenes {
             && *motion == Motion::default()
         {
             scene.stage.flights.clear();
-            scene.stage.servers.iter_mut().for_each(|actor| actor.waited = None);
+            for actor in &mut scene.stage.servers {
+                actor.waited = None;
+            }
         }
         self.picture.panels(&mut pen, frame, motion, stage.as_ref());
-        Pinned::of(&self.store).iter().for_each(|it| pins::draw(&mut pen, it, self.picture.width));
+        if let Some(it) = Pinned::of(&self.store) {
+            pins::draw(&mut pen, &it, self.picture.width);
+        }
         pen
     }
 

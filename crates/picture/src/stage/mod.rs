@@ -69,7 +69,9 @@ pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
     for name in LAYERS {
         pen.part(name);
         let marks = all.iter().filter(|mark| layer(mark) == name);
-        marks.enumerate().for_each(|(place, it)| mark(pen, scene, (place, it), room));
+        for (place, it) in marks.enumerate() {
+            mark(pen, scene, (place, it), room);
+        }
     }
     // Messages pass in front of the servers, and an animation moves this part alone.
     pen.part(FLIGHTS);
