@@ -120,7 +120,9 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
         Fact::Starts
     } else if !was(&|old| old.standing == new.standing) {
         role()
-    } else if let Some(vote) = new.vote.filter(|_| !was(&|old| old.vote == new.vote)) {
+    } else if let Some(vote) = new.vote
+        && !was(&|old| old.vote == new.vote)
+    {
         if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) }
     } else if !was(&|old| old.term == new.term) {
         role()

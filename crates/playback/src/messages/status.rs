@@ -29,9 +29,9 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
     let mut lines = Vec::from([headline(trace, language)]);
     if let Some(refusal) = trace.cut_off() {
         let peers = list(&mut refusals(trace, refusal).filter_map(Finding::refused), language);
-        lines.extend(
-            (!peers.is_empty()).then(|| say!(language, "log-status-cut-off", server = peers)),
-        );
+        if !peers.is_empty() {
+            lines.push(say!(language, "log-status-cut-off", server = peers));
+        }
     } else if let Some(open) = open {
         if open.is_partial {
             let server = named(trace, open.server, language);
@@ -79,10 +79,13 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
 fn instability(trace: &Trace, language: Language) -> Option<String> {
     let all = trace.outages();
     let recent = &all[all.partition_point(|it| it.start.time + UNSTABLE.0 < trace.end())..];
-    let recent = &recent[usize::from(recent.first()?.previous.is_none())..];
-    let count = recent.len();
-    let time = when(trace, recent.first()?.start.line, language);
-    (UNSTABLE.1 <= count).then(|| say!(language, "log-status-unstable", count = count, time = time))
+    // The period before the first leader is no loss of one.
+    let losses = if recent.first()?.previous.is_none() { &recent[1..] } else { recent };
+    if losses.len() < UNSTABLE.1 {
+        return None;
+    }
+    let time = when(trace, losses.first()?.start.line, language);
+    Some(say!(language, "log-status-unstable", count = losses.len(), time = time))
 }
 
 fn headline(trace: &Trace, language: Language) -> String {
@@ -188,8 +191,11 @@ fn last_change(trace: &Trace, language: Language) -> Option<String> {
         .filter(|it| causes.contains(&it.symptom))
         .min_by_key(|it| it.symptom);
     let cause = cause.map(|it| sentence(it, language)).or_else(|| lost_leader(outage, language))?;
-    (trace.status() == Status::Leader(place) && trace.end() <= end.time + RECENT)
-        .then(|| say!(language, "log-status-before", sentence = cause))
+    let is_recent = trace.status() == Status::Leader(place) && trace.end() <= end.time + RECENT;
+    if !is_recent {
+        return None;
+    }
+    Some(say!(language, "log-status-before", sentence = cause))
 }
 
 /// The simultaneous failures of one reporter to reach a named peer.
@@ -226,22 +232,29 @@ fn summary(finding: &Finding, all: &[&Finding], language: Language) -> String {
     with_errors(text, &failures, language)
 }
 
-/// The most telling sentence about a period.
+/// The sentence that explains a period best. Symptoms are declared in the order of how much they explain.
 fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
     // A leader that the server had before the period does not explain it.
     let is_own_refusal =
         |it: &Finding| it.symptom == Symptom::RejectedLeader && it.server == Some(outage.server);
     let all: Vec<&Finding> = findings(outage).filter(|it| !is_own_refusal(it)).collect();
-    let first = all.iter().copied().min_by_key(|it| (it.symptom, it.quote != outage.shown_by));
-    let is_stop = |it: &Finding| it.quote == outage.shown_by && it.symptom == Symptom::Stop;
-    let is_stated = first
-        .is_some_and(|it| it.symptom <= Symptom::NotMember || is_stop(it) && outage.elections == 0);
-    let missing = |(id, name): &(NodeId, String)| {
+    let strongest = all.iter().copied().min_by_key(|it| (it.symptom, it.quote != outage.shown_by));
+
+    // A line that states the cause wins over anything that is inferred.
+    if let Some(finding) = strongest {
+        let begins_with_stop = finding.quote == outage.shown_by && finding.symptom == Symptom::Stop;
+        if finding.symptom <= Symptom::NotMember || begins_with_stop && outage.elections == 0 {
+            return Some(summary(finding, &all, language));
+        }
+    }
+
+    for (id, name) in trace.servers() {
         let (silent, voters) = silent_voters(outage, *id);
-        let server = named(trace, *id, language);
-        let peers =
-            silent.iter().map(|it| noun(it, language)).collect::<Vec<_>>().join(comma(language));
-        (1 < voters && voters - silent.len() <= voters / 2).then(|| {
+        let lacks_majority = 1 < voters && voters - silent.len() <= voters / 2;
+        if lacks_majority {
+            let server = named(trace, *id, language);
+            let peers: Vec<_> = silent.iter().map(|peer| noun(peer, language)).collect();
+            let peers = peers.join(comma(language));
             let text = say!(
                 language,
                 "finding-no-quorum",
@@ -249,20 +262,19 @@ fn cause(trace: &Trace, outage: &Outage, language: Language) -> Option<String> {
                 peers = peers,
                 voters = voters
             );
-            with_errors(text, &failures(Some(name), &all), language)
-        })
-    };
-    let quorum = if is_stated { None } else { trace.servers().iter().find_map(missing) };
+            return Some(with_errors(text, &failures(Some(name), &all), language));
+        }
+    }
+
     // The lasting symptoms explain more than the event that ended the last leadership.
-    let is_old =
-        |it: &Finding| it.quote.time + Span::ms(30_000) < outage.start.time && it.count == 1;
     let is_lasting =
         |it: &&Finding| (Symptom::Unreachable..=Symptom::NoQuorum).contains(&it.symptom);
-    let lasting = all.iter().copied().filter(is_lasting).filter(|_| !is_stated);
-    let first = lasting
-        .min_by_key(|it| (is_old(it) || (it.symptom, it.count) == (Symptom::Asked, 1), it.symptom))
-        .or(first);
-    quorum.or_else(|| first.map(|it| summary(it, &all, language)))
+    let is_weak = |it: &Finding| {
+        let is_old = it.quote.time + Span::ms(30_000) < outage.start.time;
+        it.count == 1 && (is_old || it.symptom == Symptom::Asked)
+    };
+    let lasting = all.iter().copied().filter(is_lasting).min_by_key(|it| (is_weak(it), it.symptom));
+    Some(summary(lasting.or(strongest)?, &all, language))
 }
 
 /// The voters that do not answer a server, and the number of all voters. Vote requests show who they are.
@@ -308,10 +320,13 @@ pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
             Some(say!(language, "log-missing-leader", server = server))
         }
         _ if !peers.is_empty() => Some(say!(language, "log-missing-peers", servers = peers)),
-        _ => (trace.servers().len() == 1).then(|| say!(language, "log-missing-others").to_owned()),
+        _ if trace.servers().len() == 1 => Some(say!(language, "log-missing-others").to_owned()),
+        _ => None,
     };
     let lacks_roles = trace.counts().roles == 0 && !trace.symptoms().is_empty();
-    let level = lacks_roles.then(|| say!(language, "log-missing-level").to_owned());
-    let sentences: Vec<String> = logs.into_iter().chain(level).collect();
-    (!sentences.is_empty()).then(|| join(sentences))
+    let mut sentences = Vec::from_iter(logs);
+    if lacks_roles {
+        sentences.push(say!(language, "log-missing-level").to_owned());
+    }
+    if sentences.is_empty() { None } else { Some(join(sentences)) }
 }

@@ -116,7 +116,10 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
         }
         Occurrence::Unknown => say!(language, "table-follower-unknown", server = server),
     };
-    all.iter().filter(|_| 1 < all.len()).map(line).collect()
+    if all.len() < 2 {
+        return Vec::new();
+    }
+    all.iter().map(line).collect()
 }
 
 /// The facts that the answers about a table take for granted.
@@ -187,7 +190,11 @@ pub fn failed_election(
             all = all.len(),
             servers = names(all.without(voters))
         ),
-        votes: Some(copied).filter(|_| !copies.is_empty()).into_iter().chain(others).collect(),
+        votes: if copies.is_empty() {
+            others
+        } else {
+            [copied].into_iter().chain(others).collect()
+        },
     })
 }
 

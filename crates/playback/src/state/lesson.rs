@@ -59,7 +59,8 @@ impl Lesson {
     }
 
     pub(crate) fn with_progress(mut self, progress: &SavedProgress) -> Self {
-        (self.is_closed, self.reached) = (progress.is_closed, progress.reached);
+        self.is_closed = progress.is_closed;
+        self.reached = progress.reached;
         for (note, chosen, servers) in &progress.answers {
             let Some(question) = self
                 .question_at(*note)

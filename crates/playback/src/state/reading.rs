@@ -54,7 +54,9 @@ impl Reading {
     pub fn new(mut chunks: Vec<Chunk>, skipped: &[Note], options: Options) -> Self {
         // A browser does not say from which folders the files came.
         let mut names = sim::Sorted::<String, usize>::new();
-        chunks.iter().for_each(|chunk| *names.entry(chunk.path.clone(), || 0) += 1);
+        for chunk in &chunks {
+            *names.entry(chunk.path.clone(), || 0) += 1;
+        }
         for (number, chunk) in
             (1..).zip(&mut chunks).filter(|(_, it)| names.get(&it.path) != Some(&1))
         {
@@ -65,11 +67,15 @@ impl Reading {
         let paths: Vec<&str> = kept.map(|(chunk, _)| chunk.path.as_str()).collect();
         let name = title(&paths);
         let mut log = Log::new(&paths, options);
-        skipped.iter().for_each(|note| log.skip(&note.path, note.why));
+        for note in skipped {
+            log.skip(&note.path, note.why);
+        }
         let mut files = Vec::new();
         let mut inputs = 0..;
         for (chunk, refusal) in chunks.iter().zip(refusals) {
-            refusal.into_iter().for_each(|why| log.skip(&chunk.path, why));
+            if let Some(why) = refusal {
+                log.skip(&chunk.path, why);
+            }
             let input = refusal.is_none().then(|| inputs.next()).flatten();
             files.push(input.map(|input| Tail { input, ..Tail::default() }));
         }

@@ -26,7 +26,8 @@ impl Playback {
         let lesson = self.lesson.as_mut()?;
         let at = lesson.scenario.notes.get(place)?.moment.at;
         lesson.place = place;
-        (lesson.passage, lesson.reached) = (None, None);
+        lesson.passage = None;
+        lesson.reached = None;
         if self.lesson_is_left() {
             self.end_comparison();
             self.timeline.switch(self.home);
@@ -44,7 +45,8 @@ impl Playback {
         let time_of = |place: usize| notes.get(place).map(|note| note.moment.at);
         let is_shown = time_of(place) == time_of(lesson.place);
         if !is_shown && !is_left && lesson.passage.is_none() {
-            (lesson.place, lesson.reached) = (place, None);
+            lesson.place = place;
+            lesson.reached = None;
         }
     }
 
@@ -89,7 +91,8 @@ impl Playback {
         if lesson.passage.is_none_or(|passage| now < passage.until) {
             return false;
         }
-        (lesson.passage, lesson.reached) = (None, None);
+        lesson.passage = None;
+        lesson.reached = None;
         lesson.place += 1;
         true
     }

@@ -43,12 +43,11 @@ impl Playback {
         let script = self.timeline.branch().script();
         let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
         is_manual_at(script, time).then(|| {
-            let notes = self
-                .lesson
-                .iter()
-                .filter(|_| !self.lesson_is_left())
-                .flat_map(|it| &it.scenario.notes);
-            let note = notes.map(|it| it.moment.at).rfind(|at| *at <= time);
+            let notes = match &self.lesson {
+                Some(lesson) if !self.lesson_is_left() => &lesson.scenario.notes[..],
+                _ => &[],
+            };
+            let note = notes.iter().map(|it| it.moment.at).rfind(|at| *at <= time);
             note.max(acts.last().map(|it| it.at)).unwrap_or_default()
         })
     }

@@ -242,7 +242,9 @@ impl Playback {
             return None;
         }
         let mut kept = kept?;
-        kept.iter_mut().for_each(|it| it.script.settings.own = own);
+        for it in &mut kept {
+            it.script.settings.own = own;
+        }
         let mut playback = Self::of(Timeline::restore(kept, BranchId(visit.current))?);
         if let Some(pair) = &visit.pair {
             playback.resume_pair(pair);
