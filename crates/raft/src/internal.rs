@@ -63,7 +63,9 @@ pub fn forget_unread(node: &mut Node) {
                 it.recent_active = NodeSet::EMPTY;
             }
             if !config.eager_commit {
-                it.peers.iter_mut().for_each(|peer| peer.sent_commit = Index::ZERO);
+                for peer in &mut it.peers {
+                    peer.sent_commit = Index::ZERO;
+                }
             }
         }
     }

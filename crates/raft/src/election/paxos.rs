@@ -97,7 +97,9 @@ impl Node {
             return self.log().last_index().next();
         };
         let mut paxos_entries = core::mem::take(&mut candidate.paxos_entries);
-        paxos_entries.iter_mut().for_each(|entry| entry.term = term);
+        for entry in &mut paxos_entries {
+            entry.term = term;
+        }
         let last = Index(previous.0 + paxos_entries.len() as u64);
         if !paxos_entries.is_empty() {
             out.fired(Fired::TakesOverEntries { first: previous.next(), last, term });

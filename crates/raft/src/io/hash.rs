@@ -39,7 +39,9 @@ impl StableHash for Entry {
 impl StableHash for Configuration {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let Self { voters, outgoing, learners, learners_next, auto_leave } = self;
-        [voters, outgoing, learners, learners_next].iter().for_each(|set| set.words(sink));
+        for set in &[voters, outgoing, learners, learners_next] {
+            set.words(sink);
+        }
         auto_leave.words(sink);
     }
 }
@@ -47,7 +49,9 @@ impl StableHash for Configuration {
 impl StableHash for Entries {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         sink(self.len() as u64);
-        self.as_slice().iter().for_each(|entry| entry.words(sink));
+        for entry in self.as_slice() {
+            entry.words(sink);
+        }
     }
 }
 

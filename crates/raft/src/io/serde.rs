@@ -67,7 +67,9 @@ impl<'de> Deserialize<'de> for Log {
         let StoredLog { compacted, entries } = StoredLog::<Entry>::deserialize(deserializer)?;
         let mut log = Self::default();
         log.restart_after(compacted);
-        entries.into_iter().for_each(|entry| log.append(entry));
+        for entry in entries {
+            log.append(entry);
+        }
         Ok(log)
     }
 }

@@ -166,7 +166,9 @@ impl Log {
     /// Replaces everything after `previous` by `entries`.
     pub fn replace_after(&mut self, previous: Index, entries: &Entries) {
         self.delete_from(previous.next());
-        entries.as_slice().iter().for_each(|entry| self.append(entry.clone()));
+        for entry in entries.as_slice() {
+            self.append(entry.clone());
+        }
     }
 
     /// Replaces the entries after `previous`, each in its place. What follows them stays.
@@ -174,7 +176,9 @@ impl Log {
         let next = Index(previous.next().0.saturating_add(entries.len() as u64));
         let rest = self.entries_from(next, usize::MAX);
         self.replace_after(previous, entries);
-        rest.as_slice().iter().for_each(|entry| self.append(entry.clone()));
+        for entry in rest.as_slice() {
+            self.append(entry.clone());
+        }
     }
 
     /// "Discard log entries up through" `last` (§7), if they are there.

@@ -44,7 +44,8 @@ impl Configurations {
     /// Uses the configuration that was appended at `index`.
     pub(crate) fn adopt(&mut self, index: Index, configuration: Configuration) {
         self.older.push((self.index, self.latest));
-        (self.index, self.latest) = (index, configuration);
+        self.index = index;
+        self.latest = configuration;
     }
 
     /// The configuration as of `index`, with the index of its entry. None if it was forgotten, or

@@ -66,7 +66,8 @@ impl Node {
                 Role::Leader(Leader { peers, ..Leader::default() })
             }
         };
-        (self.commit_index, self.last_applied) = (shown.commit_index, shown.last_applied);
+        self.commit_index = shown.commit_index;
+        self.last_applied = shown.last_applied;
         self.durable = Durable::of(&self.persistent);
         self.durable.truncate(shown.durable, shown.term);
     }

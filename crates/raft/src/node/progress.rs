@@ -100,7 +100,9 @@ impl Progress {
 
     /// Restarts from `next_index`, because the log differs or has a gap.
     pub(crate) fn become_probe(&mut self, next_index: Index, batch: u32) {
-        (self.next_index, self.in_flight_from, self.probing) = (next_index, next_index, true);
+        self.next_index = next_index;
+        self.in_flight_from = next_index;
+        self.probing = true;
         self.max_in_flight = batch.max(1);
     }
 

@@ -162,7 +162,9 @@ impl Node {
                 // A server that was catching up may remain a learner.
                 let caught_up = old.catch_up.map(|catch_up| catch_up.request);
                 let waiting = old.proposals.requests().chain(caught_up);
-                waiting.for_each(|id| out.effect(Effect::Reply(id, Answer::Unknown)));
+                for id in waiting {
+                    out.effect(Effect::Reply(id, Answer::Unknown));
+                }
             }
         }
     }
@@ -224,7 +226,9 @@ impl Node {
                 }
             }
             Role::Follower(follower) => {
-                follower.reads.iter_mut().for_each(|read| read.requested_at = now);
+                for read in &mut follower.reads {
+                    read.requested_at = now;
+                }
             }
             Role::PreCandidate(_) | Role::Candidate(_) => {}
         }
@@ -243,7 +247,8 @@ impl Node {
             out.effect(Effect::Stop(Timer::Election));
         }
         // The new settings may allow more messages or a commit at once.
-        (self.pending.send_to, self.pending.check_commit) = (NodeSet::ALL, true);
+        self.pending.send_to = NodeSet::ALL;
+        self.pending.check_commit = true;
     }
 }
 

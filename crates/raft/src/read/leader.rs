@@ -200,7 +200,9 @@ impl Node {
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
         if !reads.deferred.is_empty() {
             let deferred = core::mem::take(&mut reads.deferred);
-            deferred.into_iter().for_each(|reader| self.start_read(reader, out));
+            for reader in deferred {
+                self.start_read(reader, out);
+            }
         }
     }
 
@@ -215,7 +217,9 @@ impl Node {
             Role::Leader(Leader { reads, .. }) => {
                 let Reads { deferred, unconfirmed, .. } = core::mem::take(reads);
                 let unconfirmed = unconfirmed.into_iter().map(|(_, _, reader)| reader);
-                deferred.into_iter().chain(unconfirmed).for_each(|to| self.reject_read(to, out));
+                for to in deferred.into_iter().chain(unconfirmed) {
+                    self.reject_read(to, out);
+                }
             }
             Role::PreCandidate(_) | Role::Candidate(_) => {}
         }

@@ -70,7 +70,9 @@ impl Node {
     /// Sends a heartbeat to every follower.
     pub(crate) fn broadcast_heartbeat(&mut self, out: &mut impl Out) {
         let Some((sender, leader)) = self.split_leader() else { return };
-        leader.peers.iter_mut().for_each(|peer| sender.send_heartbeat(peer, out));
+        for peer in &mut leader.peers {
+            sender.send_heartbeat(peer, out);
+        }
     }
 
     /// Handles a follower's response to AppendEntries.

@@ -61,7 +61,9 @@ impl StableHash for [u8] {
         sink(self.len() as u64);
         for chunk in self.chunks(8) {
             let mut word = [0; 8];
-            word.iter_mut().zip(chunk).for_each(|(to, from)| *to = *from);
+            for (to, from) in word.iter_mut().zip(chunk) {
+                *to = *from;
+            }
             sink(u64::from_le_bytes(word));
         }
     }
