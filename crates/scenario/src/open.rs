@@ -260,6 +260,9 @@ fn named(run: &str) -> Result<Run, OpenError> {
 fn mended(cut: &str, error: LinkError) -> Result<ShareLink, LinkError> {
     let may_be_cut =
         matches!(error, LinkError::NotBase64 { .. } | LinkError::Truncated | LinkError::Typo);
-    let mut lost = ["_", "-", "__"].into_iter().filter(|_| may_be_cut);
-    lost.find_map(|lost| link::decode(&[cut, lost].concat()).ok()).ok_or(error)
+    if !may_be_cut {
+        return Err(error);
+    }
+    let mut endings = ["_", "-", "__"].into_iter();
+    endings.find_map(|lost| link::decode(&[cut, lost].concat()).ok()).ok_or(error)
 }

@@ -86,7 +86,10 @@ fn settings(begin: &[&str], live: bool, language: Language) -> Vec<Completion> {
     for setting in Setting::ALL.iter().filter(|one| !live || one.change == Mutability::Live) {
         let mut words = setting.name.split(' ');
         let begins = begin.iter().all(|word| words.next() == Some(*word));
-        let Some(word) = words.next().filter(|_| begins) else { continue };
+        if !begins {
+            continue;
+        }
+        let Some(word) = words.next() else { continue };
         // A word that several settings begin with means none of them.
         let is_whole = words.next().is_none();
         let means = if is_whole { language.part("setting", &setting.id(), 1) } else { "" };

@@ -65,7 +65,9 @@ pub fn trace(scenario: &Scenario) -> String {
         }
     }
     write_skipped(&mut text, &mut quiet);
-    notes.for_each(|note| write_note(&mut text, note));
+    for note in notes {
+        write_note(&mut text, note);
+    }
     if play.is_exhausted() {
         let _ = writeln!(text, "stopped at the record limit, before {}", scenario.end);
     }

@@ -41,7 +41,8 @@ impl Index {
             }
             if text[start] != b'#' && start < colon && colon < at {
                 assert!(count < MAX, "a language has more lines than index::MAX");
-                (lines[count], count) = ((start, colon, at), count + 1);
+                lines[count] = (start, colon, at);
+                count = count + 1;
             }
             at += 1;
         }
@@ -74,7 +75,8 @@ impl Index {
         let mut length = 0;
         let mut line = 0;
         while line < self.count {
-            (length, line) = (length + self.side(line, side).len() + 1, line + 1);
+            length = length + self.side(line, side).len() + 1;
+            line = line + 1;
         }
         length
     }
@@ -94,7 +96,8 @@ impl Index {
             }
             let part = self.side(line, side);
             joined.split_at_mut(written).1.split_at_mut(part.len()).0.copy_from_slice(part);
-            (written, line) = (written + part.len() + 1, line + 1);
+            written = written + part.len() + 1;
+            line = line + 1;
         }
         (joined, starts)
     }

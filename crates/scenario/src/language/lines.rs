@@ -146,7 +146,8 @@ static TABLE: &[u16; SLOTS] = &{
 const fn slot(mut key: &[u8]) -> usize {
     let mut hash = 0;
     while let [byte, rest @ ..] = key {
-        (hash, key) = ((hash * 131 + *byte as usize) % SLOTS, rest);
+        hash = (hash * 131 + *byte as usize) % SLOTS;
+        key = rest;
     }
     hash
 }

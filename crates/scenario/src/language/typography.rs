@@ -33,7 +33,9 @@ pub fn needs_space(before: &str, after: &str) -> bool {
 /// Joins words or sentences, with a space where their script has one.
 pub fn join<T: AsRef<str>>(parts: impl IntoIterator<Item = T>) -> String {
     let mut text = String::new();
-    parts.into_iter().for_each(|part| append(&mut text, part.as_ref()));
+    for part in parts {
+        append(&mut text, part.as_ref());
+    }
     text
 }
 

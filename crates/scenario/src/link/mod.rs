@@ -276,8 +276,8 @@ fn settings(
         }
         if [initial::DETAILS, initial::TERMS].contains(&field) && u64::from(last) < initial::DETAILS
         {
-            (settings.start, last) =
-                (initial::initial(coder, field, settings.servers, start)?, field as u8);
+            settings.start = initial::initial(coder, field, settings.servers, start)?;
+            last = field as u8;
             continue;
         }
         let newer = LinkError::Newer { what: "setting", number: field };

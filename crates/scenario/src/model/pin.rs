@@ -132,7 +132,9 @@ impl Pin {
             Some(_) | None => option.replace('.', " "),
         };
         let mut words = Words::new(1, &text);
-        Self::parse(&mut words, servers).ok()?.filter(|_| words.end().is_ok())
+        let pin = Self::parse(&mut words, servers).ok()?;
+        words.end().ok()?;
+        pin
     }
 }
 

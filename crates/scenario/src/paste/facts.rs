@@ -76,7 +76,8 @@ impl<'a> Facts<'a> {
         }
         let is_leader = first.is("leader 리더 领导者");
         let is_down = first.is(DOWN);
-        (self.is_leader, self.is_down) = (self.is_leader || is_leader, self.is_down || is_down);
+        self.is_leader = self.is_leader || is_leader;
+        self.is_down = self.is_down || is_down;
         (is_leader || is_down || first.is(FOLLOWERS) || first.is(FILLERS)).then_some(1)
     }
 

@@ -166,8 +166,8 @@ impl<'a> Line<'a> {
         }
         self.gaps.push(gap);
         self.cells.extend(cells.iter().map(|it| it.text));
-        self.spacing = Spacing::of(self.number, text, &cells)
-            .filter(|_| self.inner_gaps().iter().all(String::is_empty));
+        let has_only_spaces = self.inner_gaps().iter().all(String::is_empty);
+        self.spacing = if has_only_spaces { Spacing::of(self.number, text, &cells) } else { None };
     }
 
     /// The marks between two entries.

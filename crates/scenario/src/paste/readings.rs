@@ -68,10 +68,10 @@ fn with_statements(lines: Vec<Line<'_>>) -> Result<Vec<Line<'_>>, NoTable> {
         for (wanted, _) in &facts.names {
             let row = rows.iter_mut().find(|it| name(it) == Some(*wanted));
             let row = &mut row.ok_or(NoTable::Row(number))?.facts;
-            (row.is_leader, row.is_down) =
-                (row.is_leader || facts.is_leader, row.is_down || facts.is_down);
-            (row.term, row.commit_index) =
-                (facts.term.or(row.term), facts.commit_index.or(row.commit_index));
+            row.is_leader = row.is_leader || facts.is_leader;
+            row.is_down = row.is_down || facts.is_down;
+            row.term = facts.term.or(row.term);
+            row.commit_index = facts.commit_index.or(row.commit_index);
             row.next_index = facts.next_index.or(row.next_index);
         }
     }
@@ -171,14 +171,15 @@ impl Reading<'_> {
         let mut doubt = None;
         let mut is_open = false;
         for line in &self.lines {
-            match lines.last_mut().filter(|_| is_unlabelled(line) && (are_labelled || is_open)) {
-                Some(last) => {
+            let continues = is_unlabelled(line) && (are_labelled || is_open);
+            match lines.last_mut() {
+                Some(last) if continues => {
                     last.cells.extend(&line.cells);
                     last.facts.ignored.extend(&line.facts.ignored);
                     last.gaps.clear();
                     doubt = doubt.or(Some(line.number));
                 }
-                None => lines.push(line.clone()),
+                _ => lines.push(line.clone()),
             }
             is_open = line.is_open() && !is_csv;
         }

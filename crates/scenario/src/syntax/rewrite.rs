@@ -120,8 +120,11 @@ fn changes(line: &str) -> Vec<(String, bool)> {
         return alloc::vec![(code.trim_end().into(), true)];
     }
     let words: Vec<&str> = line.split_whitespace().take(MAX_WORDS + 1).collect();
+    if MAX_WORDS < words.len() {
+        return Vec::new();
+    }
     let mut found = Vec::new();
-    for at in (0..words.len()).filter(|_| words.len() <= MAX_WORDS) {
+    for at in 0..words.len() {
         let mut add = |change: Option<(usize, String)>, is_certain| {
             let Some((count, with)) = change else { return };
             let parts = words[..at]
@@ -141,8 +144,12 @@ fn changes(line: &str) -> Vec<(String, bool)> {
         add(server(&words[at..]), true);
         add(setting(&words, at), true);
         add(groups(&words[at..]), true);
-        CERTAIN.iter().for_each(|row| add(replaced(*row, &words, at), true));
-        GUESSES.iter().for_each(|row| add(replaced(*row, &words, at), false));
+        for row in CERTAIN {
+            add(replaced(*row, &words, at), true);
+        }
+        for row in GUESSES {
+            add(replaced(*row, &words, at), false);
+        }
         add(put(&words[at..]), false);
         add((at == 2).then(|| numbered_servers(&words[at..])), false);
     }
@@ -208,14 +215,20 @@ fn setting(words: &[&str], at: usize) -> Option<(usize, String)> {
     let letters = |text: &str| text.replace(['-', '_', '.', ' '], "").to_ascii_lowercase();
     let starts_name =
         at == 0 || ["set", "compare"].iter().any(|it| it.eq_ignore_ascii_case(words[at - 1]));
-    (1..=2).rev().filter(|_| starts_name).find_map(|count| {
+    if !starts_name {
+        return None;
+    }
+    (1..=2).rev().find_map(|count| {
         let typed = letters(&words.get(at..at + count)?.concat());
         let is_named = |it: &&Setting| {
             letters(it.name) == typed
                 || it.name.split_once(' ').is_some_and(|(_, short)| letters(short) == typed)
         };
         // `off` is the second word of `rules off`, and no name.
-        let mut named = Setting::ALL.iter().filter(is_named).filter(|_| typed != "off");
+        if typed == "off" {
+            return None;
+        }
+        let mut named = Setting::ALL.iter().filter(is_named);
         let only = named.next()?;
         let other = named.next();
         other.is_none().then(|| (count, only.name.into()))

@@ -53,12 +53,11 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
         let first = words.value(&expected, read)?;
         // `10 ms .. 20 ms` begins with a value of its own.
         let goes_on = matches!(setting.bounds, Bounds::Range(..)) && words.peek().is_some();
-        match whole_line(start, read).filter(|_| goes_on) {
-            Some(amount) => {
-                words.skip_all();
-                amount
-            }
-            None => first,
+        if goes_on && let Some(amount) = whole_line(start, read) {
+            words.skip_all();
+            amount
+        } else {
+            first
         }
     };
     if setting.check(amount).is_err() {

@@ -31,7 +31,8 @@ pub fn span(word: &str) -> Option<Span> {
             return None;
         }
         total = total.checked_add(decimal(number, *unit)?)?;
-        (rest, last) = (after, *unit);
+        rest = after;
+        last = *unit;
     }
     (!word.is_empty()).then_some(Span(total))
 }
@@ -73,7 +74,8 @@ impl fmt::Display for Percent {
         // Four digits, without the zeros at their end.
         let (mut part, mut digits) = (part, 4);
         while part.is_multiple_of(10) {
-            (part, digits) = (part / 10, digits - 1);
+            part /= 10;
+            digits -= 1;
         }
         write!(f, "{whole}.{part:0digits$}%")
     }
