@@ -178,13 +178,15 @@ fn any_settings(seed: u64) -> Settings {
     settings.leader_noop = seed <= AUTOMATIC;
     [settings.early_step_down, settings.ignore_stale, settings.early_vote] = [UNVARIED < seed; 3];
     if AUTOMATIC < seed {
-        settings.all().iter().for_each(|id| {
+        for id in settings.all().iter() {
             _ = settings.start.set_log(id, &[1, 1, 2][..usize::from(id.number()).min(3)])
-        });
+        }
     }
     if UNVARIED < seed {
         let mut rows = settings.start.rows(settings.servers);
-        rows.last_mut().into_iter().for_each(|it| (it.is_leader, it.commit_index) = (true, 1));
+        if let Some(it) = rows.last_mut() {
+            (it.is_leader, it.commit_index) = (true, 1);
+        }
         settings.start = InitialLogs::from_rows(&rows).unwrap_or_default();
     }
     settings.revision = u32::from(UNREVISED < seed);

@@ -110,9 +110,9 @@ impl<K: Ord, V> Sorted<K, V> {
 impl<K: Ord, V> FromIterator<(K, V)> for Sorted<K, V> {
     fn from_iter<T: IntoIterator<Item = (K, V)>>(pairs: T) -> Self {
         let mut sorted = Self::new();
-        pairs.into_iter().for_each(|(key, value)| {
+        for (key, value) in pairs {
             sorted.insert(key, value);
-        });
+        }
         sorted
     }
 }

@@ -70,8 +70,9 @@ impl ClockAct {
             Self::Align() => {
                 let all = waiting(cluster);
                 let first = all.first().map_or(now, |(ends_at, _)| *ends_at);
-                all.iter()
-                    .for_each(|(_, id)| cluster.set_timer_deadline(*id, Timer::Election, first));
+                for (_, id) in &all {
+                    cluster.set_timer_deadline(*id, Timer::Election, first);
+                }
             }
             Self::Spread() => {
                 let all = waiting(cluster);

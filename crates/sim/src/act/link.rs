@@ -79,18 +79,24 @@ impl LinkAct {
             }
             Self::Cut(ways) => {
                 let all = ways.among(cluster.all());
-                all.for_each(|(from, to)| cluster.links.cut(from, to));
+                for (from, to) in all {
+                    cluster.links.cut(from, to);
+                }
                 cluster.drop_disconnected_messages(consequences);
             }
             Self::Mend(ways) => {
                 let all = ways.among(cluster.all());
-                all.for_each(|(from, to)| cluster.links.restore(from, to));
+                for (from, to) in all {
+                    cluster.links.restore(from, to);
+                }
             }
             Self::Turn(ways, (dial, amount)) => {
                 let all = cluster.all();
                 let Cluster { links, settings, .. } = cluster;
                 let all = ways.among(all);
-                all.for_each(|link| links.set_override(link, dial, *amount, settings));
+                for link in all {
+                    links.set_override(link, dial, *amount, settings);
+                }
             }
         }
         Ok(())
@@ -111,7 +117,9 @@ impl StableHash for LinkAct {
         match self {
             Self::Partition(groups) => {
                 (6_u8, groups.len() as u64).words(sink);
-                groups.iter().for_each(|group| group.words(sink));
+                for group in groups {
+                    group.words(sink);
+                }
             }
             Self::Heal() => 7_u8.words(sink),
             Self::Cut(_) | Self::Mend(_) | Self::Turn(..) => words_of(self.apart(), sink),

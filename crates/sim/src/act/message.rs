@@ -125,7 +125,9 @@ impl MessageAct {
             Self::DuplicateAll(several) => {
                 let has = |flight: &&InFlight| several.has(flight);
                 let all: Vec<InFlight> = cluster.queue.messages().filter(has).cloned().collect();
-                all.iter().for_each(|flight| cluster.duplicate(flight, consequences));
+                for flight in &all {
+                    cluster.duplicate(flight, consequences);
+                }
             }
             Self::DelayAll(several, by) => {
                 let has = |flight: &InFlight| several.has(flight) && moves(flight).is_ok();

@@ -113,8 +113,9 @@ impl ServerAct {
             Self::CrashTorn(id) => {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
                 let own = cluster.settings.own.filter(|own| own.servers.contains(*id));
-                if !own.is_some_and(|own| own.program.needs_atomic_writes()) {
-                    cluster.servers.get_mut(position).iter_mut().for_each(|one| one.disk.tear());
+                let can_tear = !own.is_some_and(|own| own.program.needs_atomic_writes());
+                if can_tear && let Some(server) = cluster.servers.get_mut(position) {
+                    server.disk.tear();
                 }
                 crash(cluster, *id, consequences);
             }
@@ -161,7 +162,9 @@ fn pause(cluster: &mut Cluster, id: NodeId) {
     let at = cluster.now;
     let Some(running) = cluster.running_mut(id) else { return };
     running.frozen = Some(Frozen { at, waiting: Vec::new() });
-    TIMERS.iter().for_each(|timer| cluster.queue.stop(id, Alarm::Timer(*timer)));
+    for timer in &TIMERS {
+        cluster.queue.stop(id, Alarm::Timer(*timer));
+    }
 }
 
 /// Resumes a frozen server. Completed writes and clients come first, then the waiting messages,
@@ -173,7 +176,9 @@ fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let Some(running) = cluster.running_mut(id) else { return };
     let Some(frozen) = running.frozen.take() else { return };
     cluster.step_server(id, Input::Settings(config), consequences);
-    frozen.waiting.into_iter().for_each(|input| cluster.step_server(id, input, consequences));
+    for input in frozen.waiting {
+        cluster.step_server(id, input, consequences);
+    }
     cluster.queue.release(id, now);
     for timer in TIMERS {
         let countdown = cluster.running_mut(id).and_then(|running| *running.timer(timer));
@@ -232,7 +237,8 @@ fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
     server.disk.replace();
-    (server.cached_machine, server.restarts_with) = (None, None);
+    server.cached_machine = None;
+    server.restarts_with = None;
     server.commit_at_crash = Index::ZERO;
     server.status = Status::Down;
     server.node.crash(server.disk.durable().clone());

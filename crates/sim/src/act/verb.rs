@@ -203,7 +203,9 @@ impl StableHash for Value {
             Self::Request(request) => request.words(sink),
             Self::Asks(number, values) => {
                 number.words(sink);
-                values.iter().for_each(|value| value.words(sink));
+                for value in values {
+                    value.words(sink);
+                }
             }
             Self::Choice(word) => word.as_bytes().words(sink),
             Self::Choices(bits, _) => bits.words(sink),
@@ -217,7 +219,9 @@ const BY_ITS_ROW: u64 = 64;
 /// Passes an act's verb and operands to a digest.
 pub(super) fn words_of((number, values): (u8, Vec<Value>), sink: &mut impl FnMut(u64)) {
     sink(BY_ITS_ROW + u64::from(number));
-    values.iter().for_each(|value| value.words(sink));
+    for value in &values {
+        value.words(sink);
+    }
 }
 
 /// The likelihood of a verb, and of the verbs after it, which makes links short. The numbers are

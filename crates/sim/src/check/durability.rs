@@ -78,6 +78,7 @@ impl Durability {
         if is_gone && !self.is_gone {
             report(Property::AcknowledgedIsKept, index, of_term);
         }
-        (self.is_short, self.is_gone) = (is_short, is_gone);
+        self.is_short = is_short;
+        self.is_gone = is_gone;
     }
 }

@@ -293,10 +293,13 @@ impl Checks {
     /// True if this log has the entry of this index and term, or a snapshot that covers it. In Paxos the
     /// committed operation counts, in whatever term.
     pub(crate) fn holds(&self, log: &Log, index: Index, term: Term) -> bool {
-        match self.committed.get(place(index)).filter(|_| self.is_paxos && Index::ZERO < index) {
-            Some(committed) => self.has(log, index, committed),
-            None => log.holds(index, term),
+        if self.is_paxos
+            && Index::ZERO < index
+            && let Some(committed) = self.committed.get(place(index))
+        {
+            return self.has(log, index, committed);
         }
+        log.holds(index, term)
     }
 
     /// True if this log has the committed entry, as far as its term tells; in Paxos, its operation.

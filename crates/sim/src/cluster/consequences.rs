@@ -79,6 +79,7 @@ impl Consequences {
         self.change = None;
         self.violations.clear();
         self.counted.clear();
-        (self.fault, self.deviation) = (None, None);
+        self.fault = None;
+        self.deviation = None;
     }
 }

@@ -102,7 +102,9 @@ impl Cluster {
             }
             if let Some(value) = output.fault.clone() {
                 console.faults.push(Stamped { record, time, server, value });
-                self.running_mut(server).into_iter().for_each(|it| it.is_stopped = true);
+                if let Some(it) = self.running_mut(server) {
+                    it.is_stopped = true;
+                }
             }
         }
         consequences.fault = output.fault.take().or(consequences.fault.take());

@@ -43,11 +43,13 @@ impl Cluster {
         disk.log.delete_from(last.next());
         let position = disk.log.last_position();
         let snapshot = Snapshot { last: position, configuration, configured_at: last, state };
-        (disk.snapshot, disk.replaced) = (Some(Arc::new(snapshot)), false);
+        disk.snapshot = Some(Arc::new(snapshot));
+        disk.replaced = false;
         let Some(server) = self.servers.get_mut(slot) else { return };
         server.disk.overwrite(disk);
         server.tally.truncate(last);
-        (server.cached_machine, server.commit_at_crash) = (None, last);
+        server.cached_machine = None;
+        server.commit_at_crash = last;
         // A real recovery takes longer than any message is in flight.
         consequences.cut_off = self.queue.drop_all(&|it| it.id.to == recovery.server);
         let record = self.record_number;

@@ -104,7 +104,8 @@ impl Cluster {
         let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
         let id = self.record_request(client, target, server, operation, consequences);
         if let Some(request) = self.requests.get_pending_mut(id) {
-            (request.again, request.serial) = (Some(first), serial);
+            request.again = Some(first);
+            request.serial = serial;
         }
         self.requests.record_retry(first, id);
         self.start_client_timeout(id, retries);
@@ -169,9 +170,9 @@ impl Cluster {
                     serial.map_or_else(|| self.sessions.begin_request(client, id), NextStep::Sends);
                 match step {
                     NextStep::Sends(serial) => {
-                        self.requests.get_pending_mut(id).iter_mut().for_each(|request| {
+                        if let Some(request) = self.requests.get_pending_mut(id) {
                             request.serial = Some(serial);
-                        });
+                        }
                         let asked = Asked::InSession(serial, command);
                         self.propose(server, id, asked.encode(), results, consequences);
                     }
@@ -227,7 +228,9 @@ impl Cluster {
         let batch = core::mem::take(&mut running.batch);
         self.step_server(id, Input::Clients(batch.clone()), consequences);
         let batch_len = batch.len();
-        batch.iter().for_each(|one| self.record_log_position(id, one.id, &one.command, batch_len));
+        for one in &batch {
+            self.record_log_position(id, one.id, &one.command, batch_len);
+        }
     }
 
     /// Records the log position of a request that the server has just appended, in a batch of `batch_len`. A
@@ -289,11 +292,15 @@ impl Cluster {
             }
             (End::Done(_), false) => {
                 self.cancel_client_timeout(id);
-                serial.into_iter().for_each(|serial| self.sessions.on_response(client, serial));
+                if let Some(serial) = serial {
+                    self.sessions.on_response(client, serial);
+                }
             }
             (End::Expired(_), false) => {
                 self.cancel_client_timeout(id);
-                serial.into_iter().for_each(|serial| self.sessions.expire(client, serial));
+                if let Some(serial) = serial {
+                    self.sessions.expire(client, serial);
+                }
             }
             (End::Failed(_), false) => {}
         }

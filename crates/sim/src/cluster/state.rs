@@ -100,7 +100,9 @@ impl Cluster {
         if !settings.start.is_empty() {
             cluster.load_initial_logs();
         }
-        settings.all().iter().for_each(|id| cluster.start(id, consequences));
+        for id in settings.all().iter() {
+            cluster.start(id, consequences);
+        }
         // Another program has no way to start as a leader.
         if settings.start.has_details() && settings.own.is_none() {
             cluster.load_initial_roles();

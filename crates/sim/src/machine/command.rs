@@ -119,17 +119,25 @@ impl Command {
     pub fn encode(&self) -> Arc<[u8]> {
         if let Self::Query { first, last } = self {
             let mut bytes = alloc::vec![b'q'];
-            [first.0, last.0].into_iter().for_each(|position| put_number(&mut bytes, position));
+            for position in [first.0, last.0] {
+                put_number(&mut bytes, position);
+            }
             return bytes.into();
         }
         let (kind, [key, second, third]) = self.parts();
         let length = |part: Option<&str>| part.map_or(0, |part| part.len() + 1);
         let mut bytes = Vec::with_capacity(1 + length(key) + length(second) + length(third));
         bytes.push(kind);
-        key.into_iter().for_each(|key| put_counted(&mut bytes, key.as_bytes()));
+        if let Some(key) = key {
+            put_counted(&mut bytes, key.as_bytes());
+        }
         let (between, last) = if third.is_some() { (second, third) } else { (None, second) };
-        between.into_iter().for_each(|part| put_counted(&mut bytes, part.as_bytes()));
-        last.into_iter().for_each(|part| bytes.extend_from_slice(part.as_bytes()));
+        if let Some(part) = between {
+            put_counted(&mut bytes, part.as_bytes());
+        }
+        if let Some(part) = last {
+            bytes.extend_from_slice(part.as_bytes());
+        }
         bytes.into()
     }
 

@@ -47,7 +47,9 @@ impl Journal {
     /// Adds all of it, as a snapshot holds it.
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
         put_number(bytes, self.0.len() as u64);
-        self.0.iter_from(0).for_each(|line| put_counted(bytes, line.as_bytes()));
+        for line in self.0.iter_from(0) {
+            put_counted(bytes, line.as_bytes());
+        }
     }
 
     /// Reads one off the front.

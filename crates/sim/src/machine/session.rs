@@ -27,7 +27,9 @@ impl Serial {
 
     pub(crate) fn encode_to(&self, bytes: &mut Vec<u8>) {
         let Self { session, number, lowest_open } = *self;
-        [session.0, number, lowest_open].into_iter().for_each(|it| put_number(bytes, it));
+        for it in [session.0, number, lowest_open] {
+            put_number(bytes, it);
+        }
     }
 
     pub(crate) fn decode_from(bytes: &mut &[u8]) -> Option<Self> {
@@ -136,7 +138,9 @@ impl<R: Clone> Sessions<R> {
         for (at, session) in self.0.iter() {
             let count = session.responses.iter().count() as u64;
             let numbers = [at.0, session.used_at.0, session.lowest_open, count];
-            numbers.into_iter().for_each(|it| put_number(bytes, it));
+            for it in numbers {
+                put_number(bytes, it);
+            }
             for (number, (done_at, reply)) in session.responses.iter() {
                 put_number(bytes, *number);
                 put_number(bytes, done_at.0);

@@ -21,7 +21,9 @@ impl StableHash for Told {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         (self.index, self.value.is_some()).words(sink);
         self.key.as_bytes().words(sink);
-        self.value.iter().for_each(|value| value.as_bytes().words(sink));
+        if let Some(value) = &self.value {
+            value.as_bytes().words(sink);
+        }
     }
 }
 
@@ -39,7 +41,9 @@ pub struct Watched {
 impl StableHash for Watched {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         (self.since, self.changes).words(sink);
-        self.last.iter().for_each(|last| last.words(sink));
+        if let Some(last) = &self.last {
+            last.words(sink);
+        }
     }
 }
 

@@ -96,7 +96,9 @@ impl Links {
     /// Applies changed defaults to the links that have settings of their own.
     pub(crate) fn read(&mut self, settings: &Settings) {
         if !self.own.is_empty() {
-            Arc::make_mut(&mut self.own).values_mut().for_each(|own| own.read(settings));
+            for own in Arc::make_mut(&mut self.own).values_mut() {
+                own.read(settings);
+            }
         }
     }
 }

@@ -66,9 +66,10 @@ impl Timeline {
     /// Plays two branches that exist already: `other` beside the current one. Nothing happens if they
     /// are the same, or there is no such branch.
     pub fn put_beside(&mut self, other: BranchId) {
-        let Some(branch) = self.branches().get(other.0).filter(|_| other != self.current()) else {
+        if other == self.current() {
             return;
-        };
+        }
+        let Some(branch) = self.branches().get(other.0) else { return };
         let run = Run::new(branch.script());
         self.beside =
             Some(Box::new(ComparedPosition { current: other, run, recent: VecDeque::new() }));

@@ -102,7 +102,8 @@ impl Timeline {
         if let Some((id, shared)) = parent.filter(is_to_come)
             && branch.parent.is_none()
         {
-            (branch.parent, branch.shared) = (Some((id, branch.end, branch.last_record)), shared);
+            branch.parent = Some((id, branch.end, branch.last_record));
+            branch.shared = shared;
         }
         self.record().min(last)
     }
@@ -192,7 +193,8 @@ impl Timeline {
         let keyframe =
             &keyframes[keyframes.partition_point(|it| is_early(&it.run)).saturating_sub(1)];
         if is_back || self.record() < keyframe.run.world().record().number {
-            (self.run, self.recent) = (copy_of(&keyframe.run), keyframe.recent.clone());
+            self.run = copy_of(&keyframe.run);
+            self.recent = keyframe.recent.clone();
         }
     }
 

@@ -124,16 +124,19 @@ impl World {
         let last = (*number, *time, *server);
         for fired in rules {
             let firing = &mut self.firings[fired.rule() as usize];
-            (firing.count, firing.last) = (firing.count + 1, last);
+            firing.count += 1;
+            firing.last = last;
             if let Fired::Disregards { rule } = fired {
                 let firing = &mut self.firings[*rule as usize];
-                (firing.missed, firing.last) = (firing.missed + 1, last);
+                firing.missed += 1;
+                firing.last = last;
             }
         }
         if !passed_over.is_empty() {
             for rule in passed_over.iter() {
                 let firing = &mut self.firings[rule as usize];
-                (firing.missed, firing.last) = (firing.missed + 1, last);
+                firing.missed += 1;
+                firing.last = last;
             }
         }
     }

@@ -36,9 +36,15 @@ impl Digest {
         ];
         sink(counts.iter().fold(0, |counts, count| counts << 12 ^ *count as u64));
         record.action.words(&mut sink);
-        record.did.iter().for_each(|act| act.words(&mut sink));
-        consequences.message.iter().for_each(|message| message.words(&mut sink));
-        consequences.rules.iter().for_each(|rule| rule.words(&mut sink));
+        if let Some(act) = &record.did {
+            act.words(&mut sink);
+        }
+        if let Some(message) = &consequences.message {
+            message.words(&mut sink);
+        }
+        for rule in &consequences.rules {
+            rule.words(&mut sink);
+        }
         for flight in &consequences.sent {
             flight.id.words(&mut sink);
             sink(flight.ended_at.0 << 1 | u64::from(flight.arrived));
@@ -54,7 +60,9 @@ impl Digest {
         // The text of the mistake is that of an engine, and may change with it.
         if let Some(fault) = &consequences.fault {
             sink(u64::from(fault.line));
-            fault.handler.bytes().chain(fault.kind.bytes()).for_each(|byte| sink(u64::from(byte)));
+            for byte in fault.handler.bytes().chain(fault.kind.bytes()) {
+                sink(u64::from(byte));
+            }
         }
     }
 }

@@ -78,8 +78,12 @@ impl History {
     pub fn of(changes: Vec<RoleChange>, markers: Vec<Marker>, flights: Vec<Flight>) -> Self {
         let longest = flights.iter().map(Flight::length).max().unwrap_or_default();
         let mut history = Self { flights: flights.into(), longest, ..Self::default() };
-        changes.into_iter().for_each(|change| history.add(change));
-        markers.into_iter().for_each(|marker| history.add_marker(marker));
+        for change in changes {
+            history.add(change);
+        }
+        for marker in markers {
+            history.add_marker(marker);
+        }
         history
     }
 
@@ -117,7 +121,9 @@ impl History {
         for id in &record.followed.cut_off {
             self.reroute(Rerouted { id: *id, ends_at: record.time, arrives: false });
         }
-        record.followed.rerouted.iter().for_each(|rerouted| self.reroute(*rerouted));
+        for rerouted in &record.followed.rerouted {
+            self.reroute(*rerouted);
+        }
         for flight in &record.followed.sent {
             self.longest = self.longest.max(flight.length());
             self.flights.push_back(*flight);
@@ -164,7 +170,8 @@ impl History {
                 continue;
             };
             if is_manual && planned.fate != Fate::Waits {
-                (flight.arrives_at, flight.ended_at) = (flight.sent_at, flight.sent_at);
+                flight.arrives_at = flight.sent_at;
+                flight.ended_at = flight.sent_at;
                 flight.arrived = false;
             } else if !is_manual || flight.is_held() {
                 flight.ended_at = planned.ends_at();
@@ -236,11 +243,15 @@ impl History {
                 self.add_marker(Marker { record: record.number, time: record.time, mark });
             }
         };
-        record.followed.violations.iter().for_each(|broken| mark(Mark::Violation(broken.property)));
+        for broken in &record.followed.violations {
+            mark(Mark::Violation(broken.property));
+        }
         if let Some(act) = record.act() {
             mark(Mark::Act(act.clone()));
         }
-        record.did.iter().for_each(|act| mark(Mark::Trouble(act.clone())));
+        if let Some(act) = &record.did {
+            mark(Mark::Trouble(act.clone()));
+        }
         if let Some(change) = record.followed.change.filter(|change| change.to == RoleKind::Leader)
         {
             mark(Mark::Election(change.server, change.term));
@@ -268,9 +279,13 @@ impl History {
             ..Self::default()
         };
         let changes = self.changes.iter().take_while(|change| change.record <= record);
-        changes.for_each(|change| past.add(*change));
+        for change in changes {
+            past.add(*change);
+        }
         let markers = self.markers.iter().take_while(|marker| marker.record <= record);
-        markers.for_each(|marker| past.add_marker(marker.clone()));
+        for marker in markers {
+            past.add_marker(marker.clone());
+        }
         let left_out = self.left_out.iter().take_while(|left_out| left_out.record <= record);
         past.left_out = left_out.cloned().collect();
         past.flights.retain(|flight| flight.record <= record);

@@ -174,7 +174,8 @@ impl Disk {
 
     /// Replaces the contents, as an operator's tool does while the server is stopped.
     pub(crate) fn overwrite(&mut self, durable: Persistent) {
-        (self.durable, self.torn) = (durable, false);
+        self.durable = durable;
+        self.torn = false;
     }
 
     /// An empty one in its place.

@@ -137,7 +137,9 @@ impl InitialLogs {
     pub fn set_log(&mut self, id: NodeId, terms: &[u8]) -> bool {
         let mut rows = self.rows(SERVERS as u8);
         let Some(row) = rows.get_mut(row(id)) else { return false };
-        (row.entries, row.commit_index, row.is_unknown) = (InitialRow::of(terms).entries, 0, false);
+        row.entries = InitialRow::of(terms).entries;
+        row.commit_index = 0;
+        row.is_unknown = false;
         Self::from_rows(&rows).map(|it| *self = it).is_some()
     }
 
@@ -183,8 +185,8 @@ impl InitialLogs {
                 details.commands[place][position] = details.add_text(command)?;
             }
             table.terms[place] = it.term;
-            (details.commit_indexes[place], details.next_indexes[place]) =
-                (it.commit_index, it.next_index);
+            details.commit_indexes[place] = it.commit_index;
+            details.next_indexes[place] = it.next_index;
             if it.is_leader && details.leader.replace(id).is_some() {
                 return None;
             }

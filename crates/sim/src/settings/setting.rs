@@ -347,7 +347,9 @@ impl StableHash for Amount {
             Self::Switch(on) => (4_u8, *on).words(sink),
             Self::Rules(rules) => {
                 5_u8.words(sink);
-                rules.iter().for_each(|rule| rule.words(sink));
+                for rule in rules.iter() {
+                    rule.words(sink);
+                }
             }
         }
     }

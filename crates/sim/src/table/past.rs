@@ -136,7 +136,9 @@ impl Logs {
     /// The logs without a leader's entries from its term, and without its copies.
     fn before(&self, leader: NodeId, term: u64, copies: &[(NodeId, usize)]) -> Self {
         let mut before = self.clone();
-        copies.iter().for_each(|(id, _)| before.0[row(*id)].clear());
+        for (id, _) in copies {
+            before.0[row(*id)].clear();
+        }
         before.0[row(leader)].retain(|it| *it != term);
         before
     }
@@ -177,12 +179,13 @@ impl Search<'_> {
     ) -> Result<Vec<Leadership>, Failure> {
         let is_voted =
             |last, it: &(u64, NodeId)| it.0 == logs.highest() && logs.of(it.1) == logs.of(last);
-        let writer = logs.most_up_to_date().filter(|_| 0 < logs.highest()).map(|last| {
-            (
-                logs.highest(),
-                self.given.votes.iter().find(|it| is_voted(last, it)).map_or(last, |it| it.1),
-            )
-        });
+        let mut writer = None;
+        if 0 < logs.highest()
+            && let Some(last) = logs.most_up_to_date()
+        {
+            let voted = self.given.votes.iter().find(|it| is_voted(last, it));
+            writer = Some((logs.highest(), voted.map_or(last, |it| it.1)));
+        }
         let stated = self.given.leader.filter(|it| (logs.highest()..=term).contains(&it.0));
         let Some((highest, last)) = stated.or(writer) else { return Ok(Vec::new()) };
         let leaders =

@@ -81,8 +81,9 @@ impl Table {
         self.terms.resize(count, u64::MAX);
         self.commit_indexes.resize(count, 0);
         for place in servers.iter().map(row) {
-            (self.logs.0[place], self.terms[place], self.commit_indexes[place]) =
-                (Vec::new(), u64::MAX, 0);
+            self.logs.0[place] = Vec::new();
+            self.terms[place] = u64::MAX;
+            self.commit_indexes[place] = 0;
         }
         self.conflict = self.conflict.filter(|it| !it.0.iter().any(|id| servers.contains(*id)));
         self.unknown = self.unknown.or(servers);
@@ -196,7 +197,9 @@ impl Table {
     /// receiving it early changes no vote.
     fn committing(&self, prefix: &[u64]) -> Option<History> {
         let mut logs = self.logs.clone();
-        self.unknown.iter().for_each(|id| logs.0[row(id)] = prefix.to_vec());
+        for id in self.unknown.iter() {
+            logs.0[row(id)] = prefix.to_vec();
+        }
         let mut leaderships = self.leaderships(&logs, prefix).ok()??;
         let committer = leaderships.iter_mut().find(|it| prefix.last() == Some(&it.term))?;
         for id in logs.servers().iter().filter(|id| logs.of(*id).starts_with(prefix)) {

@@ -25,8 +25,12 @@ impl Hash for Monitor {
         let Checks { leaders, committed, written, .. } = &self.0;
         (leaders, committed.len()).hash(state);
         let recent = committed.iter_from(committed.len().saturating_sub(8));
-        recent.for_each(|it| (it.term, it.learned_in).hash(state));
-        written.iter().for_each(|it| (it.term, it.first, it.payloads.len()).hash(state));
+        for it in recent {
+            (it.term, it.learned_in).hash(state);
+        }
+        for it in written {
+            (it.term, it.first, it.payloads.len()).hash(state);
+        }
     }
 }
 
