@@ -13,11 +13,15 @@ fn main() -> Result<(), Box<dyn Error>> {
     let bytes = std::fs::read(program)?;
     let main = folder.join("main.wasm");
     let mut options = Options::new(&bytes);
-    (options.output_dir, options.main_out_path, options.link_name) = (folder, &main, "./parts.js");
+    options.output_dir = folder;
+    options.main_out_path = &main;
+    options.link_name = "./parts.js";
     let mut downloads = Vec::from_iter(transform(options)?.prefetch_map);
     downloads.sort();
     for (download, parts) in downloads {
-        parts.iter().for_each(|part| println!("{download} {part}"));
+        for part in parts.iter() {
+            println!("{download} {part}");
+        }
     }
     Ok(())
 }
