@@ -152,7 +152,9 @@ impl Details for Trace {
     fn notes(&self) -> Vec<Note> {
         let file = &self.file;
         let mut has_events = alloc::vec![file.inputs.len() == 1; file.inputs.len()];
-        file.sources.iter().for_each(|source| has_events[source.input] |= source.has_events);
+        for source in &file.sources {
+            has_events[source.input] |= source.has_events;
+        }
         let silent = file.inputs.iter().zip(has_events).filter(|(_, has_events)| !has_events);
         let silent =
             silent.map(|(input, _)| Note { path: input.path.clone(), why: Skipped::NoEvents });

@@ -152,7 +152,8 @@ impl Log {
             let source = known.unwrap_or_else(|| self.add_source(path, label, input));
             self.parts.insert((input, (*path).into()), source);
             let input = &mut self.file().inputs[input];
-            (input.source, input.lines) = (source, input.lines + 1);
+            input.source = source;
+            input.lines += 1;
             from = at + line.len();
         }
         self.push_part(input, &text[from..]);

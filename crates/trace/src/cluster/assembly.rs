@@ -84,18 +84,21 @@ impl Assembly {
         if done == 0 {
             *self = Self::default();
             if let Err(limit) = self.assemble(context, unit) {
-                (*self, file.limit) = (Self::default(), Some(limit));
+                *self = Self::default();
+                file.limit = Some(limit);
             }
         }
         self.done = reader.reports.len();
         if self.traces.is_empty() {
-            (self.traces, self.assembled) = (Vec::from([Rc::new(Trace::empty())]), 0);
+            self.traces = Vec::from([Rc::new(Trace::empty())]);
+            self.assembled = 0;
         }
         // The other lines of a product are no state changes.
         if !self.products.is_empty() {
             file.unread.clear();
         }
-        (file.unit, file.is_unit_guessed) = (self.times.unit, self.times.is_unit_guessed);
+        file.unit = self.times.unit;
+        file.is_unit_guessed = self.times.is_unit_guessed;
         file.is_date_guessed = self.times.is_date_guessed;
         file.has_terms = self.traces.iter().any(|trace| {
             trace.has_own_terms || trace.leaders.last().is_some_and(|it| it.term.is_some())
@@ -112,16 +115,19 @@ impl Assembly {
         let read = lines.saturating_sub(left_out.iter().map(|it| it.count).sum());
         for trace in self.traces.iter_mut().map(Rc::make_mut) {
             trace.file = Arc::clone(file);
-            (trace.counts.lines, trace.counts.read) = (lines, read);
-            (trace.counts.timeless, trace.is_timeless) =
-                (self.times.timeless, self.times.is_timeless);
+            trace.counts.lines = lines;
+            trace.counts.read = read;
+            trace.counts.timeless = self.times.timeless;
+            trace.is_timeless = self.times.is_timeless;
         }
     }
 
     /// Takes the file from the traces, so that it can be changed without being copied.
     pub(crate) fn release(&mut self) {
         let empty = Arc::default();
-        self.traces.iter_mut().for_each(|trace| Rc::make_mut(trace).file = Arc::clone(&empty));
+        for trace in &mut self.traces {
+            Rc::make_mut(trace).file = Arc::clone(&empty);
+        }
     }
 
     /// True if the report counts. Otherwise its line is noted as left out.
@@ -135,9 +141,12 @@ impl Assembly {
 
     fn assemble(&mut self, context: Context<'_>, unit: Option<Unit>) -> Result<(), Limit> {
         let reader = context.reader;
-        (self.assembled, self.messages) = (reader.reports.len(), reader.messages.len());
+        self.assembled = reader.reports.len();
+        self.messages = reader.messages.len();
         self.addresses = reader.addresses.values().count();
-        reader.reports.iter().for_each(|report| _ = self.products.note(reader, report));
+        for report in &reader.reports {
+            self.products.note(reader, report);
+        }
         let kept = (0..).zip(&reader.reports).filter(|(_, report)| self.keeps(reader, report));
         let places = kept.map(|(place, _)| place).collect();
         let events;
@@ -171,7 +180,9 @@ impl Assembly {
         let reader = context.reader;
         let report = |event: &Event| &reader.reports[event.place as usize];
         let speakers = Rc::new(Speakers::of(events.iter().map(report), reader)?);
-        events.iter_mut().for_each(|event| event.server = speakers.owner(report(event)));
+        for event in &mut events {
+            event.server = speakers.owner(report(event));
+        }
         merge(&mut events, reader, self.times.is_timeless);
         let is_one = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
         let mut starts =
@@ -200,7 +211,8 @@ impl Assembly {
             if 1 < starts.len() {
                 let prefix =
                     name.as_ref().map(|name| alloc::format!("{name}, ")).unwrap_or_default();
-                (trace.run, trace.name) = (Some(run), Some(alloc::format!("{prefix}run {run}")));
+                trace.run = Some(run);
+                trace.name = Some(alloc::format!("{prefix}run {run}"));
             }
             let mut builder = Builder::new(roster, reader.is_paxos);
             builder.doubts.files = speakers.files;
@@ -323,9 +335,12 @@ impl Growing {
 /// Returns a history with the messages of these events.
 fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> History {
     let mut all: Vec<(Time, &Message)> = Vec::new();
-    for event in events.iter().filter(|_| !reader.messages.is_empty()) {
-        let time = Time((event.time - start) as u64);
-        all.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
+    // Most logs have no messages, and a million lookups would take time.
+    if !reader.messages.is_empty() {
+        for event in events {
+            let time = Time((event.time - start) as u64);
+            all.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
+        }
     }
     let of_written = |written| match written {
         Written::Seconds(stamp) => {

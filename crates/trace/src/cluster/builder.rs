@@ -142,7 +142,8 @@ impl Builder {
         let is_own = report.peer.is_some() && report.peer == report.server;
         let leader = name(report.leader);
         let quote = Quote { line: report.line, time };
-        let statement = report.symptom.filter(|_| !is_own).map(|symptom| {
+        let symptom = if is_own { None } else { report.symptom };
+        let statement = symptom.map(|symptom| {
             let leader = if symptom.shows_leader() { leader } else { None };
             // A late heartbeat is reported once per follower, but says nothing about them.
             let peer = if symptom != Symptom::Slow { name(report.peer) } else { None };
@@ -166,7 +167,9 @@ impl Builder {
             if let (Some(RoleKind::Leader), Some(winner)) = (report.standing, server) {
                 end_requests(findings, winner);
             }
-            statement.iter().for_each(|it| it.add_to(findings, scope));
+            if let Some(it) = &statement {
+                it.add_to(findings, scope);
+            }
         }
     }
 
@@ -182,7 +185,9 @@ impl Builder {
         let leader = report.named_leader();
         let is_announced =
             report.symptom == Some(Symptom::NewLeader) && report.term.term().is_none();
-        let named = if let Some(leader) = leader.filter(|_| is_announced) {
+        let named = if let Some(leader) = leader
+            && is_announced
+        {
             let lacks_leader =
                 trace.leader.is_none() || trace.outages.last().is_some_and(|it| it.end.is_none());
             let name = context.reader.names.get(leader);

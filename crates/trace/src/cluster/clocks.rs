@@ -31,10 +31,8 @@ pub(crate) fn ahead(all: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
         // Candidates that do not hear each other reach the same terms at unrelated times.
         let campaigns = matches!(report.basis, Basis::Asks | Basis::Begins)
             || matches!(report.standing, Some(RoleKind::Candidate | RoleKind::PreCandidate));
-        let estimates = [
-            report.term.term().filter(|_| !campaigns).map(|term| term.0),
-            report.commit.index().map(|commit| commit.0),
-        ];
+        let term = if campaigns { None } else { report.term.term() };
+        let estimates = [term.map(|term| term.0), report.commit.index().map(|commit| commit.0)];
         for (list, value) in events.entry(*server, Events::default).0.iter_mut().zip(estimates) {
             let last = list.last().map_or(0, |(last, _)| *last);
             if let Some(value) = value.filter(|value| last < *value && list.len() < MAX) {

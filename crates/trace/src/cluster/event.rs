@@ -50,9 +50,13 @@ pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
             event.rank = *rank;
         }
         if is_timeless {
-            events.iter_mut().for_each(|event| event.time = 0);
+            for event in events.iter_mut() {
+                event.time = 0;
+            }
             sort(events);
-            events.iter_mut().zip(0..).for_each(|(event, place)| event.time = place * 1_000);
+            for (event, place) in events.iter_mut().zip(0..) {
+                event.time = place * 1_000;
+            }
         }
     }
     if !events.is_sorted_by_key(|event| event.time) {
@@ -87,7 +91,8 @@ fn keep_own_order(events: &mut [Event], reader: &Reader) {
     // Lines that are in no order at all are sorted by their timestamps.
     if steps * FEWEST_BETWEEN <= events.len().max(FEWEST_BETWEEN) {
         for (place, time) in changes {
-            (events[place].time, events[place].is_set_back) = (time, true);
+            events[place].time = time;
+            events[place].is_set_back = true;
         }
     }
 }

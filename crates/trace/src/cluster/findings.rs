@@ -78,10 +78,13 @@ const MAX_FINDINGS: usize = 64;
 impl Finding {
     fn add(&mut self, quote: Quote, scope: Scope) {
         if self.is_over && scope == Scope::Period {
-            (self.count, self.quote) = (0, quote);
+            self.count = 0;
+            self.quote = quote;
             self.window.clear();
         }
-        (self.count, self.last, self.is_over) = (self.count + 1, quote, false);
+        self.count += 1;
+        self.last = quote;
+        self.is_over = false;
         self.window.push_back(quote);
         self.slide(quote.time);
     }
@@ -98,7 +101,8 @@ impl Finding {
             return !self.is_over && (self.is_lasting || !self.window.is_empty());
         }
         let Some(first) = self.window.front() else { return false };
-        (self.quote, self.count) = (*first, self.window.len() as u32);
+        self.quote = *first;
+        self.count = self.window.len() as u32;
         !self.is_over
     }
 
@@ -172,7 +176,9 @@ impl Statement<'_> {
         }
         if symptom.is_answer() || symptom == Symptom::Reachable {
             let failures = findings.iter_mut().filter(|it| it.is_failure() && is_pair(it));
-            failures.for_each(|it| it.is_over = true);
+            for it in failures {
+                it.is_over = true;
+            }
         }
         let is_same = |it: &&mut Finding| {
             it.symptom == symptom && is_pair(it) && it.leader.as_deref() == self.leader

@@ -112,7 +112,8 @@ impl Element {
                 } else if let Some(place_of_name) = COMMANDS.iter().position(|known| is(known))
                     && place_of_name < rank
                 {
-                    (rank, element.command) = (place_of_name, place(value.text()));
+                    rank = place_of_name;
+                    element.command = place(value.text());
                 }
             }
         } else if let Some(mut parts) = value.elements() {

@@ -79,7 +79,9 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
     if let [only] = all.as_mut_slice() {
         *only = events;
     } else {
-        events.into_iter().for_each(|event| all[of[event.place as usize] as usize].push(event));
+        for event in events {
+            all[of[event.place as usize] as usize].push(event);
+        }
     }
     let grouped =
         clusters.iter().zip(&all).filter(|(it, events)| it.group.is_some() && !events.is_empty());

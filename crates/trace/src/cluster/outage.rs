@@ -151,8 +151,8 @@ impl Outages {
             let returns = open.server == reporter
                 && matches!(open.opening, Opening::TimedOut | Opening::Election);
             if !is_same || returns && new.term.is_none_or(|term| self.top <= term) {
-                (open.end, open.is_partial) =
-                    (Some((quote, new.place)), open.is_partial || is_same);
+                open.end = Some((quote, new.place));
+                open.is_partial = open.is_partial || is_same;
                 self.recent = open.findings.iter().filter(|it| it.is_failure()).cloned().collect();
             } else if new.term.is_none() && open.start.time.0 + OUTLIVES <= quote.time.0 {
                 open.named = Some(quote.time);
@@ -216,11 +216,14 @@ impl Outages {
                 && !open.findings.iter().any(is_deposed);
             if ends_leadership && is_unconfirmed && is_leader && !is_result {
                 if open.is_partial {
-                    (open.start, open.since) = (quote, quote);
-                    (open.is_partial, open.elections) = (false, 0);
+                    open.start = quote;
+                    open.since = quote;
+                    open.is_partial = false;
+                    open.elections = 0;
                     open.findings.retain_mut(|it| it.narrow(now.time));
                 }
-                (open.server, open.shown_by) = (now.server, quote);
+                open.server = now.server;
+                open.shown_by = quote;
                 open.opening = opening.unwrap_or(open.opening);
             } else if is_leader && is_unconfirmed && now.state.standing == RoleKind::Leader {
                 let misses =

@@ -191,10 +191,11 @@ impl Sources {
             self.reports_starts |= now.starts;
             self.logs_starts |= report.starts;
         }
-        let mut proof = Proof {
-            term: self.take_term(report, now, here, is_complete).filter(|_| !event.is_set_back),
-            ..Proof::default()
-        };
+        let term_proof = self.take_term(report, now, here, is_complete);
+        let mut proof = Proof::default();
+        if !event.is_set_back {
+            proof.term = term_proof;
+        }
         let term = self.term.filter(|it| it.term == new.term).map(|it| it.support);
         let states_term = report.own_term().is_some_and(|term| Term(0) < term);
         let carried = if is_record {

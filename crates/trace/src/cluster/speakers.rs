@@ -256,8 +256,11 @@ impl Speakers {
             if report.standing == Some(RoleKind::Leader) {
                 report.leader = subject.or(report.leader);
             }
-            (report.standing, report.vote, report.log) = (None, None, None);
-            (report.commit, report.applied) = (Number::default(), Number::default());
+            report.standing = None;
+            report.vote = None;
+            report.log = None;
+            report.commit = Number::default();
+            report.applied = Number::default();
             report.basis = Basis::Mention;
             // The writer has not stopped or refused a vote if it says that another server has.
             let is_general = report.origin == Origin::General && report.peer.is_some();
@@ -267,7 +270,8 @@ impl Speakers {
         if report.symptom == Some(Symptom::RejectedLeader) && own.is_some() && report.leader == own
         {
             // The term in such a line may be the candidate's.
-            (report.standing, report.term) = (Some(RoleKind::Leader), Number::default());
+            report.standing = Some(RoleKind::Leader);
+            report.term = Number::default();
             report.basis = Basis::State;
         }
         (report, naming)
@@ -308,9 +312,11 @@ impl Speakers {
             };
             speaking.iter().any(is_like) && (!is_file || has_digit(name))
         };
-        let silent = silent.iter().filter(|_| !self.writers.is_empty()).filter(is_alike);
-        for (name, _) in silent.take(Limit::Servers.most() - speaking.len()) {
-            servers.insert(self.server(*name), true);
+        if !self.writers.is_empty() {
+            let room = Limit::Servers.most() - speaking.len();
+            for (name, _) in silent.iter().filter(is_alike).take(room) {
+                servers.insert(self.server(*name), true);
+            }
         }
         let servers: Vec<(Slot, bool)> = servers.iter().map(|(name, it)| (*name, *it)).collect();
         Ok(Roster::of(&reader.names, &servers))

@@ -102,7 +102,8 @@ impl Times {
             all += 1;
             match written {
                 Written::Number(it) => {
-                    (count, fractions) = (count + 1, fractions || it.has_fraction());
+                    count += 1;
+                    fractions = fractions || it.has_fraction();
                     range =
                         Some(range.map_or((it, it), |(least, max)| (least.min(it), max.max(it))));
                 }

@@ -247,7 +247,10 @@ impl Trace {
     /// pattern for it. The pattern is empty unless it yields plausible servers and terms on all such lines.
     #[must_use]
     pub fn nearest(&self) -> Option<(u32, String)> {
-        let unread = self.file.unread.iter().filter(|_| self.leaders.is_empty());
+        if !self.leaders.is_empty() {
+            return None;
+        }
+        let unread = self.file.unread.iter();
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
         let first = if self.order.is_empty() { lines.first() } else { None };
         suggest(&lines, !self.order.is_empty()).or(first.map(|(line, _)| (*line, String::new())))

@@ -24,8 +24,8 @@ const TERMS: [&str; 7] = ["term", "epoch", "round", "t", "view", "ballot", "gene
 pub(crate) fn suggest(lines: &[(u32, &str)], wants_leader: bool) -> Option<(u32, String)> {
     // A line about a leader answers more than one about another role.
     let about_leaders = lines.iter().filter(|(_, line)| role(line) == Some(RoleKind::Leader));
-    let others = lines.iter().filter(|_| !wants_leader);
-    about_leaders.take(20).chain(others.take(20)).find_map(|(number, line)| {
+    let others = if wants_leader { &[] } else { lines };
+    about_leaders.take(20).chain(others.iter().take(20)).find_map(|(number, line)| {
         let text = draft(line)?;
         is_plausible(&Pattern::read(&text).ok()?, lines).then_some((*number, text))
     })

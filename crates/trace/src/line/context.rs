@@ -37,7 +37,8 @@ pub(crate) fn spans<'a>(line: &'a str, values: &mut Values<'a>) -> (bool, &'a st
         let Some((fields, behind)) = inner.split_once('}') else { break };
         let Some(behind) = behind.strip_prefix(':') else { break };
         values.take_all(&mut Pairs::of(fields));
-        (rest, found) = (behind, true);
+        rest = behind;
+        found = true;
     }
     (found, rest)
 }

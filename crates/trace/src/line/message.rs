@@ -138,7 +138,8 @@ pub(crate) fn flights(
         if message.way == Way::Received {
             let first = waiting.get_mut(&(from, to, message.kind));
             if let Some(place) = first.and_then(VecDeque::pop_front) {
-                (flights[place].ended_at, flights[place].arrives_at) = (now, now);
+                flights[place].ended_at = now;
+                flights[place].arrives_at = now;
                 flights[place].arrived = true;
             }
             continue;

@@ -155,9 +155,10 @@ impl Reader {
     /// has no line break may also be cut within a term that is new. True if it was removed.
     pub(crate) fn retract_cut_line(&mut self, line: &str, number: u32, has_break: bool) -> bool {
         let Some((last, others)) = self.reports.split_last() else { return false };
-        let Some(Term(term)) = last.term.term().filter(|_| last.line == number) else {
+        if last.line != number {
             return false;
-        };
+        }
+        let Some(Term(term)) = last.term.term() else { return false };
         // The first terms start a new run.
         if term < if has_break { 3 } else { 1 } || names::numbered(line).1 != Some(term) {
             return false;

@@ -133,7 +133,9 @@ impl Reader {
         origin: Origin,
     ) -> Result<(), Unread> {
         let mut all = Values::default();
-        (all.print, all.of_time, all.origin) = (values.print, values.of_time, origin);
+        all.print = values.print;
+        all.of_time = values.of_time;
+        all.origin = origin;
         all.symptom = symptom::of(&captured);
         all.error = all.symptom.and_then(|it| ConnectionError::of(it, line.text));
         // Port probes cause rejections without such an error.
@@ -264,7 +266,8 @@ impl Reader {
     ) -> Result<(), Unread> {
         let fields = values.clone();
         let event = event.as_hearsay(self.parts.has_several());
-        (values.origin, values.is_loose) = (Origin::General, event.is_loose);
+        values.origin = Origin::General;
+        values.is_loose = event.is_loose;
         let own_term = if values.is_structured { values.get(Field::Term) } else { None };
         values.symptom =
             event.stops.then_some(Symptom::Stop).or(event.starts.then_some(Symptom::Start));
@@ -289,7 +292,9 @@ impl Reader {
             values.set(Field::Vote, event.vote.map(Value));
             values.set(Field::Role, event.standing.map(|it| Value(field::name_of(it))));
         } else if !keeps_fields {
-            STATE_FIELDS.into_iter().for_each(|it| values.set(it, None));
+            for it in STATE_FIELDS {
+                values.set(it, None);
+            }
         }
         values.leader = event.leader.map(Value);
         let group = group_of(line, around.iter());
@@ -304,8 +309,10 @@ impl Reader {
         let needs_term = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
         let has_term = needs_term && values.says(&[Field::Term]);
         // Anything can crash or start, so only a server that has reported its state counts.
-        let process =
-            event.subject.filter(|_| values.symptom.is_some()).map(|it| self.names.slot(it));
+        let process = match event.subject {
+            Some(name) if values.symptom.is_some() => Some(self.names.slot(name)),
+            _ => None,
+        };
         let known = process.and_then(|it| self.last.get(it.place()));
         let is_known = known.is_some_and(|(role, term)| role.is_some() || term.term().is_some());
         if !has_fields && !has_term && !is_known && event.peer_symptom.is_none() {
@@ -345,7 +352,9 @@ impl Reader {
         if (is_voter || values.says(&OF_SENTENCES) || server.is_some_and(has_role))
             && (found.is_server || is_known)
         {
-            (values.symptom, values.peer, values.error) = (Some(found.symptom), Some(name), error);
+            values.symptom = Some(found.symptom);
+            values.peer = Some(name);
+            values.error = error;
             values.leader = values.leader.or(found.leader.map(Value));
         }
     }

@@ -132,7 +132,8 @@ impl<'a> Values<'a> {
         } else if name == "unit" {
             self.unit = Unit::named(value.text());
         } else if name == "format" && value.text() == "raft-lab" {
-            (self.unit, self.is_simulated) = (Some(Unit::Milliseconds), true);
+            self.unit = Some(Unit::Milliseconds);
+            self.is_simulated = true;
         } else if name == "elasticsearch.node.name" {
             self.put(Field::Server, 0, value);
         } else if let Some((key, rank)) = Key::named(name) {

@@ -95,9 +95,10 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
         let first: usize = *by_name.entry(*stream.last().unwrap_or(&""), || place);
         is_unique &= streams[first] == *stream;
     }
-    let Some(first) = streams.first().filter(|_| !is_unique) else {
+    if is_unique {
         return streams.iter().map(|stream| (*stream.last().unwrap_or(&"")).into()).collect();
-    };
+    }
+    let Some(first) = streams.first() else { return Vec::new() };
     let shortest = streams.iter().map(Vec::len).min().unwrap_or(0);
     let shared = |part: &dyn Fn(&[&str], usize) -> usize, max: usize| {
         let is_shared =

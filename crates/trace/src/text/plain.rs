@@ -158,7 +158,9 @@ fn joined(text: &str) -> String {
             count += 1;
         }
         whole += &object;
-        (0..count).for_each(|_| whole.push('\n'));
+        for _ in 0..count {
+            whole.push('\n');
+        }
         if lines.peek().is_some() {
             whole.push('\n');
         }

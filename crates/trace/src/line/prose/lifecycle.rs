@@ -83,7 +83,8 @@ impl<'a> Print<'a> {
         if let Some(name) = object
             && (event.subject.is_none() || event.is_word)
         {
-            (event.subject, event.is_word) = (Some(self.text(name)), false);
+            event.subject = Some(self.text(name));
+            event.is_word = false;
         }
         // Only with its role is the term certain to be the server's own.
         let is_follower = self.has(verb..count, "follower");

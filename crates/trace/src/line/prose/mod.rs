@@ -467,7 +467,8 @@ impl<'a> Print<'a> {
 
     /// The server and the term of an event that these words tell.
     fn about(&self, from: usize, to: usize) -> Event<'a> {
-        let near = from.checked_sub(1).filter(|_| !self.gap(from).contains([',', ')', ';', '.']));
+        let follows_word = 0 < from && !self.gap(from).contains([',', ')', ';', '.']);
+        let near = if follows_word { Some(from - 1) } else { None };
         let near_name = near.filter(|near| self.is_name(*near) || self.is_number_of(*near));
         let first = (0..from).find(|place| self.is_name(*place) || self.is_column(*place));
         // `S1 thinks 2 is leader`: the word before the verb is the subject, and the first name only speaks.

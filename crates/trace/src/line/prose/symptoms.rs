@@ -101,7 +101,10 @@ impl<'a> Print<'a> {
         } else {
             (verb + 1..verb + 5).find(|it| self.is(*it, "to on"))?
         };
-        let peer = self.name_after(link).filter(|_| self.is(verb, CONNECTS))?;
+        if !self.is(verb, CONNECTS) {
+            return None;
+        }
+        let peer = self.name_after(link)?;
         Some((word, Symptom::Unreachable, peer))
     }
 }
