@@ -137,7 +137,8 @@ fn name_configurations(rows: &mut [LogRow]) {
         let cells = rows.iter_mut().filter_map(|row| row.cells.get_mut(column)?.as_mut());
         for cell in cells.filter(|cell| cell.label == entry::UNKNOWN) {
             if let Some(same) = named.iter().find(|named| named.term == cell.term) {
-                (cell.label, cell.brief) = (same.label.clone(), same.brief.clone());
+                cell.label = same.label.clone();
+                cell.brief = same.brief.clone();
             }
         }
     }

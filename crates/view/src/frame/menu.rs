@@ -88,7 +88,9 @@ impl Offer<'_> {
 
     fn harm(&self, key: &'static str, act: impl Into<Act>) -> Row {
         let mut row = self.row(key, act);
-        row.items.iter_mut().for_each(|item| item.is_harm = true);
+        for item in &mut row.items {
+            item.is_harm = true;
+        }
         row
     }
 
@@ -132,9 +134,9 @@ impl Offer<'_> {
             compose("", language.part("act", "partition", 0), String::new(), Composed::Partition);
         let network = world.leader().map(|id| {
             let mut row = self.isolate(id);
-            row.items.iter_mut().for_each(|it| {
+            for it in &mut row.items {
                 it.label = say!(language, "menu-on-server", action = it.label, server = id)
-            });
+            }
             row
         });
         let network =
@@ -253,7 +255,9 @@ impl Offer<'_> {
         let joins = joins.map(|items| self.choice("new-server", String::new(), items));
         // The list that this opens gives the reason for each recovery that is not possible.
         let mut recovery = self.harm("", Recovery { server: id, style: RecoveryStyle::Etcd }.act());
-        recovery.items.iter_mut().for_each(|it| it.refusal = None);
+        for it in &mut recovery.items {
+            it.refusal = None;
+        }
         let member = self.choice("member", String::new(), now);
         [member].into_iter().chain(joins).chain([more, recovery]).collect()
     }

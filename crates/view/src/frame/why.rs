@@ -88,7 +88,9 @@ pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
     let mut whys = records.iter().map(|record| {
         let mut why = why(store, record);
         if has_several && let Some(id) = server(record) {
-            why.reasons.iter_mut().for_each(|it| it.text = format!("{id}: {}", it.text));
+            for it in &mut why.reasons {
+                it.text = format!("{id}: {}", it.text);
+            }
         }
         why
     });

@@ -269,7 +269,9 @@ fn tall(occurs: Occurs) -> Diagram {
     if occurs.learners {
         // Down makes room for it.
         let down = diagram.stands.iter_mut().filter(|stand| stand.standing == RoleKind::Down);
-        down.for_each(|stand| (stand.rect.x, stand.rect.width) = (114.0, 104.0));
+        for stand in down {
+            (stand.rect.x, stand.rect.width) = (114.0, 104.0);
+        }
         diagram.stands.push(stand(RoleKind::Learner, 1.0, 1.0, 104.0, 26.0));
         let votes = line(Edge::BecomesVoter, "M20 27V74Q20 84 30 84H88", 26.0, 50.0, Anchor::Start);
         diagram.edges.push(short(true, unbroken(votes)));

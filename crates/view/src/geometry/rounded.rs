@@ -44,7 +44,8 @@ impl fmt::Display for Rounded {
         rest /= 10_u64.pow(place);
         while place <= self.digits || 0 < rest {
             put(b'0' + (rest % 10) as u8);
-            (rest, place) = (rest / 10, place + 1);
+            rest /= 10;
+            place += 1;
             if place == self.digits {
                 put(b'.');
             }

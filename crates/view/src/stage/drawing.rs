@@ -133,8 +133,12 @@ pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
     ] {
         all.push(Mark::Arrow(arrow, text(line), stage.taken.is_some_and(|it| arrow.is(it))));
     }
-    stage.flights.iter().for_each(|it| all.push(Mark::Flight(it, flight(it))));
-    stage.cuts.iter().for_each(|cut| all.push(Mark::Cut(*cut)));
+    for it in &stage.flights {
+        all.push(Mark::Flight(it, flight(it)));
+    }
+    for cut in &stage.cuts {
+        all.push(Mark::Cut(*cut));
+    }
     if let (Some(Place::Cut(cut)), []) = (scene.button.as_ref().map(|it| it.place), &stage.cuts[..])
     {
         all.push(Mark::PlannedCut(cut));
@@ -142,13 +146,17 @@ pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
     if let Some(first) = stage.first {
         all.push(indexes(scene, first));
     }
-    stage.servers.iter().for_each(|it| all.push(Mark::Server(it, server(scene, it))));
+    for it in &stage.servers {
+        all.push(Mark::Server(it, server(scene, it)));
+    }
     if !scene.hint.is_empty() {
         all.push(Mark::Throne(&scene.hint, true));
     } else if stage.leader().is_none() {
         all.push(Mark::Throne(say!(language, "scene.nobody"), false));
     }
-    scene.members.iter().for_each(|it| all.push(Mark::Members(it)));
+    for it in &scene.members {
+        all.push(Mark::Members(it));
+    }
     all
 }
 
@@ -222,9 +230,13 @@ fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     if !actor.note.is_empty() {
         all.push(ServerMark::Note(&actor.note));
     }
-    actor.log.iter().for_each(|it| all.push(ServerMark::Entry(it, entry(scene, it))));
+    for it in &actor.log {
+        all.push(ServerMark::Entry(it, entry(scene, it)));
+    }
     let filled: usize = actor.log.iter().map(|it| it.covers.max(1)).sum();
-    (filled..stage.plan.rows).for_each(|_| all.push(ServerMark::EmptyRow));
+    for _ in filled..stage.plan.rows {
+        all.push(ServerMark::EmptyRow);
+    }
     if let Some(row) = actor.next_row.filter(|row| *row < stage.plan.rows) {
         all.push(ServerMark::NextIndex(row, say!(language, "stage-next"), row < filled));
     }

@@ -114,19 +114,23 @@ impl Narration {
             self.ring(question);
         }
         if let Some(question) = view.question.as_ref().filter(|it| !it.text.is_empty()) {
-            (self.large, self.rest) = (question.text.clone(), view.note.clone());
+            self.large = question.text.clone();
+            self.rest = view.note.clone();
             // Nothing may give the answer away.
             self.scene.hides_majority = self.scene.answers.is_empty()
                 && question.answers.iter().any(|it| it.label.parse::<u64>().is_ok());
             let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
-            entries.for_each(|entry| entry.conflicts = false);
+            for entry in entries {
+                entry.conflicts = false;
+            }
         } else if let Some(goal) = &view.goal {
             // The note may begin with the answer to the last question.
             self.set_goal(goal, &join([asked, &view.note]), play);
         } else {
             self.above = asked.to_owned();
             let (large, rest) = first_sentence(&view.note);
-            (self.large, self.rest) = (large.to_owned(), rest.to_owned());
+            self.large = large.to_owned();
+            self.rest = rest.to_owned();
             if play.is_at_note() {
                 light(&mut self.scene.stage, large, language);
                 show_stores(&mut self.scene.stage, &view.note, play, language);
@@ -137,12 +141,14 @@ impl Narration {
     fn set_goal(&mut self, goal: &GoalView, note: &str, play: &Playback) {
         let language = self.scene.language;
         if let Some(reason) = &goal.reached {
-            (self.above, self.rest) = (goal.text.clone(), reason.clone());
+            self.above = goal.text.clone();
+            self.rest = reason.clone();
             self.large = say!(language, "stage-done").to_owned();
             return;
         }
         self.above = say!(language, "your-turn").trim_end_matches(':').to_owned();
-        (self.large, self.rest) = (goal.text.clone(), note.to_owned());
+        self.large = goal.text.clone();
+        self.rest = note.to_owned();
         if let Some((key, value)) = wanted_write(play) {
             self.scene.offer(say!(language, "stage-send", key = key, value = value), Kind::Mends);
         } else if play.timeline().world().leader().is_none() {
@@ -251,8 +257,9 @@ fn first_sentence(note: &str) -> (&str, &str) {
     let end = whole_sentence(note).len();
     let colon =
         [": ", "："].into_iter().find_map(|it| Some(note[..end].find(it)? + it.trim_end().len()));
-    let (first, rest) =
-        note.split_at(colon.filter(|_| LONGEST < reading_length(&note[..end])).unwrap_or(end));
+    let is_long = LONGEST < reading_length(&note[..end]);
+    let cut = if is_long { colon.unwrap_or(end) } else { end };
+    let (first, rest) = note.split_at(cut);
     (first, rest.trim_start())
 }
 

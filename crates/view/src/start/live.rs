@@ -184,7 +184,9 @@ impl Live {
     /// Asks for the next value.
     pub(super) fn write(&mut self, language: Language) {
         self.value = self.value % 9 + 1;
-        (self.asked, self.entries, self.is_saved) = (None, Vec::new(), false);
+        self.asked = None;
+        self.entries = Vec::new();
+        self.is_saved = false;
         self.caption = if self.ask() { Caption::Writing } else { Caption::Waiting };
         self.plan(language);
     }
@@ -218,7 +220,8 @@ impl Live {
     fn follow(&mut self) {
         let now = self.situation(&self.play);
         if now != self.base {
-            (self.base, self.caption) = (now, now);
+            self.base = now;
+            self.caption = now;
             self.was_stuck |= now == Caption::Stuck;
         }
         if !self.is_saved {

@@ -91,7 +91,8 @@ impl Played {
         if self.play.now() != next.from {
             self.play = at_begin(next);
         }
-        (self.done, self.is_playing) = (self.done + 1, true);
+        self.done += 1;
+        self.is_playing = true;
     }
 
     pub(super) fn tick(&mut self, ms: f64, passages: &[Passage]) {

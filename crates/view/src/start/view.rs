@@ -59,7 +59,9 @@ impl View {
         let language = start.language;
         let mut stage = Stage::of(start.playback());
         // Disks are the subject of a lesson; here an entry is dashed or safe.
-        stage.servers.iter_mut().flat_map(|it| &mut it.log).for_each(|it| it.is_writing = false);
+        for it in stage.servers.iter_mut().flat_map(|it| &mut it.log) {
+            it.is_writing = false;
+        }
         let door = start.door.as_ref();
         let live = match door {
             None => Some(&start.live),

@@ -36,7 +36,8 @@ impl Default for Console {
 
 impl Console {
     pub(crate) fn type_in(&mut self, text: String) {
-        (self.input, self.error) = (text, None);
+        self.input = text;
+        self.error = None;
     }
 
     /// The typed command as an act. If it is wrong, the console says so.
@@ -92,8 +93,10 @@ fn read<'a>(
     for kind in verb.takes {
         values.extend(value(*kind, words, target)?);
     }
-    let act = Act::of(verb, &values).filter(|_| words.next().is_none());
-    act.ok_or_else(|| ConsoleError::Wrong { expected: usage(verb) })
+    match Act::of(verb, &values) {
+        Some(act) if words.next().is_none() => Ok(act),
+        _ => Err(ConsoleError::Wrong { expected: usage(verb) }),
+    }
 }
 
 /// The next operand of a verb; none if the next word does not fit.

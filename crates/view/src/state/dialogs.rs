@@ -13,7 +13,8 @@ pub(crate) struct Dialogs {
 
 impl Dialogs {
     pub(crate) fn open(&mut self, opening: Opening) {
-        (self.open, self.dropped) = (Some(opening), None);
+        self.open = Some(opening);
+        self.dropped = None;
     }
 
     pub(crate) const fn close(&mut self) {
@@ -21,6 +22,7 @@ impl Dialogs {
     }
 
     pub(crate) fn show_refused(&mut self, text: String) {
-        (self.refused, self.open) = (text, Some(Opening::Text));
+        self.refused = text;
+        self.open = Some(Opening::Text);
     }
 }

@@ -157,7 +157,8 @@ impl Embed {
     pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         match name {
             "panels" => {
-                (self.panels, self.names_panels) = (panels(value)?, true);
+                self.panels = panels(value)?;
+                self.names_panels = true;
                 self.has_stage = value.split([',', ' ']).any(|name| name == STAGE);
             }
             "controls" => self.has_controls = switch(value)?,

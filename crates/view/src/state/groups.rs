@@ -130,7 +130,9 @@ impl Groups {
     pub(crate) fn put(&mut self, id: NodeId, place: usize) {
         self.before.clone_from(&self.groups);
         let alone = [id].into_iter().collect();
-        self.groups.iter_mut().for_each(|group| *group = group.without(alone));
+        for group in &mut self.groups {
+            *group = group.without(alone);
+        }
         if self.groups.len() <= place {
             self.groups.push(NodeSet::EMPTY);
         }

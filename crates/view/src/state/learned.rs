@@ -38,7 +38,8 @@ impl Learned {
             }
         } else if !self.has_finished(name) {
             self.finished.push(name.to_owned());
-            (self.reading, self.is_new) = (None, true);
+            self.reading = None;
+            self.is_new = true;
         } else if self.reading.take().is_some() {
             self.is_new = true;
         }

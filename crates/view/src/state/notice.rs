@@ -52,7 +52,8 @@ impl Notices {
     const LONGEST_MS: f64 = 5_000.0;
 
     pub(crate) fn show(&mut self, notice: Notice) {
-        (self.shown, self.for_ms) = (Some(notice), 0.0);
+        self.shown = Some(notice);
+        self.for_ms = 0.0;
     }
 
     /// Shows what there is to say about the run, if anything.

@@ -41,16 +41,19 @@ impl Player {
     const PASSAGE_MS: f64 = 4_000.0;
 
     pub(crate) fn toggle(&mut self) {
-        (self.is_playing, self.until) = (!self.is_playing, None);
+        self.is_playing = !self.is_playing;
+        self.until = None;
     }
 
     pub(crate) fn play(&mut self) {
-        (self.is_playing, self.until) = (true, None);
+        self.is_playing = true;
+        self.until = None;
     }
 
     /// Plays up to this moment.
     pub(crate) fn play_until(&mut self, until: Time) {
-        (self.is_playing, self.until) = (true, Some(until));
+        self.is_playing = true;
+        self.until = Some(until);
     }
 
     /// True if it has come to the moment at which it stops.
@@ -59,7 +62,8 @@ impl Player {
     }
 
     pub(crate) fn pause(&mut self) {
-        (self.is_playing, self.until) = (false, None);
+        self.is_playing = false;
+        self.until = None;
     }
 
     /// Pauses until [`Player::resume`].

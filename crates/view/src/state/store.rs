@@ -339,7 +339,8 @@ impl Store {
 
     /// Shows this panel in the place of the selection.
     pub(crate) fn show_panel(&mut self, tab: Tab) {
-        (self.layout.tab, self.selected.is_looking) = (tab, false);
+        self.layout.tab = tab;
+        self.selected.is_looking = false;
     }
 }
 

@@ -145,7 +145,9 @@ impl Store {
                 (None, None, None) => self.notices.show(Notice::BadWord(word.to_owned())),
             }
         }
-        pins.into_iter().for_each(|pins| self.play.set_pins(pins));
+        if let Some(pins) = pins {
+            self.play.set_pins(pins);
+        }
     }
 
     /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask, or starts

@@ -185,7 +185,9 @@ impl Store {
             Intent::Replay => self.replay(),
             Intent::Pin(pin) => self.toggle_pin(pin),
             Intent::PinSelected => {
-                self.selected.message().into_iter().for_each(|id| self.toggle_pin(Pin::Message(id)))
+                if let Some(id) = self.selected.message() {
+                    self.toggle_pin(Pin::Message(id));
+                }
             }
             Intent::Preview(id) => self.preview(id),
             Intent::BeginNote => self.begin_note(),

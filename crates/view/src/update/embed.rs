@@ -53,7 +53,10 @@ impl Store {
     pub(crate) fn open_here(&mut self, fragment: &str) {
         self.open_fragment(fragment);
         if let Some(Embedded { embed, .. }) = &mut self.embedded {
-            (embed.start, embed.at, embed.end, embed.autoplay) = (None, None, None, false);
+            embed.start = None;
+            embed.at = None;
+            embed.end = None;
+            embed.autoplay = false;
         }
         self.begin();
     }

@@ -18,7 +18,8 @@ impl Store {
     /// Back to the run.
     pub(crate) fn close_log(&mut self) {
         if self.play.log().is_some() {
-            (self.import.follows, self.import.reading) = (None, None);
+            self.import.follows = None;
+            self.import.reading = None;
             self.play.close_log();
             self.leave_run();
             self.drawer.tool = self.drawer.tool.filter(|tool| *tool != Tool::Log);

@@ -163,8 +163,11 @@ impl Store {
         self.player.pause();
         self.player.set_speed(old.player.speed());
         self.layout = old.layout.for_another_run();
-        (self.embedded, self.learned, self.foreign) = (old.embedded, old.learned, old.foreign);
-        (self.drawer, self.find) = (old.drawer, old.find);
+        self.embedded = old.embedded;
+        self.learned = old.learned;
+        self.foreign = old.foreign;
+        self.drawer = old.drawer;
+        self.find = old.find;
         self.searches = old.searches.for_another_run();
     }
 

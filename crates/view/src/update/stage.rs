@@ -47,7 +47,9 @@ impl Store {
     pub(crate) fn enter(&mut self, screen: Screen) {
         self.staging.screen = if self.fits_stage() { screen } else { Screen::Lab };
         if self.staging.screen != Screen::Lab {
-            (self.drawer.tool, self.composing, self.layout.tab) = (None, None, Tab::Lesson);
+            self.drawer.tool = None;
+            self.composing = None;
+            self.layout.tab = Tab::Lesson;
             self.selected.clear();
         }
     }

@@ -30,7 +30,8 @@ pub(super) fn load(store: &mut Store, load: Load) {
         Load::TooLong => Err(Limit::Bytes),
     };
     if let Err(limit) = result {
-        (store.import.follows, store.import.reading) = (None, None);
+        store.import.follows = None;
+        store.import.reading = None;
         store.notices.show(Notice::LogRefused(limit));
     }
 }
@@ -42,7 +43,8 @@ fn open_log(
     follows: Option<bool>,
 ) -> Result<(), Limit> {
     let log = Reading::new(chunks, skipped, Options::default()).open()?;
-    (store.import.follows, store.import.reading) = (follows, None);
+    store.import.follows = follows;
+    store.import.reading = None;
     store.notices.dismiss();
     store.leave_run();
     store.drawer.tool = Some(Tool::Log);
@@ -60,8 +62,12 @@ fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[Note]) -> Result
     let position = Position::of(log);
     let reading = match &mut store.import.reading {
         Some(reading) => {
-            skipped.iter().for_each(|note| reading.skip(note));
-            chunks.into_iter().enumerate().for_each(|(file, chunk)| reading.push(file, chunk));
+            for note in skipped {
+                reading.skip(note);
+            }
+            for (file, chunk) in chunks.into_iter().enumerate() {
+                reading.push(file, chunk);
+            }
             reading
         }
         none => none.insert(Box::new(Reading::new(chunks, skipped, options(log)))),

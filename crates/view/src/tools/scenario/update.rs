@@ -20,7 +20,9 @@ pub(super) fn write(store: &mut Store, text: String, line: String) {
 pub(super) fn edit_text(store: &mut Store, text: String, line: String) {
     let is_outdated = store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated);
     write(store, text, line);
-    store.scenario.draft.iter_mut().for_each(|it| it.is_outdated = is_outdated);
+    if let Some(it) = &mut store.scenario.draft {
+        it.is_outdated = is_outdated;
+    }
 }
 
 /// A file in an unknown encoding is shown as far as it can be read, with that mistake.
@@ -30,7 +32,9 @@ pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
         Err(error) => {
             let text = String::from_utf8_lossy(bytes).into_owned();
             write(store, text, String::new());
-            store.scenario.draft.iter_mut().for_each(|it| it.mistakes = vec![error.clone()]);
+            if let Some(it) = &mut store.scenario.draft {
+                it.mistakes = vec![error.clone()];
+            }
         }
     }
 }
@@ -79,7 +83,8 @@ pub(super) fn follow_line(store: &mut Store, line: u32) {
         let window = store.window;
         time = time.or(Some(store.play.now().min(scenario.end)));
         store.open_run(Opening::scenario(scenario));
-        (store.window, store.scenario.draft) = (window, Some(Draft { is_applied: true, ..draft }));
+        store.window = window;
+        store.scenario.draft = Some(Draft { is_applied: true, ..draft });
     }
     let Some(time) = time else { return };
     let notes = store.play.lesson().map_or(&[][..], |it| &it.scenario.notes);
@@ -141,9 +146,10 @@ pub(super) fn judge(store: &mut Store) {
 
 /// The doubts about the current run's text, and its failed expectations, by line.
 fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String)> {
-    let Some(scenario) = scenario::parse(text).ok().filter(|_| store.code().is_none()) else {
+    if store.code().is_some() {
         return Vec::new();
-    };
+    }
+    let Ok(scenario) = scenario::parse(text) else { return Vec::new() };
     let language = store.language;
     let failures = scenario.expects.iter().zip(verdicts).filter_map(|(expect, verdict)| {
         let found = verdict.found.as_ref()?;
@@ -158,7 +164,9 @@ pub(super) fn restore_draft(store: &mut Store) {
     let replaced = store.scenario.draft.take();
     write(store, text, String::new());
     let count = store.past.drafts.len();
-    replaced.into_iter().for_each(|it| store.keep_draft(it.text));
+    if let Some(it) = replaced {
+        store.keep_draft(it.text);
+    }
     let added = store.past.drafts.len().saturating_sub(count);
     store.past.drafts.rotate_right(added);
     store.notices.dismiss();

@@ -36,7 +36,9 @@ impl Handler for Settings {
             DrawerMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
             DrawerMsg::Same(ways) => update::copy_link_settings(store, ways),
             DrawerMsg::Profile(profile) => {
-                profile.in_full().for_each(|(setting, amount)| update::set(store, setting, amount));
+                for (setting, amount) in profile.in_full() {
+                    update::set(store, setting, amount);
+                }
             }
             DrawerMsg::List(listed) => store.settings.rules.listed = listed,
             DrawerMsg::Words(words) => store.settings.rules.words = words,

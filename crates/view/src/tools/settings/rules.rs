@@ -103,9 +103,13 @@ impl RulesView {
             words: list.words.clone(),
             chapters,
             runs: runs(store),
-            off: setting.filter(|_| 0 < count).map(|setting| {
-                (say!(language, "rules-off", count = count), setting, Amount::Rules(RuleSet::NONE))
-            }),
+            off: match setting {
+                Some(setting) if 0 < count => {
+                    let label = say!(language, "rules-off", count = count);
+                    Some((label, setting, Amount::Rules(RuleSet::NONE)))
+                }
+                _ => None,
+            },
         }
     }
 }

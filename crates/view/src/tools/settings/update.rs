@@ -138,7 +138,8 @@ pub(super) fn reset_settings(store: &mut Store) {
 }
 
 pub(super) fn discard(store: &mut Store) {
-    (store.settings.planned, store.settings.seed) = (Vec::new(), None);
+    store.settings.planned = Vec::new();
+    store.settings.seed = None;
     store.settings.invalid = None;
 }
 
@@ -160,5 +161,6 @@ pub(super) fn show_run(store: &mut Store, text: Option<&str>) {
     store.open_run(Opening::scenario(scenario));
     store.play.leap_to(Time::ZERO + begin);
     // The explanation of the broken property stands in the place of the drawer.
-    (store.settings.rules, store.drawer.tool) = (rules, None);
+    store.settings.rules = rules;
+    store.drawer.tool = None;
 }

@@ -29,7 +29,8 @@ impl Handler for Share {
             Intent::Msg(Msg::Copied) => share.is_copied = true,
             Intent::Msg(Msg::Film(animation)) => share.animation = Some(animation),
             Intent::Msg(Msg::ShareAs(form)) => {
-                (share.form, share.is_copied) = (form, false);
+                share.form = form;
+                share.is_copied = false;
                 if form == Shared::Moving {
                     share.animation.get_or_insert_with(|| AnimationOptions::of(&store.play));
                 }

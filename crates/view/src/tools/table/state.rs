@@ -154,11 +154,10 @@ impl Editor {
         for row in &mut rows {
             row.is_unknown &= row.entries.is_empty() && !row.is_leader;
             row.commit_index = row.commit_index.min(row.entries.len() as u8);
-            row.next_index = row
-                .next_index
-                .zip(last_next)
-                .filter(|_| !row.is_leader)
-                .map(|(next, last)| next.clamp(1, last));
+            row.next_index = match (row.next_index, last_next) {
+                (Some(next), Some(last)) if !row.is_leader => Some(next.clamp(1, last)),
+                _ => None,
+            };
         }
         let Some(new) = InitialLogs::from_rows(&rows).map(|it| (it, rows.len() as u8)) else {
             return false;
@@ -177,9 +176,9 @@ impl Editor {
         let place = usize::from(self.cursor.0.number()) - 1;
         rows.get_mut(place).map(change);
         let leads = rows.get(place).is_some_and(|it| it.is_leader);
-        rows.iter_mut()
-            .enumerate()
-            .for_each(|(other, it)| it.is_leader &= !leads || other == place);
+        for (other, it) in rows.iter_mut().enumerate() {
+            it.is_leader &= !leads || other == place;
+        }
         self.change(rows)
     }
 
@@ -190,16 +189,17 @@ impl Editor {
             RowEdit::Leader(is) => row.is_leader = is,
             RowEdit::Down(is) => row.is_down = is,
             RowEdit::Unknown(is) => {
-                (row.is_unknown, row.is_leader, row.entries) = (is, false, Vec::new())
+                row.is_unknown = is;
+                row.is_leader = false;
+                row.entries = Vec::new();
             }
             RowEdit::CommitIndex(index) => row.commit_index = index,
             RowEdit::NextIndex(index) => row.next_index = index,
             RowEdit::Label(text) => text.trim().clone_into(&mut row.label),
             RowEdit::Command(text) => {
-                row.entries
-                    .get_mut(index.wrapping_sub(1))
-                    .into_iter()
-                    .for_each(|it| it.1 = text.split_whitespace().collect());
+                if let Some(it) = row.entries.get_mut(index.wrapping_sub(1)) {
+                    it.1 = text.split_whitespace().collect();
+                }
             }
         });
         self.select(id, index);
@@ -221,7 +221,8 @@ impl Editor {
     /// Replaces the table.
     pub(crate) fn load(&mut self, rows: Vec<InitialRow>) {
         self.change(rows);
-        (self.text, self.pasted) = (None, None);
+        self.text = None;
+        self.pasted = None;
         self.select(self.cursor.0, 1);
     }
 

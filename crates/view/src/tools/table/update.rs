@@ -20,7 +20,8 @@ pub(super) fn edit(store: &mut Store, edit: Edit) {
             open_editor(store);
         }
         (Edit::Close, Some(editor)) if editor.text.is_some() => {
-            (editor.text, editor.pasted) = (None, None)
+            editor.text = None;
+            editor.pasted = None;
         }
         (Edit::Close, _) => store.editor = None,
         (Edit::Select(id, index), None) => ask_about(store, id, index),
@@ -61,12 +62,15 @@ pub(super) fn edit(store: &mut Store, edit: Edit) {
         (Edit::Paste(text), Some(editor)) => match read_table(&text) {
             Pasted::Certain(rows) => editor.load(rows),
             other @ (Pasted::Uncertain(_) | Pasted::Refused(_)) => {
-                (editor.text, editor.pasted) = (Some(text), Some(other))
+                editor.text = Some(text);
+                editor.pasted = Some(other);
             }
         },
         (Edit::Choose(place), Some(editor)) => {
             let chosen = editor.readings().get(place).cloned();
-            chosen.into_iter().for_each(|it| editor.load(it.rows));
+            if let Some(it) = chosen {
+                editor.load(it.rows);
+            }
         }
     }
 }
@@ -91,12 +95,15 @@ fn open_editor(store: &mut Store) {
     }
     store.editor = Editor::new(start, servers).map(Box::new);
     if let Some(editor) = &mut store.editor {
-        (editor.is_copy, editor.note) = (true, note);
+        editor.is_copy = true;
+        editor.note = note;
     }
     store.player.pause();
     store.dialogs.close();
     store.selected.clear();
-    (store.entry, store.composing, store.drawer.tool) = (None, None, None);
+    store.entry = None;
+    store.composing = None;
+    store.drawer.tool = None;
 }
 
 /// Asks about an entry, or about a server whose log is empty.

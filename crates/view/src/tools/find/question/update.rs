@@ -97,12 +97,10 @@ fn goals(store: &Store) -> Vec<Goal> {
 
 fn receive_progress(store: &mut Store, news: &SearchProgress, ms: f64) {
     let timeline = store.play.timeline();
-    let is_current = store.searches.running == Some(news.search);
-    let Some(Search { report, is_continued, .. }) =
-        store.searches.all.last_mut().filter(|_| is_current)
-    else {
+    if store.searches.running != Some(news.search) {
         return;
-    };
+    }
+    let Some(Search { report, is_continued, .. }) = store.searches.all.last_mut() else { return };
     news.update(report, |script, end| Story::of(script, end, timeline));
     let is_over =
         matches!(report.answer, Answer::Found(_)) || LONGEST_MS[usize::from(*is_continued)] <= ms;

@@ -189,7 +189,8 @@ impl SearchView {
                     say!(language, "search-yes").to_owned(),
                     outcome(goal, story, report.is_random, language),
                 ));
-                (view.steps, view.offer) = (story.summary(MAX_STEPS, language), Some(Offer::Play));
+                view.steps = story.summary(MAX_STEPS, language);
+                view.offer = Some(Offer::Play);
                 view.sentences.extend(Some(last).filter(|it| !it.is_empty()));
             }
             // Larger bounds or a random run may still say Yes.

@@ -131,10 +131,13 @@ impl SearchProgress {
 
     /// Updates a report. An earlier answer stays until there is a new one.
     pub(crate) fn update<T>(&self, report: &mut Report<T>, found: impl FnOnce(Script, Time) -> T) {
-        (report.bounds, report.states) = (Bounds(self.current.0), self.current.1 as usize);
+        report.bounds = Bounds(self.current.0);
+        report.states = self.current.1 as usize;
         report.depth = self.depth.map(|it| it as usize);
-        (report.is_shortest, report.is_random) = (self.is_shortest, self.is_random);
-        (report.finished, report.random_runs) = (bounds(&self.finished), self.random_runs.into());
+        report.is_shortest = self.is_shortest;
+        report.is_random = self.is_random;
+        report.finished = bounds(&self.finished);
+        report.random_runs = self.random_runs.into();
         report.halt = self.halt.and_then(|it| HALTS.get(usize::from(it)).copied());
         if let Some((bounds, states)) = self.last {
             report.answer = Answer::NoneWithin(Bounds(bounds), states as usize);
