@@ -44,9 +44,9 @@ impl Cells {
     pub(crate) fn retype(&mut self, code: &str, is_whole: bool) {
         let old = self.0.clone();
         self.follow(code, is_whole);
-        self.0
-            .iter_mut()
-            .for_each(|cell| cell.is_open |= old.iter().all(|it| it.text != cell.text));
+        for cell in &mut self.0 {
+            cell.is_open |= old.iter().all(|it| it.text != cell.text);
+        }
     }
 
     pub(crate) fn code(&self) -> String {

@@ -90,10 +90,13 @@ impl Workshop {
     }
 
     pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
-        (self.code, self.keeps_vote) = (code.to_owned(), false);
+        self.code = code.to_owned();
+        self.keeps_vote = false;
         self.cells.follow(&self.code, self.exercise.is_whole());
         // The dots are about the code as it was.
-        (self.typo, self.link, self.search.dots) = (None, None, Dots::default());
+        self.typo = None;
+        self.link = None;
+        self.search.dots = Dots::default();
         if self.failure().is_none() && self.phase != Phase::Write {
             self.phase = Phase::Write;
             self.rewind();

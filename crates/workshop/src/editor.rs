@@ -124,8 +124,8 @@ fn will_answer(workshop: &Workshop, language: Language) -> Option<Mark> {
 }
 
 fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<Mark> {
-    let votes = answers.iter().filter(|_| blame.key != "forgot");
-    let votes: Vec<String> = votes.map(|it| vote(it.1, true, language)).collect();
+    let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
+    let votes: Vec<String> = answers.iter().map(|it| vote(it.1, true, language)).collect();
     (0 < blame.line).then(|| Mark {
         line: blame.line,
         says: votes.join(scenario::internal::typography::comma(language)),

@@ -28,7 +28,8 @@ pub static ALL: [Exercise; COURSE.len()] = {
     let mut all = [const { Exercise::at(0) }; COURSE.len()];
     let mut place = 1;
     while place < COURSE.len() {
-        (all[place], place) = (Exercise::at(place), place + 1);
+        all[place] = Exercise::at(place);
+        place = place + 1;
     }
     all
 };

@@ -93,7 +93,9 @@ impl Workshop {
             Msg::Tick(ms) => self.replay.iter_mut().for_each(|replay| replay.tick(ms)),
             Msg::Type(place, text) => self.type_into(place, &text, out),
             Msg::Fold(place) => {
-                self.cells.get_mut(place).into_iter().for_each(|it| it.is_open ^= true)
+                if let Some(it) = self.cells.get_mut(place) {
+                    it.is_open ^= true;
+                }
             }
             Msg::Rest if self.code == self.tried => {}
             Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
@@ -116,7 +118,9 @@ impl Workshop {
                 }
             }
             Msg::Step(is_forward) => {
-                self.replay.iter_mut().for_each(|replay| replay.step(is_forward))
+                if let Some(replay) = &mut self.replay {
+                    replay.step(is_forward);
+                }
             }
             Msg::Edit(line) => {
                 self.cells.open(line, false);
@@ -131,7 +135,9 @@ impl Workshop {
                 }
             }
             Msg::Correct => {
-                self.corrected().iter().for_each(|code| self.replace_and_run(code, out))
+                if let Some(code) = &self.corrected() {
+                    self.replace_and_run(code, out);
+                }
             }
             Msg::StartOver => self.start_over(out),
             Msg::Undo => self.swap(out),
@@ -174,7 +180,10 @@ impl Workshop {
             self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")));
             return;
         }
-        (self.phase, self.typo, self.notice, self.link) = (phase, None, None, None);
+        self.phase = phase;
+        self.typo = None;
+        self.notice = None;
+        self.link = None;
         self.tried.clone_from(&self.code);
         out.push(Request::Work(work.into_iter().map(|work| self.job(work)).collect()));
     }
@@ -214,8 +223,9 @@ impl Workshop {
     fn start_over(&mut self, out: &mut Vec<Request>) {
         self.replace(self.exercise.template, out);
         self.cells.open(1, true);
-        (self.phase, self.search, self.help) =
-            (Phase::Write, SearchState::default(), Help::default());
+        self.phase = Phase::Write;
+        self.search = SearchState::default();
+        self.help = Help::default();
         self.rewind();
     }
 
@@ -254,11 +264,12 @@ impl Workshop {
             News::Held(clusters) => {
                 if self.search.dots.count == 0 {
                     // The prepared runs have passed, and a voter crashes in one of them.
-                    (self.keeps_vote, self.search.proven) = (true, proven_lines(&self.code));
+                    self.keeps_vote = true;
+                    self.search.proven = proven_lines(&self.code);
                 }
-                clusters
-                    .into_iter()
-                    .for_each(|(elections, run)| self.search.dots.add(elections, run));
+                for (elections, run) in clusters {
+                    self.search.dots.add(elections, run);
+                }
                 if Dots::ENOUGH <= self.search.dots.count && !self.kept.is_done && !self.is_borrowed
                 {
                     self.kept.is_done = true;
@@ -314,8 +325,9 @@ impl Workshop {
             .or_else(|| {
                 steps().find(|it| !it.added(0).lines().all(|line| self.code.contains(line)))
             })
-            .or_else(|| steps().last())
-            .filter(|_| !matches!(report.outcome, Outcome::Error(..)));
+            .or_else(|| steps().last());
+        let has_error = matches!(report.outcome, Outcome::Error(..));
+        let step = if has_error { None } else { step };
         if step.as_ref().map(|it| it.key) != self.help.step.as_ref().map(|it| it.key) {
             self.help = Help { step, ..Help::default() };
         }
@@ -350,6 +362,8 @@ impl Workshop {
                 self.foreign(&replay.code, replay),
             ))));
         }
-        self.replay.iter_mut().for_each(|replay| replay.server = None);
+        if let Some(replay) = &mut self.replay {
+            replay.server = None;
+        }
     }
 }

@@ -100,12 +100,13 @@ impl<'a> ViewModel<'a> {
             cells: cells(workshop, language),
             marks: marks(workshop, language),
             proof: failure.map(|report| Proof::of(workshop, report, language)),
-            hint: step.filter(|_| 0 < help.hints).map(|step| {
-                [
+            hint: match step {
+                Some(step) if 0 < help.hints => Some([
                     row(language, &format!("hint-{}", step.key)),
                     if 1 < help.hints { step.added(0) } else { String::new() },
-                ]
-            }),
+                ]),
+                _ => None,
+            },
             choices,
             buttons,
             tools: tools(workshop, language),
@@ -179,7 +180,8 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
 fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
     let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
     let count = workshop.search.dots.count;
-    let next = workshop.exercise.next().filter(|_| Dots::ENOUGH <= count).map(|next| {
+    let next = if Dots::ENOUGH <= count { workshop.exercise.next() } else { None };
+    let next = next.map(|next| {
         let name = row(language, &format!("name-{}", next.name));
         (say!(language, "exercise.next", name = name), Msg::Next)
     });
