@@ -86,7 +86,9 @@ fn render(dependencies: &[Dependency]) -> String {
     for Dependency { name, license, texts } in dependencies {
         let remark = if texts.is_empty() { " (the crate ships no licence file)" } else { "" };
         list += &format!("{name}: {license}{remark}\n");
-        texts.iter().for_each(|text| users.entry(text.trim()).or_default().push(name));
+        for text in texts {
+            users.entry(text.trim()).or_default().push(name);
+        }
     }
     let texts = users.iter().map(|(text, names)| format!("\n### {}\n\n{text}\n", names.join(", ")));
     list + &texts.collect::<String>()

@@ -42,7 +42,9 @@ impl Sources {
             return;
         }
         if let Ok(entries) = fs::read_dir(place) {
-            entries.flatten().for_each(|entry| self.look_at(&entry.path()));
+            for entry in entries.flatten() {
+                self.look_at(&entry.path());
+            }
         } else if let Ok(written) = place.metadata().and_then(|data| data.modified()) {
             self.0.insert(place.to_path_buf(), written);
         }

@@ -36,7 +36,8 @@ impl Counts {
             }
         }
         let pending = std::mem::take(&mut self.pending).min(self.passed);
-        (self.passed, self.skipped) = (self.passed - pending, self.skipped + pending);
+        self.passed -= pending;
+        self.skipped += pending;
     }
 
     /// Reads a line of Node's test runner: `ℹ pass 3` for a person, `# pass 3` for a machine. A skipped test has

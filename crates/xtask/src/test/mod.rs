@@ -141,11 +141,9 @@ fn summary(reports: &[Report]) {
         let name = report.step.name();
         let took = report::duration(report.took);
         report::note(&format!("{name:<12} {took:>12}  {}", report.verdict()));
-        report
-            .counts
-            .missing
-            .iter()
-            .for_each(|why| report::note(&format!("{:<26} skipped: {why}", "")));
+        for why in &report.counts.missing {
+            report::note(&format!("{:<26} skipped: {why}", ""));
+        }
     }
 }
 

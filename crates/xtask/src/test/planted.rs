@@ -233,7 +233,9 @@ fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcom
 /// The result of the one test in this output of Cargo; none if it did not compile, or is not there.
 fn has_failed(output: &str) -> Option<bool> {
     let mut counts = Counts::default();
-    output.lines().for_each(|line| counts.read_cargo(line));
+    for line in output.lines() {
+        counts.read_cargo(line);
+    }
     match (counts.passed, counts.failed) {
         (1, 0) => Some(false),
         (0, 1) => Some(true),
