@@ -102,7 +102,9 @@ impl Pool {
 
     /// Ends all workers.
     pub(crate) fn stop(&mut self) {
-        self.threads.drain(..).for_each(|thread| thread.end());
+        for thread in self.threads.drain(..) {
+            thread.end();
+        }
     }
 }
 

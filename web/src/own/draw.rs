@@ -41,7 +41,8 @@ pub(super) fn exercise(
     let [head, happened, matters] = &sheet.sentence;
     let act = sheet.act.clone();
     let console = internal::console(workshop);
-    let press = notify.filter_reform(move |press| act.clone().filter(|_| press == Press::Button));
+    let press =
+        notify.filter_reform(move |press| if press == Press::Button { act.clone() } else { None });
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
         let look = if place == 0 && *msg != Msg::Stop { "primary" } else { "plain" };
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
@@ -133,7 +134,9 @@ fn dots(all: &Dots, language: Language, notify: &Callback<Msg>) -> Html {
 
 /// The message for a press on the dots. A key, which has no place, takes any of them.
 fn watch(event: &MouseEvent) -> Msg {
-    let Some(picture) = ports::find(".own-dots svg").filter(|_| 0 < event.detail()) else {
+    let is_pointer = 0 < event.detail();
+    let picture = if is_pointer { ports::find(".own-dots svg") } else { None };
+    let Some(picture) = picture else {
         let any = ports::seed() as usize;
         return Msg::Watch((any % Dots::WIDTH) as u8, (any / Dots::WIDTH % Dots::HEIGHT) as u8);
     };

@@ -19,11 +19,13 @@ pub(super) fn restore_unsaved(workshop: &mut Workshop, has_link: bool) -> Vec<Re
     for (_, code) in UNSAVED.with_borrow(Clone::clone).into_iter().filter(|it| it.0 == name) {
         internal::archive(workshop, newest.insert(code));
     }
-    newest.filter(|_| !has_link).map_or(Vec::new(), |code| {
-        let stored = workshop.code().to_owned();
-        internal::archive(workshop, &stored);
-        workshop.update(Msg::Type(internal::WHOLE_FILE, code))
-    })
+    if has_link {
+        return Vec::new();
+    }
+    let Some(code) = newest else { return Vec::new() };
+    let stored = workshop.code().to_owned();
+    internal::archive(workshop, &stored);
+    workshop.update(Msg::Type(internal::WHOLE_FILE, code))
 }
 
 fn key(exercise: &Exercise, part: &str) -> String {
@@ -55,9 +57,14 @@ impl Stored {
     /// Takes over the earlier versions that have been stored since, and returns the code if that is new.
     fn refresh(&mut self, workshop: &mut Workshop) -> Option<String> {
         let known = core::mem::replace(self, Self::read(workshop.exercise()));
-        let versions = self.earlier.iter().filter(|_| self.earlier != known.earlier);
-        versions.flat_map(|it| it.split(BETWEEN)).for_each(|it| internal::archive(workshop, it));
-        self.code.clone().filter(|_| self.code != known.code)
+        if self.earlier != known.earlier
+            && let Some(earlier) = &self.earlier
+        {
+            for version in earlier.split(BETWEEN) {
+                internal::archive(workshop, version);
+            }
+        }
+        if self.code == known.code { None } else { self.code.clone() }
     }
 
     /// Shows what another tab has stored.
@@ -84,9 +91,10 @@ impl Stored {
             && write("done", kept.is_done.then_some("yes"));
         UNSAVED.with_borrow_mut(|all| {
             all.retain(|it| it.0 != exercise.name);
-            let versions =
-                internal::earlier(workshop).iter().chain(&kept.code).filter(|_| !is_saved);
-            all.extend(versions.map(|code| (exercise.name, code.clone())));
+            if !is_saved {
+                let versions = internal::earlier(workshop).iter().chain(&kept.code);
+                all.extend(versions.map(|code| (exercise.name, code.clone())));
+            }
         });
         internal::set_saved(workshop, is_saved);
         *self = Self::read(exercise);

@@ -124,7 +124,8 @@ impl Component for Own {
                 return self.handle(ctx, Msg::Tick(ms));
             }
             OwnMsg::Preferences(language, theme) => {
-                (self.language, self.theme) = (language, theme);
+                self.language = language;
+                self.theme = theme;
                 ports::remember(language, theme);
                 ports::apply_preferences(language, theme);
             }
@@ -139,7 +140,9 @@ impl Component for Own {
         self.shell.animate(workshop.is_moving());
         engine.draw(&Contents::of(workshop, self.language));
         let line = workshop.blamed_line();
-        if let Some(line) = line.filter(|_| line != self.shown_line) {
+        if line != self.shown_line
+            && let Some(line) = line
+        {
             engine.show_line(line, false);
         }
         self.shown_line = line;

@@ -65,9 +65,9 @@ pub(crate) struct App {
     pub(super) is_embedded: bool,
     /// The last digit, and when it was pressed: another may follow.
     pub(super) digit: Option<(u8, f64)>,
-    /// The focus goes to the element of this name once it is drawn.
+    /// The timer of the next attempt to focus an element that is not drawn yet.
     pub(super) focus: Option<Timeout>,
-    /// The address follows when it has rung.
+    /// The timer after which the address is updated.
     pub(super) follow: Option<Timeout>,
     /// The listeners, which live as long as the page.
     _listeners: [Listener; 6],
@@ -93,12 +93,12 @@ impl Component for App {
         let page = page_of(&mut store, &viewers, is_embedded);
         ports::apply_frame(&page.frame);
         ports::keep_place(page.screen == Screen::Lab);
-        let (listeners, on_key) = listeners(&link.callback(|heard| heard));
-        let told = link.clone();
+        let (listeners, on_key) = listeners(&link.callback(|msg| msg));
+        let sender = link.clone();
         let mut app = Self {
             store,
             page,
-            dispatch: Dispatch::new(move |intent| told.send_message(AppMsg::Intent(intent))),
+            dispatch: Dispatch::new(move |intent| sender.send_message(AppMsg::Intent(intent))),
             back_to_code: link.callback(|_| AppMsg::BackToCode),
             sizes: Sizes::default(),
             mover: Mover::new(ctx.props().playground.clone()),
@@ -138,7 +138,9 @@ impl Component for App {
                     host.grow((size.height * ports::unit()).ceil() + FRAME_PX);
                 }
                 let effects = self.store.dispatch(Intent::LogWidth(self.sizes.logs.width as u32));
-                effects.into_iter().for_each(|effect| self.perform(ctx, effect, None));
+                for effect in effects {
+                    self.perform(ctx, effect, None);
+                }
                 self.handle(ctx, Msg::Columns(self.sizes.columns()).into()) || before != self.sizes
             }
             AppMsg::Key(event) => self.press_key(ctx, &event),
@@ -196,8 +198,6 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let frame = &self.page.frame;
-        // Another language is another document: nothing of it is the old one with other language, which a
-        // browser that translates may have put elsewhere.
         if let Some(embed) = &frame.embed {
             return self.embedded(embed);
         }
@@ -217,12 +217,37 @@ impl App {
         }
         // The focused control disappears with the selection: the focus goes back to the server.
         let closes = matches!(intent, Intent::Msg(Msg::Deselect | Msg::Menu(MenuOf::Nothing)));
-        let leaves = (closes && ports::focus_is_within(".dock, .menu"))
-            .then(|| self.page.frame.inspector.as_ref()?.server)
-            .flatten();
-        let before = (!self.is_embedded && intent.may_add_step()).then(|| self.store.visit());
-        let opens = |it: &Edit| matches!(it, Edit::Type(Some(text)) if text.is_empty());
-        if matches!(&intent, Intent::Edit(it) if opens(it)) {
+        let mut deselected = None;
+        if closes && ports::focus_is_within(".dock, .menu") {
+            deselected = self.page.frame.inspector.as_ref().and_then(|inspector| inspector.server);
+        }
+        let may_add_step = !self.is_embedded && intent.may_add_step();
+        let before = if may_add_step { Some(self.store.visit()) } else { None };
+        self.focus_opened_form(ctx, &intent);
+
+        let effects = self.store.dispatch(intent);
+        if let Some(id) = deselected {
+            self.focus(ctx, cluster::name_of(id), FOCUS_TRIES);
+        }
+        for effect in effects {
+            self.perform(ctx, effect, before.as_ref());
+        }
+
+        let old_forms = open_forms(&self.page);
+        let redraws = self.refresh(ctx);
+        // The keyboard's focus returns to the button that opened a form.
+        let forms = open_forms(&self.page);
+        if let Some(button) = old_forms.into_iter().find(|button| !forms.contains(button))
+            && ports::focus_is_within(":focus-visible")
+        {
+            self.focus(ctx, button.to_owned(), FOCUS_TRIES);
+        }
+        redraws
+    }
+
+    /// Moves the focus into the form that this message opens, if it opens one.
+    fn focus_opened_form(&mut self, ctx: &Context<Self>, intent: &Intent) {
+        if matches!(intent, Intent::Edit(Edit::Type(Some(text))) if text.is_empty()) {
             // The field replaces the table, so it can have the focus only once it is drawn.
             let link = ctx.link().clone();
             self.focus = Some(Timeout::new(0, move || {
@@ -230,31 +255,9 @@ impl App {
             }));
         } else if matches!(intent, Intent::Edit(Edit::Open | Edit::OpenInitial)) {
             self.focus(ctx, LOG_GRID.to_owned(), FOCUS_TRIES);
-        } else if intent == Intent::BeginNote {
+        } else if *intent == Intent::BeginNote {
             self.focus(ctx, note::FIELD.to_owned(), FOCUS_TRIES);
         }
-        let effects = self.store.dispatch(intent);
-        if let Some(id) = leaves {
-            self.focus(ctx, cluster::name_of(id), FOCUS_TRIES);
-        }
-        effects.into_iter().for_each(|effect| self.perform(ctx, effect, before.as_ref()));
-        let forms = |it: &Page| {
-            let has_cluster_menu = it.frame.menu.is_some() && it.frame.inspector.is_none();
-            [
-                (note::BUTTON, it.note.is_some()),
-                (EDIT_LOGS, it.editor.is_some()),
-                (cluster::MENU_BUTTON, has_cluster_menu),
-            ]
-        };
-        let old = forms(&self.page);
-        let redraws = self.refresh(ctx);
-        // The keyboard's focus returns to the button that opened a form.
-        let closed = old.into_iter().zip(forms(&self.page)).find(|(old, new)| old.1 && !new.1);
-        if let Some(((button, _), _)) = closed.filter(|_| ports::focus_is_within(":focus-visible"))
-        {
-            self.focus(ctx, button.to_owned(), FOCUS_TRIES);
-        }
-        redraws
     }
 
     /// Computes what there is to show. True if the page must be redrawn.
@@ -279,9 +282,12 @@ impl App {
             // Other panels are there to be measured.
             self.watch = None;
         }
-        self.tools.0.iter().for_each(|tool| tool.prepare(&self.page, &self.store));
-        let worn = |frame: &Frame| (frame.language, frame.theme, frame.header.title.clone());
-        if worn(&old.frame) != worn(&self.page.frame) {
+        for tool in &self.tools.0 {
+            tool.prepare(&self.page, &self.store);
+        }
+        let document_values =
+            |frame: &Frame| (frame.language, frame.theme, frame.header.title.clone());
+        if document_values(&old.frame) != document_values(&self.page.frame) {
             ports::apply_frame(&self.page.frame);
         }
         true
@@ -351,6 +357,21 @@ impl App {
         let servers = cluster.servers.iter().map(|server| server.id).collect();
         Ring::of(servers, self.sizes.stage)
     }
+}
+
+/// The open forms, each by the name of the button that opens it.
+fn open_forms(page: &Page) -> Vec<&'static str> {
+    let mut buttons = Vec::new();
+    if page.note.is_some() {
+        buttons.push(note::BUTTON);
+    }
+    if page.editor.is_some() {
+        buttons.push(EDIT_LOGS);
+    }
+    if page.frame.menu.is_some() && page.frame.inspector.is_none() {
+        buttons.push(cluster::MENU_BUTTON);
+    }
+    buttons
 }
 
 fn page_of(store: &mut Store, viewers: &Viewers, is_embedded: bool) -> Page {

@@ -32,7 +32,9 @@ impl App {
         let Downloads { installed, request, dropped, .. } = &mut self.downloads;
         if installed.contains(&ToolGroup::Import) && !dropped.is_empty() {
             let files = core::mem::take(dropped);
-            self.tools.0.iter().for_each(|tool| tool.open_files(&files, &self.dispatch));
+            for tool in &self.tools.0 {
+                tool.open_files(&files, &self.dispatch);
+            }
         }
         let missing = self.store.missing_tools().or(dropped.first().map(|_| ToolGroup::Import));
         if missing == request.as_ref().map(|it| it.0) {
@@ -73,7 +75,8 @@ impl App {
     }
 
     pub(super) fn cancel_download(&mut self) {
-        (self.downloads.request, self.downloads.dropped) = (None, Vec::new());
+        self.downloads.request = None;
+        self.downloads.dropped = Vec::new();
         self.store.cancel_missing_tools();
     }
 }

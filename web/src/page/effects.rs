@@ -21,7 +21,9 @@ const FOCUS_MS: u32 = 30;
 impl App {
     /// Carries out an effect. `before` is the visit that a step in the history leaves.
     pub(super) fn perform(&mut self, ctx: &Context<Self>, effect: Effect, before: Option<&Visit>) {
-        self.tools.0.iter().for_each(|tool| tool.perform(&effect, &self.store, &self.dispatch));
+        for tool in &self.tools.0 {
+            tool.perform(&effect, &self.store, &self.dispatch);
+        }
         match effect {
             Effect::Request(request) => self.fulfil(ctx, request, before),
             Effect::History(_) if self.is_embedded => {}

@@ -28,7 +28,9 @@ impl App {
             Some(_) | None => (None, &*embed.panels),
         };
         let key = |place: u8| format!("{} {place}", language.code());
-        if let Some(notice) = frame.notice.as_ref().filter(|_| self.page.has_no_run) {
+        if let Some(notice) = &frame.notice
+            && self.page.has_no_run
+        {
             return html! {
                 <article key={key(0)} data-name={EMBED} class="embed">
                     <p class="notice is-error" role="alert" key={notice.text.clone()}>{ &notice.text }</p>
@@ -56,7 +58,9 @@ impl App {
         };
         // The stage takes the place of the cluster and of the last event.
         let stage = self.page.telling.as_ref();
-        let first = first.filter(|_| stage.is_none());
+        let first = if stage.is_some() { None } else { first };
+        // The log table shows the pins itself.
+        let pins = if has_logs { None } else { self.page.pinned.as_ref() };
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
         // Pins follow the menu. Yew 0.23 panics if a node is inserted before a component that draws nothing, while
         // the node after that component is replaced.
@@ -71,7 +75,7 @@ impl App {
                 if let Some(narration) = stage { { self.embedded_stage(narration) } }
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.menu() }
-                if let Some(it) = self.page.pinned.as_ref().filter(|_| !has_logs) { { pinned(it, language) } }
+                if let Some(it) = pins { { pinned(it, language) } }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {

@@ -83,7 +83,9 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
             let edit = [("z", Intent::Msg(Msg::Undo)), ("Enter", Intent::Edit(Edit::Run))]
                 .into_iter()
                 .find(|it| it.0 == event.key() && !event.shift_key());
-            edit.into_iter().for_each(|(_, intent)| keys.emit(AppMsg::Intent(intent)));
+            if let Some((_, intent)) = edit {
+                keys.emit(AppMsg::Intent(intent));
+            }
         }
     };
     let pasted = sender.clone();

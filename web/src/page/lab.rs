@@ -18,6 +18,7 @@ impl App {
         let frame = &self.page.frame;
         let language = frame.language;
         let dispatch = || self.dispatch.clone();
+        // A change of language rebuilds the page, because a browser that translates replaces text nodes.
         let key = |place: u8| format!("{} {place}", language.code());
         // With two runs, why something happened stands where the roles were.
         let has_pair = frame.pair.is_some();

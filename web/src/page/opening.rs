@@ -31,7 +31,9 @@ pub(super) fn store(is_embedded: bool) -> Store {
         store.dispatch(Msg::Reload(Box::new(visit)));
     }
     // The diagnosis of a log links to lessons.
-    if let Some((name, log)) = single_file::log().filter(|_| !is_lesson) {
+    if let Some((name, log)) = single_file::log()
+        && !is_lesson
+    {
         store.dispatch(Msg::Drawer(DrawerMsg::OpenLog(name, log.into_bytes())));
     }
     if store.is_moving() && ports::prefers_stillness() {

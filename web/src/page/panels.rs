@@ -105,7 +105,7 @@ impl App {
                     && !frame.is_log
                     && frame.embed.is_none()
                     && !page.annex.is_foreign,
-                asked: page.entry.filter(|_| !is_other),
+                asked: if is_other { None } else { page.entry },
                 table: if is_other { &page.other_table } else { &page.table }.clone(),
                 pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
                 logs,

@@ -137,7 +137,9 @@ impl Watch {
             .collect();
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
         if let Some(observer) = &observer {
-            elements.iter().for_each(|element| observer.observe(element));
+            for element in &elements {
+                observer.observe(element);
+            }
         }
         Self { observer, elements, _callback: callback }
     }

@@ -24,7 +24,7 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
         let tab = *tab;
         let class = classes!("tab", class(tab));
         let name = language.part("panel", tab.id(), 0);
-        let name = why.filter(|_| tab == Tab::Why).unwrap_or(name);
+        let name = if tab == Tab::Why { why.unwrap_or(name) } else { name };
         html! {
             <button key={name} {class} aria-current={(tab == shown).then_some("true")}
                 onclick={on_click(dispatch, Msg::Show(tab))}>{ name }</button>

@@ -70,15 +70,19 @@ impl Drawing for Cluster {
         let borders = ring.border(&cluster.groups);
         let servers = cluster.servers.iter().map(|server| {
             // If a border cannot show the groups, each server has the letter of its own.
-            let group = cluster.groups.iter().position(|group| group.contains(server.id));
-            let group = group.filter(|_| borders.is_none());
+            let mut group = None;
+            if borders.is_none() {
+                group = cluster.groups.iter().position(|group| group.contains(server.id));
+            }
             let composed = composing.map(|composer| {
                 let parts = composer.parts.iter();
                 (composer.of, parts.take_while(|part| !part.contains(server.id)).count())
             });
             let is_partition =
                 composing.is_some_and(|it| it.of == Composed::Partition && 1 < it.parts.len());
-            let group = group.or(composed.filter(|_| is_partition).map(|(_, place)| place));
+            if is_partition && group.is_none() {
+                group = composed.map(|(_, place)| place);
+            }
             let place = ring.place(server.id).unwrap_or_default();
             let (label, anchor) = ring.label(place);
             let of = Server {
@@ -228,7 +232,9 @@ fn press(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let message = event.target_dyn_into::<Element>().as_ref().and_then(message_of);
-        if let Some(id) = message.filter(|_| super::presses(&event)) {
+        if let Some(id) = message
+            && super::presses(&event)
+        {
             event.prevent_default();
             dispatch.emit(Msg::SelectMessage(id));
         }

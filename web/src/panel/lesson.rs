@@ -104,11 +104,14 @@ impl Drawing for Lesson {
 
 /// The way from the last note to the lesson's exercise, if it has one.
 pub(crate) fn write_it(lesson: &LessonView, exercise: Option<&String>, language: Language) -> Html {
-    html! {
-        if let Some(address) = exercise.filter(|_| lesson.is_last) {
-            <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
-        }
+    if !lesson.is_last {
+        return Html::default();
     }
+    html! {
+    if let Some(address) = exercise {
+               <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
+           }
+       }
 }
 
 /// The progress as a line.

@@ -214,7 +214,7 @@ fn view(
                 if hidden != [0, 0] { { outside(hidden, language) } }
                 if let Some(name) = name { <small class="log-name" title={name.to_owned()}>{ names::shortened(name) }</small> }
             </th>
-            { for row.snapshot.filter(|_| 0 < compacted).map(|last| snapshot(last, compacted, language)) }
+            if 0 < compacted { { for row.snapshot.map(|last| snapshot(last, compacted, language)) } }
             { for cells }
             { beside }
         </tr>

@@ -68,7 +68,7 @@ fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
     let Some(first) = row.items.first() else { return Html::default() };
     let is_single = row.name.is_empty();
     let name = if is_single { &first.label } else { &row.name };
-    let refusal = first.refusal.as_ref().filter(|_| is_single);
+    let refusal = if is_single { first.refusal.as_ref() } else { None };
     let buttons = row.items.iter().map(|it| item(it, is_single, dispatch));
     let keys = row.items.iter().filter(|item| !item.key.is_empty());
     html! {

@@ -107,7 +107,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
-            { transport(timeline, pending.as_deref().filter(|_| !is_embedded), *language, dispatch) }
+            { transport(timeline, if *is_embedded { None } else { pending.as_deref() }, *language, dispatch) }
             <div class="reach">
                 if !*is_embedded && !*is_log {
                     { mode(pending.is_some(), *language, dispatch) }

@@ -82,9 +82,10 @@ pub(crate) fn scrolls() -> bool {
 
 /// Shows the page in full screen, or no more. A browser that refuses leaves it in its window.
 pub(crate) fn fill_screen(fills: bool) {
-    let Some(root) = document().document_element().filter(|_| fills != is_full_screen()) else {
+    if fills == is_full_screen() {
         return;
-    };
+    }
+    let Some(root) = document().document_element() else { return };
     let (target, name): (JsValue, _) = if fills {
         (root.into(), "requestFullscreen")
     } else {

@@ -73,9 +73,10 @@ pub(crate) fn release_focus(choosing: Choosing) {
         Choosing::Ended => "input:not([type=range]), textarea, .scenario-field, dialog",
         Choosing::Left => "dialog",
     };
-    let Some(element) = document().active_element().filter(|_| !focus_is_within(keeps)) else {
+    if focus_is_within(keeps) {
         return;
-    };
+    }
+    let Some(element) = document().active_element() else { return };
     // An element that lost the focus already loses nothing.
     match element.dyn_into::<HtmlElement>() {
         Ok(element) => drop(element.blur()),

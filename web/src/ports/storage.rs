@@ -43,7 +43,9 @@ pub(crate) fn remember(language: Language, theme: Theme) {
 
 /// Keeps which screen is shown: whoever leaves the page from the laboratory begins there.
 pub(crate) fn keep_place(is_lab: bool) {
-    if let Some(storage) = storage().filter(|_| !is_embedded()) {
+    if !is_embedded()
+        && let Some(storage) = storage()
+    {
         drop(storage.set_item(PLACE, if is_lab { "lab" } else { "" }));
     }
 }

@@ -82,7 +82,7 @@ fn flights(flights: &[FlightView], scale: Scale, tracks: Tracks) -> Html {
         let row = |id: NodeId| usize::from(id.number() - 1);
         let mut paths: Sorted<(&str, bool), String> = Sorted::new();
         let mut crosses = String::new();
-        for flight in flights.iter() {
+        for flight in flights {
             let FlightView { from, to, term, sent_at, ended_at, way, lost, .. } = *flight;
             let (start, end) = tracks.flight(scale, (row(from), row(to)), (sent_at, ended_at), way);
             let path = paths.entry((term_class(term), lost), String::new);

@@ -71,7 +71,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         button(class, name, intent, dispatch)
     };
     html! {
-        <div key={view.question.clone()} class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), view.verdict.as_ref().filter(|_| view.offer != Some(Offer::Stop)).map(|_| "is-over"))}>
+        <div key={view.question.clone()} class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), (view.verdict.is_some() && view.offer != Some(Offer::Stop)).then_some("is-over"))}>
             <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ word }</b>{ " " }{ rest }</p>

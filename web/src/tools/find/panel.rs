@@ -75,8 +75,8 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     };
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
-    let onclick =
-        on_click(dispatch, Msg::Drawer(DrawerMsg::Find(rule.filter(|_| view.off.len() == 1))));
+    let only_rule = if view.off.len() == 1 { rule } else { None };
+    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Find(only_rule)));
     html! { <button key={says} class="primary" {onclick}>{ says }</button> }
 }
 

@@ -33,7 +33,9 @@ impl Search {
             start_ms: js_sys::Date::now(),
             dispatch,
         });
-        (0..workers::count()).for_each(|_| search.add_worker());
+        for _ in 0..workers::count() {
+            search.add_worker();
+        }
         search
     }
 

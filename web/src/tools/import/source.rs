@@ -110,7 +110,9 @@ impl Source {
             bytes.drain(..self.last.len());
         } else {
             bytes = self.read_from(0.0, *spare).await?;
-            (self.offset, self.last, chunk.is_restart) = (0.0, Vec::new(), true);
+            self.offset = 0.0;
+            self.last = Vec::new();
+            chunk.is_restart = true;
         }
         self.is_compressed = self.offset == 0.0 && bytes.starts_with(&[0x1f, 0x8b]);
         self.offset += bytes.len() as f64;

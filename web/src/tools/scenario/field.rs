@@ -61,7 +61,9 @@ pub(super) struct Handle(Rc<RefCell<Option<Mounted>>>);
 impl Handle {
     /// Moves the caret and the focus to this place.
     pub(super) fn reveal(&self, line: u32, column: u32) {
-        self.0.borrow().iter().for_each(|it| it.editor.reveal(line, column));
+        for it in self.0.borrow().iter() {
+            it.editor.reveal(line, column);
+        }
     }
 }
 
@@ -83,7 +85,9 @@ impl Mounted {
         input: Callback<Input>,
     ) -> Option<Self> {
         let notify = Closure::<dyn Fn(JsValue)>::new(move |value| {
-            serde_wasm_bindgen::from_value(value).into_iter().for_each(|it| input.emit(it));
+            if let Ok(it) = serde_wasm_bindgen::from_value(value) {
+                input.emit(it);
+            }
         });
         let complete = Closure::<dyn Fn(String) -> JsValue>::new(move |line: String| {
             let words =

@@ -188,7 +188,8 @@ fn walk(event: KeyboardEvent) {
     let mut at_column = place(&cell, &row);
     // A server's way to itself is passed over.
     for _ in 0..2 {
-        (at_row, at_column) = (at_row + down, at_column + right);
+        at_row += down;
+        at_column += right;
         let next = u32::try_from(at_row).ok().and_then(|at| body.children().item(at));
         let next = next.and_then(|row| row.children().item(u32::try_from(at_column).ok()?));
         let button = next.and_then(|cell| cell.query_selector("button").ok().flatten());

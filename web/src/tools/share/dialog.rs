@@ -125,6 +125,7 @@ pub(crate) fn share(
             <p key={hint} class="hint">{ hint }</p>
         </div>
     };
+    let in_lab = if shared == Shared::Html { None } else { sharing.in_lab };
     html! {
         <div class="share">
             <div class="seek">
@@ -135,7 +136,7 @@ pub(crate) fn share(
                         { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), dispatch) }
                     </div>
                 }
-                if let Some(in_lab) = sharing.in_lab.filter(|_| shared != Shared::Html) {
+                if let Some(in_lab) = in_lab {
                     <div role="group" aria-label={say!(language, "share-view")}>
                         { choice("", say!(language, "share-lab"), in_lab, Intent::ShareInLab(true), dispatch) }
                         { choice("", say!(language, "share-stage"), !in_lab, Intent::ShareInLab(false), dispatch) }

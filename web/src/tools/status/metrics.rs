@@ -68,7 +68,9 @@ impl Drawn {
             if series.is_stacked() {
                 below.resize(layer.values.len(), 0);
                 let values = below.iter_mut().zip(&layer.values);
-                values.for_each(|(below, value)| *below += value.unwrap_or_default());
+                for (below, value) in values {
+                    *below += value.unwrap_or_default();
+                }
             }
             html! { <path class={class_of(series)} d={path} /> }
         };
