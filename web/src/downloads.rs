@@ -191,7 +191,11 @@ impl Component for Notice {
         let language = code.and_then(|it| Language::from_code(&it)).unwrap_or_default();
         let (text, label, onclick) = match self.failure {
             None => {
-                return html! { <p class="download is-waiting" role="status">{ say!(language, "download-waiting") }</p> };
+                return html! {
+                    <p class="download is-waiting" role="status">
+                        { say!(language, "download-waiting") }
+                    </p>
+                };
             }
             Some(Failure::Network) => (
                 say!(language, "download-failed"),
@@ -208,7 +212,9 @@ impl Component for Notice {
             <div class="download" role="alert">
                 <span>{ text }</span>
                 <button class="primary" {onclick}>{ label }</button>
-                <button onclick={ctx.props().done.reform(|_| false)}>{ say!(language, "download-cancel") }</button>
+                <button onclick={ctx.props().done.reform(|_| false)}>
+                    { say!(language, "download-cancel") }
+                </button>
             </div>
         }
     }

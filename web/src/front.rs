@@ -130,8 +130,12 @@ impl Component for Front {
                 <header class="front-bar">
                     <span class="front-brand">{ "Raft Playground" }</span>
                     <span class="front-spring" />
-                    <a class="front-link is-wide" href="#lab;log">{ say!(language, "scene.log") }</a>
-                    <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>{ say!(language, "scene.lab") }</button>
+                    <a class="front-link is-wide" href="#lab;log">
+                        { say!(language, "scene.log") }
+                    </a>
+                    <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>
+                        { say!(language, "scene.lab") }
+                    </button>
                     { languages(view.language, say!(language, "scene.language"), &link.callback(|it| FrontMsg::Input(Msg::Speak(it)))) }
                     { colours(view.theme, say!(language, "scene.colours"), &link.callback(|it| FrontMsg::Input(Msg::Paint(it)))) }
                 </header>
@@ -142,35 +146,65 @@ impl Component for Front {
                                 <span>{ before }</span>
                                 if let Some((value, is_saved)) = view.value {
                                     { " " }
-                                    <span class="whole"><button class={classes!("value", "term-0", (!is_saved).then_some("is-open"))} title={view.next_value()}
-                                        aria-label={format!("x = {value}. {}", view.next_value())} onclick={send(Msg::Write)}>
-                                        { format!("x = {value}") }
-                                        <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z" /></svg>
-                                    </button>if !after.is_empty() { { period(language) } }</span>
+                                    <span class="whole">
+                                        <button
+                                            class={classes!("value", "term-0", (!is_saved).then_some("is-open"))}
+                                            title={view.next_value()}
+                                            aria-label={format!("x = {value}. {}", view.next_value())}
+                                            onclick={send(Msg::Write)}
+                                        >
+                                            { format!("x = {value}") }
+                                            <svg viewBox="0 0 12 12" aria-hidden="true">
+                                                <path
+                                                    d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z"
+                                                />
+                                            </svg>
+                                        </button>
+                                        if !after.is_empty() { { period(language) } }
+                                    </span>
                                     // The loader translates text nodes by position, so each language needs this one.
                                     { if needs_space(period(language), after) { " " } else { "\u{200b}" } }
                                 }
-                                <span>{ after }</span>
+                                <span>
+                                    { after }
+                                </span>
                             </h1>
                             <p role="status" aria-live="polite" tabindex="-1">
-                                <b key={happened.clone()}>{ happened }</b>if needs_space(happened, matters) { { " " } }{ matters }
+                                <b key={happened.clone()}>{ happened }</b>
+                                if needs_space(happened, matters) { { " " } }
+                                { matters }
                             </p>
                             if view.doors.iter().any(|door| door.is_open) {
-                                <button class="plain leave" aria-label={say!(language, "scene.leave")} title={say!(language, "scene.leave")} onclick={send(Msg::Leave)}>{ "×" }</button>
+                                <button
+                                    class="plain leave"
+                                    aria-label={say!(language, "scene.leave")}
+                                    title={say!(language, "scene.leave")}
+                                    onclick={send(Msg::Leave)}
+                                >
+                                    { "×" }
+                                </button>
                             }
                         </div>
                         { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
-                                <button class="plain" onclick={send(Msg::Pause)}>{ glyph(if view.is_paused { PLAY } else { PAUSE }) }{ pause }</button>
+                                <button class="plain" onclick={send(Msg::Pause)}>
+                                    { glyph(if view.is_paused { PLAY } else { PAUSE }) }
+                                    { pause }
+                                </button>
                                 <span>{ say!(language, "scene.slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
-                                <a href={say!(language, "scene.without-a-rule")}>{ say!(language, "scene.or-without") }</a>
+                                <a href={say!(language, "scene.without-a-rule")}>
+                                    { say!(language, "scene.or-without") }
+                                </a>
                             }
                             <span class="front-spring" />
                             if view.is_touched {
-                                <button class="plain" onclick={send(Msg::Again)}>{ glyph(AGAIN) }{ say!(language, "scene.again") }</button>
+                                <button class="plain" onclick={send(Msg::Again)}>
+                                    { glyph(AGAIN) }
+                                    { say!(language, "scene.again") }
+                                </button>
                             }
                         </footer>
                     </section>
@@ -179,7 +213,10 @@ impl Component for Front {
                         <ol>
                             { for view.doors.iter().enumerate().map(|(number, door)| question(number, door, &send)) }
                         </ol>
-                        <a class="front-course" href="#lesson/why-consensus"><span><b>{ course }</b><i>{ lessons }</i></span><span aria-hidden="true">{ "→" }</span></a>
+                        <a class="front-course" href="#lesson/why-consensus">
+                            <span><b>{ course }</b><i>{ lessons }</i></span>
+                            <span aria-hidden="true">{ "→" }</span>
+                        </a>
                     </nav>
                 </main>
             </div>
@@ -234,8 +271,15 @@ fn key(event: &KeyboardEvent) -> Option<Msg> {
 fn question(number: usize, door: &Door, send: &impl Fn(Msg) -> Callback<MouseEvent>) -> Html {
     let does = door.answer.as_ref().map_or(&door.does, |(answer, ..)| answer);
     html! {
-        <li key={number.to_string()} class={classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"))}>
-            <button class="door" aria-current={door.is_open.then_some("true")} onclick={send(Msg::Door(number))}>
+        <li
+            key={number.to_string()}
+            class={classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"))}
+        >
+            <button
+                class="door"
+                aria-current={door.is_open.then_some("true")}
+                onclick={send(Msg::Door(number))}
+            >
                 { sign(number) }
                 <span>
                     <b>{ &door.question }</b>
@@ -253,16 +297,48 @@ fn question(number: usize, door: &Door, send: &impl Fn(Msg) -> Callback<MouseEve
 fn sign(number: usize) -> Html {
     let inside = match number {
         0 => {
-            html! { <><rect class="cell" x="1" y="11" width="28" height="18" rx="4" /><path class="front-tick" d="m9 20 5 5 8-10" /><circle class="gone" cx="44" cy="20" r="11" /><path class="front-cross" d="m40 16 8 8m0-8-8 8" /></> }
+            html! {
+                <>
+                    <rect class="cell" x="1" y="11" width="28" height="18" rx="4" />
+                    <path class="front-tick" d="m9 20 5 5 8-10" />
+                    <circle class="gone" cx="44" cy="20" r="11" />
+                    <path class="front-cross" d="m40 16 8 8m0-8-8 8" />
+                </>
+            }
         }
         1 => {
-            html! { <><circle cx="13" cy="20" r="11" /><path class="front-crown" transform="translate(13 20)" d={shapes::CROWN} /><path class="cutting" d="M30 4v32" /><circle class="front-other" cx="47" cy="20" r="11" /><path class="front-crown" transform="translate(47 20)" d={shapes::CROWN} /></> }
+            html! {
+                <>
+                    <circle cx="13" cy="20" r="11" />
+                    <path class="front-crown" transform="translate(13 20)" d={shapes::CROWN} />
+                    <path class="cutting" d="M30 4v32" />
+                    <circle class="front-other" cx="47" cy="20" r="11" />
+                    <path class="front-crown" transform="translate(47 20)" d={shapes::CROWN} />
+                </>
+            }
         }
         2 => {
-            html! { <><circle cx="6" cy="13" r="4.500" /><circle cx="18" cy="13" r="4.500" /><circle class="gone" cx="30" cy="13" r="4.500" /><circle class="gone" cx="42" cy="13" r="4.500" /><circle cx="6" cy="28" r="4.500" /><circle cx="18" cy="28" r="4.500" /><circle cx="30" cy="28" r="4.500" /><circle class="gone" cx="42" cy="28" r="4.500" /><circle class="gone" cx="54" cy="28" r="4.500" /></> }
+            html! {
+                <>
+                    <circle cx="6" cy="13" r="4.500" />
+                    <circle cx="18" cy="13" r="4.500" />
+                    <circle class="gone" cx="30" cy="13" r="4.500" />
+                    <circle class="gone" cx="42" cy="13" r="4.500" />
+                    <circle cx="6" cy="28" r="4.500" />
+                    <circle cx="18" cy="28" r="4.500" />
+                    <circle cx="30" cy="28" r="4.500" />
+                    <circle class="gone" cx="42" cy="28" r="4.500" />
+                    <circle class="gone" cx="54" cy="28" r="4.500" />
+                </>
+            }
         }
         _ => {
-            html! { <><circle cx="30" cy="20" r="16" /><path class="crack" d="m28 2 5 10-7 6 9 6-5 14" /></> }
+            html! {
+                <>
+                    <circle cx="30" cy="20" r="16" />
+                    <path class="crack" d="m28 2 5 10-7 6 9 6-5 14" />
+                </>
+            }
         }
     };
     html! { <svg class="term-0" viewBox="0 0 60 40" aria-hidden="true">{ inside }</svg> }

@@ -25,7 +25,13 @@ pub(crate) fn languages(spoken: Language, label: &str, speak: &Callback<Language
         html! { <option value={code} lang={code} selected={*it == spoken}>{ it.name() }</option> }
     };
     html! {
-        <select class="plain speak" aria-label={label.to_owned()} title={label.to_owned()} translate="no" {onchange}>
+        <select
+            class="plain speak"
+            aria-label={label.to_owned()}
+            title={label.to_owned()}
+            translate="no"
+            {onchange}
+        >
             { for Language::ALL.iter().map(option) }
         </select>
     }
@@ -35,9 +41,15 @@ pub(crate) fn languages(spoken: Language, label: &str, speak: &Callback<Language
 pub(crate) fn colours(theme: Theme, label: &str, paint: &Callback<Theme>) -> Html {
     let onclick = paint.reform(move |_: MouseEvent| ports::other_theme(theme));
     html! {
-        <button class="plain icon colours" aria-label={label.to_owned()} title={label.to_owned()} {onclick}>
+        <button
+            class="plain icon colours"
+            aria-label={label.to_owned()}
+            title={label.to_owned()}
+            {onclick}
+        >
             <svg viewBox="-9 -9 18 18" aria-hidden="true">
-                <circle class="open" r="6.5" /><path d="M0-6.5a6.5 6.5 0 0 0 0 13Z" />
+                <circle class="open" r="6.5" />
+                <path d="M0-6.5a6.5 6.5 0 0 0 0 13Z" />
             </svg>
         </button>
     }

@@ -47,7 +47,9 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
                 };
                 is_crowned |= is_lit && arrow == Arrow::Wins;
                 has_fallen |= is_lit && arrow == Arrow::StepsDown && stage.leader().is_some();
-                all.arrows.push(html! { <span class={classes!(class, is_lit.then_some("is-lit"))}>{ text }</span> });
+                all.arrows.push(html! {
+                    <span class={classes!(class, is_lit.then_some("is-lit"))}>{ text }</span>
+                });
             }
             Mark::Flight(it, details) => all.flights.push(flight(all.flights.len(), it, &details)),
             Mark::Cut(cut) => {
@@ -64,7 +66,9 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
     }
     let size = format!("of-{} rows-{}", stage.plan.columns, stage.plan.rows);
     html! {
-        <div class={classes!("scene", size, stage.first.map(|_| "has-indexes"), stage.plan.has_joint.then_some("has-joint"), is_crowned.then_some("is-crowned"))}>
+        <div
+            class={classes!("scene", size, stage.first.map(|_| "has-indexes"), stage.plan.has_joint.then_some("has-joint"), is_crowned.then_some("is-crowned"))}
+        >
             <span class={classes!("bracket", has_fallen.then_some("is-lit"))} />
             <>{ for all.lanes }</>
             <div class="lights"><svg aria-hidden="true">{ for all.lights }</svg></div>
@@ -75,7 +79,9 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
                 { all.indexes }
                 { act(view, notify) }
                 <>{ for all.servers }</>
-                if view.can_cut { { for (1..stage.servers.len()).map(|place| between(view, place, notify)) } }
+                if view.can_cut {
+                    { for (1..stage.servers.len()).map(|place| between(view, place, notify)) }
+                }
                 { all.throne }
             </div>
             if !all.members.is_empty() { <div class="front-members">{ for all.members }</div> }
@@ -90,14 +96,27 @@ fn lane(view: &Scene, lane: Option<Lane>, [name, does]: [String; 2]) -> Html {
         Some(Lane::Follower | Lane::Down) => "front-lane in-follower",
         None => "front-lane in-logs",
     };
-    html! { <div class={class}><b>{ name }</b><i>{ does }</i>if let Some(lane) = lane { <span class="unseen">{ view.names_in(lane) }</span> }</div> }
+    html! {
+        <div class={class}>
+            <b>{ name }</b>
+            <i>{ does }</i>
+            if let Some(lane) = lane { <span class="unseen">{ view.names_in(lane) }</span> }
+        </div>
+    }
 }
 
 /// The indexes beside the logs. As answers they are for pointers: the same buttons stand in the text.
 fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<Press>) -> Html {
     let row = |&(index, answer): &(Index, Option<usize>)| match answer {
         Some(place) => {
-            html! { <li class="is-asked" onclick={notify.reform(move |_: MouseEvent| Press::Answer(place))}>{ index.0.to_string() }</li> }
+            html! {
+                <li
+                    class="is-asked"
+                    onclick={notify.reform(move |_: MouseEvent| Press::Answer(place))}
+                >
+                    { index.0.to_string() }
+                </li>
+            }
         }
         None => html! { <li>{ index.0.to_string() }</li> },
     };
@@ -107,7 +126,11 @@ fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<Press>) -> Html {
 /// A list of members: a bar in the column of each, filled if it has the entry.
 fn members(list: &Members) -> Html {
     let bar = |(id, has_it): &(raft::NodeId, bool)| {
-        html! { <b class={classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"))}>{ format!(" {id}") }</b> }
+        html! {
+            <b class={classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"))}>
+                { format!(" {id}") }
+            </b>
+        }
     };
     html! { <p>{ list.name }<>{ for list.all.iter().map(bar) }</>{ ": " }{ &list.sum }</p> }
 }
@@ -129,10 +152,22 @@ fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
     let id = format!("light-{place}");
     html! {
         <g key={id.clone()} class={term_class(leader.term)}>
-            <linearGradient id={id.clone()} gradientUnits="userSpaceOnUse" x1={percent(x - 65.0)} x2={percent(x + 65.0)}>
-                <stop stop-opacity="0" /><stop offset=".5" /><stop offset="1" stop-opacity="0" />
+            <linearGradient
+                id={id.clone()}
+                gradientUnits="userSpaceOnUse"
+                x1={percent(x - 65.0)}
+                x2={percent(x + 65.0)}
+            >
+                <stop stop-opacity="0" />
+                <stop offset=".5" />
+                <stop offset="1" stop-opacity="0" />
             </linearGradient>
-            <rect x={percent(left)} width={percent(right - left)} height="100%" fill={format!("url(#{id})")} />
+            <rect
+                x={percent(left)}
+                width={percent(right - left)}
+                height="100%"
+                fill={format!("url(#{id})")}
+            />
         </g>
     }
 }
@@ -146,7 +181,9 @@ fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
     };
     html! {
         <p class={classes!("throne", side, is_hint.then_some("is-hint"))}>
-            if view.stage.leader().is_none() { <svg viewBox="-11 -7 22 13" aria-hidden="true"><path d={CROWN} /></svg> }
+            if view.stage.leader().is_none() {
+                <svg viewBox="-11 -7 22 13" aria-hidden="true"><path d={CROWN} /></svg>
+            }
             { text.to_owned() }
         </p>
     }
@@ -167,13 +204,23 @@ fn column(
     for part in parts {
         match part {
             ServerMark::Timer(share) => {
-                timer = html! { <circle class="front-arc" r="47" pathLength="1" transform="rotate(-90)" stroke-dasharray={format!("{} 1", f64::from(share).fine())} /> }
+                timer = html! {
+                    <circle
+                        class="front-arc"
+                        r="47"
+                        pathLength="1"
+                        transform="rotate(-90)"
+                        stroke-dasharray={format!("{} 1", f64::from(share).fine())}
+                    />
+                }
             }
             ServerMark::Body(standing) => {
                 role = role_class(standing);
                 face.push(body(standing, core::mem::take(&mut timer)));
             }
-            ServerMark::Crown => face.push(html! { <path class="front-crown" transform="translate(0 -21) scale(1.6)" d={CROWN} /> }),
+            ServerMark::Crown => face.push(html! {
+                <path class="front-crown" transform="translate(0 -21) scale(1.6)" d={CROWN} />
+            }),
             ServerMark::Name => {
                 let y = match actor.lane {
                     Lane::Leader => "13",
@@ -182,33 +229,48 @@ fn column(
                 };
                 face.push(html! { <text class="name" {y}>{ id.to_string() }</text> });
             }
-            ServerMark::Term(term) => face.push(html! { <text class="front-of-term" y="29">{ term }</text> }),
+            ServerMark::Term(term) => face.push(html! {
+                <text class="front-of-term" y="29">{ term }</text>
+            }),
             ServerMark::Down(label) => {
                 face.push(html! { <path class="front-cross" d="m-16-16 32 32m0-32-32 32" /> });
                 labels.push(html! { <span class="front-label">{ label }</span> });
             }
-            ServerMark::Votes(votes, boxes) => {
-                face.push(html! { <g class="front-votes">{ for (0..boxes).map(|it| vote(it, boxes, it < votes)) }</g> })
-            }
+            ServerMark::Votes(votes, boxes) => face.push(html! {
+                <g class="front-votes">
+                    { for (0..boxes).map(|it| vote(it, boxes, it < votes)) }
+                </g>
+            }),
             ServerMark::Ring(Ring::Asked) => ring = Some("has-ring"),
             ServerMark::Ring(Ring::Right) => ring = Some("has-ring is-right"),
             ServerMark::Ring(Ring::Wrong) => ring = Some("has-ring is-wrong"),
-            ServerMark::Note(note) => labels.push(html! { <span class="front-note">{ note.to_owned() }</span> }),
+            ServerMark::Note(note) => labels.push(html! {
+                <span class="front-note">{ note.to_owned() }</span>
+            }),
             ServerMark::Entry(it, details) => rows.push(entry(view, it, details)),
             ServerMark::EmptyRow => rows.push(html! { <li class="is-empty" /> }),
-            ServerMark::NextIndex(row, label, is_beside) => {
-                rows.push(html! { <li class={classes!("sends-from", at(row), is_beside.then_some("is-beside"))}><span>{ label }</span></li> })
-            }
+            ServerMark::NextIndex(row, label, is_beside) => rows.push(html! {
+                <li class={classes!("sends-from", at(row), is_beside.then_some("is-beside"))}>
+                    <span>{ label }</span>
+                </li>
+            }),
         }
     }
     let press = notify.reform(move |_: MouseEvent| Press::Server(id));
     let is_from_throne = |it: &Flight| it.id.from == id && it.ends[0].1 <= Lane::Leader.height();
     let has_left = actor.lane != Lane::Leader && view.stage.flights.iter().any(is_from_throne);
     html! {
-        <div class={classes!("front-column", at(actor.place()), role, has_left.then_some("has-left"))} key={id.to_string()}>
+        <div
+            class={classes!("front-column", at(actor.place()), role, has_left.then_some("has-left"))}
+            key={id.to_string()}
+        >
             <span class="front-rail" />
-            <button class={classes!("front-server", term_class(actor.term), ring)} aria-label={view.describe(actor)}
-                aria-disabled={(!view.takes_press(actor)).then_some("true")} onclick={press}>
+            <button
+                class={classes!("front-server", term_class(actor.term), ring)}
+                aria-label={view.describe(actor)}
+                aria-disabled={(!view.takes_press(actor)).then_some("true")}
+                onclick={press}
+            >
                 <svg viewBox="-50 -50 100 100" aria-hidden="true">{ for face }</svg>
                 <>{ for labels }</>
             </button>
@@ -234,7 +296,11 @@ fn body(standing: RoleKind, timer: Html) -> Html {
         <>
             if standing != RoleKind::Down && is_round { <circle class="front-track" r="47" /> }
             { timer }
-            if is_round { <circle class="front-body" r="42" /> } else { <rect class="front-body" x="-38" y="-38" width="76" height="76" rx="12" /> }
+            if is_round {
+                <circle class="front-body" r="42" />
+            } else {
+                <rect class="front-body" x="-38" y="-38" width="76" height="76" rx="12" />
+            }
         </>
     }
 }
@@ -257,7 +323,9 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     html! {
         <li {class}>
             { view.entry(it) }
-            if let Some(term) = term { <small data-term={it.term.0.to_string()}><span>{ term }</span></small> }
+            if let Some(term) = term {
+                <small data-term={it.term.0.to_string()}><span>{ term }</span></small>
+            }
         </li>
     }
 }
@@ -265,7 +333,16 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
 /// One of the votes that a candidate needs.
 fn vote(place: usize, needed: usize, is_there: bool) -> Html {
     let x = place as i32 * 13 - needed as i32 * 13 / 2 + 2;
-    html! { <rect class={classes!("vote", (!is_there).then_some("is-missing"))} x={x.to_string()} y="15" width="9" height="9" rx="2" /> }
+    html! {
+        <rect
+            class={classes!("vote", (!is_there).then_some("is-missing"))}
+            x={x.to_string()}
+            y="15"
+            width="9"
+            height="9"
+            rx="2"
+        />
+    }
 }
 
 /// A message. It is the marker at the end of a line, so the browser turns and scales it.
@@ -283,12 +360,18 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
         match *detail {
             FlightMark::Lost => {
                 class.push("is-lost");
-                more.push(html! { <svg x={percent(x2)} y={percent(y2)}><path class="front-lost" d="m-7-7 14 14m0-14L-7 7" /></svg> });
+                more.push(html! {
+                    <svg x={percent(x2)} y={percent(y2)}>
+                        <path class="front-lost" d="m-7-7 14 14m0-14L-7 7" />
+                    </svg>
+                });
             }
             FlightMark::Wrong => class.push("is-wrong"),
-            FlightMark::Label(label) => {
-                more.push(html! { <text x={percent(x)} y={percent(y)} {dx} {dy} text-anchor={anchor}>{ label.to_owned() }</text> })
-            }
+            FlightMark::Label(label) => more.push(html! {
+                <text x={percent(x)} y={percent(y)} {dx} {dy} text-anchor={anchor}>
+                    { label.to_owned() }
+                </text>
+            }),
         }
     }
     html! {
@@ -310,7 +393,13 @@ fn between(view: &Scene, place: usize, notify: &Callback<Press>) -> Html {
         key!("scene.mend-here")
     });
     html! {
-        <button key={format!("between {place}")} class={classes!("between", at(place))} aria-label={label} title={label} onclick={press} />
+        <button
+            key={format!("between {place}")}
+            class={classes!("between", at(place))}
+            aria-label={label}
+            title={label}
+            onclick={press}
+        />
     }
 }
 
@@ -329,12 +418,22 @@ fn act(view: &Scene, notify: &Callback<Press>) -> Html {
         }
     };
     if let Some(address) = view.button.as_ref().and_then(|button| button.address.clone()) {
-        return html! { <a key="act" class={classes!("front-act", look, place)} href={address}>{ text }</a> };
+        return html! {
+            <a key="act" class={classes!("front-act", look, place)} href={address}>{ text }</a>
+        };
     }
     let is_away = view.button.is_none();
     html! {
-        <button key="act" class={classes!("front-act", look, place)} tabindex={is_away.then_some("-1")} aria-label={is_away.then_some(say!(view.language, "scene.watch"))}
-            aria-disabled={is_away.then_some("true")} onclick={press}>{ text }</button>
+        <button
+            key="act"
+            class={classes!("front-act", look, place)}
+            tabindex={is_away.then_some("-1")}
+            aria-label={is_away.then_some(say!(view.language, "scene.watch"))}
+            aria-disabled={is_away.then_some("true")}
+            onclick={press}
+        >
+            { text }
+        </button>
     }
 }
 

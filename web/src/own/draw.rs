@@ -22,8 +22,12 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
             it.name
         };
         html! {
-            <a href={format!("#{}", it.address())} aria-current={(it.name == open.name).then_some("page")}>
-                { sign }<span>{ " " }{ internal::row(language, &format!("name-{}", it.name)) }</span>
+            <a
+                href={format!("#{}", it.address())}
+                aria-current={(it.name == open.name).then_some("page")}
+            >
+                { sign }
+                <span>{ " " }{ internal::row(language, &format!("name-{}", it.name)) }</span>
             </a>
         }
     };
@@ -52,40 +56,89 @@ pub(super) fn exercise(
         <main>
             <div class="own-say">
                 <h1>{ head }</h1>
-                <p role="status"><b>{ happened }</b>if needs_space(happened, matters) { { " " } }{ matters }</p>
+                <p role="status">
+                    <b>{ happened }</b>
+                    if needs_space(happened, matters) { { " " } }
+                    { matters }
+                </p>
             </div>
             <div class={classes!("front-play", sheet.is_of_search.then_some("is-of-search"))}>
-                if !sheet.notice.is_empty() { <p class="own-notice" role="alert">{ &sheet.notice }</p> }
-                if let Some(view) = &sheet.scene { { scene(view, &Callback::from(move |it| { press.emit(it); })) } }
+                if !sheet.notice.is_empty() {
+                    <p class="own-notice" role="alert">{ &sheet.notice }</p>
+                }
+                if let Some(view) = &sheet.scene {
+                    { scene(view, &Callback::from(move |it| { press.emit(it); })) }
+                }
                 if let Some(all) = sheet.dots { { dots(all, language, notify) } }
             </div>
             <div class="own-card">
                 <div class="own-code" translate="no" />
                 if !console.is_empty() {
-                    <section class="own-console" aria-label={say!(language, "exercise.console")} tabindex="0"><pre translate="no">{ console }</pre></section>
+                    <section
+                        class="own-console"
+                        aria-label={say!(language, "exercise.console")}
+                        tabindex="0"
+                    >
+                        <pre translate="no">{ console }</pre>
+                    </section>
                 }
-                if !sheet.choices.is_empty() { { choices(&sheet.choices, language, notify) } }
+                if !sheet.choices.is_empty() {
+                    { choices(&sheet.choices, language, notify) }
+                }
                 if let Some([words, lines]) = &sheet.hint {
-                    <div class="own-proof is-hint" role="status" tabindex="0"><p>{ words }</p>if !lines.is_empty() { <pre>{ lines }</pre> }</div>
+                    <div class="own-proof is-hint" role="status" tabindex="0">
+                        <p>{ words }</p>
+                        if !lines.is_empty() { <pre>{ lines }</pre> }
+                    </div>
                 } else if let Some(evidence) = &sheet.proof {
                     { proof(evidence, language, notify) }
                 }
                 <div class="own-buttons">{ for sheet.buttons.iter().enumerate().map(button) }</div>
                 if let Some((url, is_copied)) = shared {
                     <label class="own-link">
-                        { say!(language, "exercise.link") }if *is_copied { <b role="status">{ " · " }{ say!(language, "exercise.copied") }</b> }
-                        <input type="text" readonly=true value={url.clone()} onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()} />
+                        { say!(language, "exercise.link") }
+                        if *is_copied {
+                            <b role="status">{ " · " }{ say!(language, "exercise.copied") }</b>
+                        }
+                        <input
+                            type="text"
+                            readonly=true
+                            value={url.clone()}
+                            onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()}
+                        />
                     </label>
                 }
-                <div class="own-rest">
-                    <span><kbd>{ "Ctrl" }</kbd>{ " " }<kbd>{ "Enter" }</kbd>{ " " }{ say!(language, "exercise.runs-it") }</span>
+                <div
+                    class="own-rest"
+                >
+                    <span>
+                        <kbd>{ "Ctrl" }</kbd>
+                        { " " }
+                        <kbd>{ "Enter" }</kbd>
+                        { " " }
+                        { say!(language, "exercise.runs-it") }
+                    </span>
                     if !workshop.exercise().is_whole() {
-                        <details><summary>{ say!(language, "exercise.given") }</summary><pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre></details>
+                        <details>
+                            <summary>{ say!(language, "exercise.given") }</summary>
+                            <pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre>
+                        </details>
                     }
-                    <details><summary>{ say!(language, "exercise.api") }</summary><pre tabindex="0" lang="en" translate="no">{ internal::API }</pre></details>
+                    <details>
+                        <summary>{ say!(language, "exercise.api") }</summary>
+                        <pre tabindex="0" lang="en" translate="no">{ internal::API }</pre>
+                    </details>
                 </div>
             </div>
-            if let Some(id) = sheet.asked { <svg class="own-wire" data-place={(id.number() - 1).to_string()} aria-hidden="true"><path /></svg> }
+            if let Some(id) = sheet.asked {
+                <svg
+                    class="own-wire"
+                    data-place={(id.number() - 1).to_string()}
+                    aria-hidden="true"
+                >
+                    <path />
+                </svg>
+            }
             { foot(workshop, sheet, language, notify) }
         </main>
     }
@@ -97,7 +150,13 @@ fn foot(
     language: Language,
     notify: &Callback<Msg>,
 ) -> Html {
-    let tool = |(says, msg): &(String, Msg)| html! { <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>{ says }</button> };
+    let tool = |(says, msg): &(String, Msg)| {
+        html! {
+            <button key={says.clone()} class="plain" onclick={on_click(notify, msg.clone())}>
+                { says }
+            </button>
+        }
+    };
     let code = workshop.code().to_owned();
     let opened = notify.clone();
     let save = move |_: MouseEvent| ports::save("server.js", &code, "text/javascript");
@@ -115,7 +174,10 @@ fn foot(
             <>{ for sheet.tools.iter().map(tool) }</>
             if sheet.tools.len() < 3 { <span>{ say!(language, "exercise.private") }</span> }
             <span class="front-spring" />
-            <label>{ say!(language, "exercise.open") }<input class="unseen" type="file" {onchange} /></label>
+            <label>
+                { say!(language, "exercise.open") }
+                <input class="unseen" type="file" {onchange} />
+            </label>
             <button class="plain" onclick={save}>{ say!(language, "exercise.save") }</button>
         </footer>
     }
@@ -124,7 +186,10 @@ fn foot(
 fn dots(all: &Dots, language: Language, notify: &Callback<Msg>) -> Html {
     html! {
         <button class="own-dots" onclick={notify.reform(|event| watch(&event))}>
-            <svg viewBox={format!("-1 -1 {} {}", Dots::WIDTH + 1, Dots::HEIGHT + 1)} aria-hidden="true">
+            <svg
+                viewBox={format!("-1 -1 {} {}", Dots::WIDTH + 1, Dots::HEIGHT + 1)}
+                aria-hidden="true"
+            >
                 { for all.paths.iter().map(|path| html! { <path d={path.clone()} /> }) }
             </svg>
             <span>{ say!(language, "exercise.watch-one") }</span>
@@ -152,41 +217,75 @@ fn watch(event: &MouseEvent) -> Msg {
 fn choices(all: &[Choice], language: Language, notify: &Callback<Msg>) -> Html {
     let choice = |it: &Choice| {
         html! {
-            <button class={it.has_failed.then_some("has-failed")} onclick={on_click(notify, it.msg.clone())}>
-                <b>if it.has_failed { { "✗ " } }{ &it.means }</b><code translate="no">{ &it.code }</code>
+            <button
+                class={it.has_failed.then_some("has-failed")}
+                onclick={on_click(notify, it.msg.clone())}
+            >
+                <b>if it.has_failed { { "✗ " } }{ &it.means }</b>
+                <code translate="no">{ &it.code }</code>
             </button>
         }
     };
-    html! { <div class="own-choices"><h2>{ say!(language, "exercise.choose") }</h2>{ for all.iter().map(choice) }</div> }
+    html! {
+        <div class="own-choices">
+            <h2>{ say!(language, "exercise.choose") }</h2>
+            { for all.iter().map(choice) }
+        </div>
+    }
 }
 
 fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
     let handler = |(name, line): &(&'static str, Option<u32>)| match line {
         Some(line) => {
-            html! { <li><button class="plain" onclick={on_click(notify, Msg::Edit(*line))}>{ "✗ " }{ *name }</button></li> }
+            html! {
+                <li>
+                    <button class="plain" onclick={on_click(notify, Msg::Edit(*line))}>
+                        { "✗ " }
+                        { *name }
+                    </button>
+                </li>
+            }
         }
         None => html! { <li>{ "✓ " }{ *name }</li> },
     };
     let value = |[name, value, means]: &[String; 3]| {
-        html! { <div><dt translate="no">{ name }</dt><dd><span translate="no">{ value }</span>if !means.is_empty() { { " " }<i>{ means }</i> }</dd></div> }
+        html! {
+            <div>
+                <dt translate="no">{ name }</dt>
+                <dd>
+                    <span translate="no">{ value }</span>
+                    if !means.is_empty() { { " " }<i>{ means }</i> }
+                </dd>
+            </div>
+        }
     };
-    let longer = |acts: &u32| html! { <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p> };
+    let longer = |acts: &u32| {
+        html! {
+            <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p>
+        }
+    };
     if *proof == Proof::default() {
         return Html::default();
     }
     html! {
         <div class="own-proof" tabindex="0">
             if !proof.error.is_empty() { <pre lang="en">{ &proof.error }</pre> }
-            if let Some([old, new]) = &proof.correction { <pre translate="no"><del>{ old }</del><ins>{ new }</ins></pre> }
+            if let Some([old, new]) = &proof.correction {
+                <pre translate="no"><del>{ old }</del><ins>{ new }</ins></pre>
+            }
             if !proof.values.is_empty() {
                 <h2>{ &proof.title }</h2>
                 <dl>{ for proof.values.iter().map(value) }</dl>
             }
-            if let Some((name, says)) = &proof.rule { <p><b>{ name }</b>{ " " }<span lang="en">{ *says }</span></p> }
+            if let Some((name, says)) = &proof.rule {
+                <p><b>{ name }</b>{ " " }<span lang="en">{ *says }</span></p>
+            }
             if let Some((title, faults)) = &proof.faults {
                 <h2>{ title }</h2>
                 <div class="own-longer">{ for proof.longer.iter().map(longer) }</div>
-                <ul class="own-faults">{ for faults.iter().map(|fault| html! { <li>{ fault }</li> }) }</ul>
+                <ul class="own-faults">
+                    { for faults.iter().map(|fault| html! { <li>{ fault }</li> }) }
+                </ul>
             }
             if !proof.handlers.is_empty() {
                 <h2>{ say!(language, "exercise.handlers") }</h2>

@@ -158,11 +158,18 @@ impl Component for Own {
         let workshop = self.open.as_ref().map(|(workshop, _)| workshop);
         let is_whole = workshop.is_ok_and(|it| it.exercise().is_whole());
         html! {
-            <div class={classes!("front", "own", is_whole.then_some("is-all"))} key={language.code()}>
+            <div
+                class={classes!("front", "own", is_whole.then_some("is-all"))}
+                key={language.code()}
+            >
                 <header class="front-bar">
                     <a class="front-brand" href="#start">{ "Raft Playground" }</a>
-                    if let Ok(workshop) = workshop { { draw::exercises(workshop.exercise(), language) } }
-                    <span class="front-spring" />
+                    if let Ok(workshop) = workshop {
+                        { draw::exercises(workshop.exercise(), language) }
+                    }
+                    <span
+                        class="front-spring"
+                    />
                     <a class="lab" href="#lab">{ say!(language, "exercise.open-lab") }</a>
                     { languages(language, say!(language, "language"), &link.callback(move |it| OwnMsg::Preferences(it, theme))) }
                     { colours(theme, say!(language, "colours"), &link.callback(move |it| OwnMsg::Preferences(language, it))) }

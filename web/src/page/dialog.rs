@@ -71,9 +71,16 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
         }
     };
     html! {
-        <dialog ref={element} aria-label={dialog.as_ref().map(|open| heading(open, language))} {oncancel} {onclick}>
+        <dialog
+            ref={element}
+            aria-label={dialog.as_ref().map(|open| heading(open, language))}
+            {oncancel}
+            {onclick}
+        >
             if let Some(open) = &**dialog {
-                <div class={classes!("dialog", matches!(open, Dialog::Lessons(_)).then_some("is-course"))}>
+                <div
+                    class={classes!("dialog", matches!(open, Dialog::Lessons(_)).then_some("is-course"))}
+                >
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Close, dispatch) }
@@ -142,9 +149,16 @@ fn menu(props: &Props) -> Html {
     };
     html! {
         <>
-            <p class="hint">{ ports::VERSION }{ " · " }{ &props.raft }if !is_log { { " · " }<code>{ &props.engine }</code> }</p>
+            <p class="hint">
+                { ports::VERSION }
+                { " · " }
+                { &props.raft }
+                if !is_log { { " · " }<code>{ &props.engine }</code> }
+            </p>
             <ul class="choices for-phones">
-                if !props.annex.is_foreign { { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) } }
+                if !props.annex.is_foreign {
+                    { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) }
+                }
                 if !is_log {
                     { for set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into())) }
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }
@@ -155,11 +169,15 @@ fn menu(props: &Props) -> Html {
             <ul class="choices">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
                 { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
-                if !is_log { { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) } }
+                if !is_log {
+                    { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) }
+                }
                 { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
                 { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
-                <li><a class="choice" href="#start">{ say!(language, "new-here") }</a></li>
+                <li>
+                    <a class="choice" href="#start">{ say!(language, "new-here") }</a>
+                </li>
             </ul>
         </>
     }
@@ -174,8 +192,15 @@ fn refused(text: &str, language: Language) -> Html {
     html! {
         <div class="share">
             <p>{ say!(language, "copy-refused") }</p>
-            <textarea aria-label={say!(language, "copy")} readonly=true autofocus=true rows="12" spellcheck="false"
-                value={text.to_owned()} {onfocus} />
+            <textarea
+                aria-label={say!(language, "copy")}
+                readonly=true
+                autofocus=true
+                rows="12"
+                spellcheck="false"
+                value={text.to_owned()}
+                {onfocus}
+            />
         </div>
     }
 }
@@ -196,8 +221,15 @@ fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch) -> Html 
     html! {
         <div key={id.0} class="share">
             <span>{ say!(language, "branch-name") }</span>
-            <input aria-label={say!(language, "branch-name")} type="text" maxlength="40" autocomplete="off"
-                value={branch.name.clone()} placeholder={branch.label.clone()} {onchange} />
+            <input
+                aria-label={say!(language, "branch-name")}
+                type="text"
+                maxlength="40"
+                autocomplete="off"
+                value={branch.name.clone()}
+                placeholder={branch.label.clone()}
+                {onchange}
+            />
         </div>
     }
 }
@@ -214,8 +246,11 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
         };
         html! {
             <li class={depth}>
-                <button class="choice" aria-current={branch.is_current.then_some("true")}
-                    onclick={on_click(dispatch, Msg::Branch(id))}>
+                <button
+                    class="choice"
+                    aria-current={branch.is_current.then_some("true")}
+                    onclick={on_click(dispatch, Msg::Branch(id))}
+                >
                     { &branch.label }
                     if branch.is_current {
                         <span class="badge">{ say!(language, "branch-current") }</span>

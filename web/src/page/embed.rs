@@ -33,7 +33,9 @@ impl App {
         {
             return html! {
                 <article key={key(0)} data-name={EMBED} class="embed">
-                    <p class="notice is-error" role="alert" key={notice.text.clone()}>{ &notice.text }</p>
+                    <p class="notice is-error" role="alert" key={notice.text.clone()}>
+                        { &notice.text }
+                    </p>
                 </article>
             };
         }
@@ -43,7 +45,15 @@ impl App {
         let raft = |place: u8| {
             let header = &frame.header;
             let class = classes!("badge", (!header.is_standard).then_some("is-modified"));
-            html! { <span key={format!("{place} {}", header.raft)} {class} title={header.engine.clone()}>{ &header.raft }</span> }
+            html! {
+                <span
+                    key={format!("{place} {}", header.raft)}
+                    {class}
+                    title={header.engine.clone()}
+                >
+                    { &header.raft }
+                </span>
+            }
         };
         let title = match frame.header.title.as_str() {
             "" => "Raft Playground",
@@ -86,7 +96,9 @@ impl App {
                 { self.dialog() }
                 <footer class="embed-foot">{ self.playground_link(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">
-                    <span key={frame.announcement.clone()}>if stage.is_none() { { &frame.announcement } }</span>
+                    <span key={frame.announcement.clone()}>
+                        if stage.is_none() { { &frame.announcement } }
+                    </span>
                 </p>
             </article>
         }
@@ -96,7 +108,9 @@ impl App {
     fn embedded_stage(&self, narration: &Narration) -> Html {
         html! {
             <div class="front is-embedded">
-                <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">{ &narration.large }</h2>
+                <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">
+                    { &narration.large }
+                </h2>
                 { scene(&narration.scene, &self.dispatch.reform(Intent::Press)) }
             </div>
         }
@@ -115,12 +129,20 @@ impl App {
         let pressed = self.dispatch.clone();
         let focused = self.dispatch.clone();
         html! {
-            <a class="way-out" href={embed.link.clone()} target="_blank" rel="noopener"
-                onpointerdown={move |_| stop(pressed.clone())} onkeydown={move |event: KeyboardEvent| {
+            <a
+                class="way-out"
+                href={embed.link.clone()}
+                target="_blank"
+                rel="noopener"
+                onpointerdown={move |_| stop(pressed.clone())}
+                onkeydown={move |event: KeyboardEvent| {
                     if event.key() == "Enter" { stop(focused.clone()) }
-                }}>
+                }}
+            >
                 { says }
-                <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M5 2H2v8h8V7M7 1h4v4M11 1 5.500 6.500" /></svg>
+                <svg viewBox="0 0 12 12" aria-hidden="true">
+                    <path d="M5 2H2v8h8V7M7 1h4v4M11 1 5.500 6.500" />
+                </svg>
             </a>
         }
     }

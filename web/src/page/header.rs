@@ -50,15 +50,24 @@ impl Drawing for Header {
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         html! {
             <header class="bar">
-                <h1 class="brand" title={say!(language, "tagline")}><a href="#start">{ "Raft Playground" }</a></h1>
+                <h1 class="brand" title={say!(language, "tagline")}>
+                    <a href="#start">{ "Raft Playground" }</a>
+                </h1>
                 if *is_foreign {
-                    <button class="plain" onclick={back_to_code.clone()}>{ say!(language, "own-back") }</button>
+                    <button class="plain" onclick={back_to_code.clone()}>
+                        { say!(language, "own-back") }
+                    </button>
                 } else {
                     { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
                 }
                 if *is_log {
-                    <button aria-pressed={opens_log.to_string()} class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
-                        onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}>{ say!(language, "log-open") }</button>
+                    <button
+                        aria-pressed={opens_log.to_string()}
+                        class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
+                        onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}
+                    >
+                        { say!(language, "log-open") }
+                    </button>
                 }
                 if let Some(undo) = &header.undo {
                     <button class="plain undo" title={undo.clone()} onclick={send(Msg::Undo)}>
@@ -67,20 +76,40 @@ impl Drawing for Header {
                 }
                 <span class="separator" />
                 if !header.title.is_empty() {
-                    <span key={header.title.clone()} class={classes!("title", is_log.then_some("is-log"))}
-                        title={header.title.clone()}>{ &header.title }</span>
+                    <span
+                        key={header.title.clone()}
+                        class={classes!("title", is_log.then_some("is-log"))}
+                        title={header.title.clone()}
+                    >
+                        { &header.title }
+                    </span>
                 }
-                <span key={header.raft.clone()} class={classes!("badge", (!header.is_standard).then_some(if *is_violated { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
-                    title={format!("{}. {}", header.raft, header.engine)} data-engine={header.engine.clone()}>
+                <span
+                    key={header.raft.clone()}
+                    class={classes!("badge", (!header.is_standard).then_some(if *is_violated { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
+                    title={format!("{}. {}", header.raft, header.engine)}
+                    data-engine={header.engine.clone()}
+                >
                     { for items(&header.raft) }
                 </span>
                 <span class="spring" />
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 { languages(*language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
-                <button class="primary" disabled={*is_log} title={is_log.then_some(say!(language, "log-no-link"))}
-                    onclick={send(Msg::Open(Opening::Share))}>{ say!(language, "share") }</button>
-                <button data-name={button_of(Tool::Log)} class="plain icon more" aria-label={say!(language, "menu")} title={say!(language, "menu")}
-                    onclick={send(Msg::Open(Opening::Menu))}>
+                <button
+                    class="primary"
+                    disabled={*is_log}
+                    title={is_log.then_some(say!(language, "log-no-link"))}
+                    onclick={send(Msg::Open(Opening::Share))}
+                >
+                    { say!(language, "share") }
+                </button>
+                <button
+                    data-name={button_of(Tool::Log)}
+                    class="plain icon more"
+                    aria-label={say!(language, "menu")}
+                    title={say!(language, "menu")}
+                    onclick={send(Msg::Open(Opening::Menu))}
+                >
                     <svg viewBox="0 0 16 14" aria-hidden="true">
                         <path class="open" d="M0 1.5h16M0 7h16M0 12.5h16" />
                     </svg>

@@ -44,12 +44,22 @@ impl App {
         };
         if let Some(view) = &self.page.editor {
             let editor = self.tools.view(Slot::Editor(view), language, &self.dispatch);
-            return html! { <>{ drawn(key(0), header) }{ editor }{ notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }{ self.dialog() }</> };
+            return html! {
+                <>
+                    { drawn(key(0), header) }
+                    { editor }
+                    { notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }
+                    { self.dialog() }
+                </>
+            };
         }
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide || is_writing { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, is_writing.then_some("is-writing"), self.page.pending.as_ref().map(|_| "is-manual"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}>
+                <main
+                    key={key(1)}
+                    class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide || is_writing { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, is_writing.then_some("is-writing"), self.page.pending.as_ref().map(|_| "is-manual"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}
+                >
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
                     { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
@@ -57,7 +67,11 @@ impl App {
                         if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         { self.panel(Panel::Tab(Tab::Roles)) }
                         { self.panel(Panel::Tab(Tab::Logs)) }
-                        if has_pair { { self.panel(Panel::Tab(Tab::Why)) } } else { { why_line(frame, language) } }
+                        if has_pair {
+                            { self.panel(Panel::Tab(Tab::Why)) }
+                        } else {
+                            { why_line(frame, language) }
+                        }
                     </div>
                     { self.other_panels() }
                     <div class="column talk">

@@ -196,10 +196,21 @@ impl App {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
         html! {
-            <DialogHost key={format!("{} dialog", language.code())} dialog={Part::of(frame, |frame| &frame.dialog)}
+            <DialogHost
+                key={format!("{} dialog", language.code())}
+                dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
-                annex={Rc::clone(&self.page.annex)} sharing={self.page.sharing} is_manual={self.page.pending.is_some()}
-                tools={self.tools.clone()} engine={frame.header.engine.clone()} is_log={frame.is_log} raft={frame.header.raft.clone()} theme={frame.theme} {language} {dispatch} />
+                annex={Rc::clone(&self.page.annex)}
+                sharing={self.page.sharing}
+                is_manual={self.page.pending.is_some()}
+                tools={self.tools.clone()}
+                engine={frame.header.engine.clone()}
+                is_log={frame.is_log}
+                raft={frame.header.raft.clone()}
+                theme={frame.theme}
+                {language}
+                {dispatch}
+            />
         }
     }
 
@@ -208,15 +219,26 @@ impl App {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
         html! {
-            <Timeline key={format!("{} timeline", language.code())} timeline={Part::of(frame, |frame| &frame.timeline)}
-                bands={Part::of(frame, |frame| &frame.timeline.bands)} server_names={self.page.names.clone()}
+            <Timeline
+                key={format!("{} timeline", language.code())}
+                timeline={Part::of(frame, |frame| &frame.timeline)}
+                bands={Part::of(frame, |frame| &frame.timeline.bands)}
+                server_names={self.page.names.clone()}
                 flights={Part::of(frame, |frame| &frame.timeline.flights)}
                 markers={Part::of(frame, |frame| &frame.timeline.markers)}
                 broken={Part::of(frame, |frame| &frame.broken)}
                 beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
-                console={self.page.console.clone()} size={self.sizes.tracks} strip={self.sizes.overview}
-                has_overview={self.page.has_overview} is_embedded={frame.embed.is_some()} is_log={frame.is_log} pending={self.page.pending.clone()} {language} {dispatch} />
+                console={self.page.console.clone()}
+                size={self.sizes.tracks}
+                strip={self.sizes.overview}
+                has_overview={self.page.has_overview}
+                is_embedded={frame.embed.is_some()}
+                is_log={frame.is_log}
+                pending={self.page.pending.clone()}
+                {language}
+                {dispatch}
+            />
         }
     }
 }

@@ -26,14 +26,21 @@ impl App {
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         html! {
-            <div key={format!("{} stage", language.code())} class={classes!("front", "is-lesson", presents.then_some("is-presented"))}>
+            <div
+                key={format!("{} stage", language.code())}
+                class={classes!("front", "is-lesson", presents.then_some("is-presented"))}
+            >
                 <header class="front-bar">
                     <a class="front-brand" href="#start">{ "Raft Playground" }</a>
                     <span class="front-spring" />
                     { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
-                    <button class="plain is-wide" onclick={go(Screen::Present)}>{ say!(language, "stage-present") }</button>
+                    <button class="plain is-wide" onclick={go(Screen::Present)}>
+                        { say!(language, "stage-present") }
+                    </button>
                     { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
-                    <button class="lab" onclick={go(Screen::Lab)}>{ say!(language, "stage-open-lab") }</button>
+                    <button class="lab" onclick={go(Screen::Lab)}>
+                        { say!(language, "stage-open-lab") }
+                    </button>
                     { preferences(language, self.page.frame.theme, dispatch) }
                 </header>
                 <main>
@@ -42,20 +49,42 @@ impl App {
                         { self.below(lesson) }
                     </div>
                     <div class="telling">
-                        <h1>if let Some(number) = telling.number { <b>{ number.to_string() }</b>{ " " } }{ &lesson.title }</h1>
+                        <h1>
+                            if let Some(number) = telling.number {
+                                <b>{ number.to_string() }</b>
+                                { " " }
+                            }
+                            { &lesson.title }
+                        </h1>
                         { self.text(telling, lesson) }
                         { for self.page.pinned.as_ref().map(|it| pinned(it, language)) }
                         if !telling.status.is_empty() {
                             <p class="telling-status">{ &telling.status }</p>
                         }
-                        if lesson.is_last && self.page.asks_figure_8 { { crate::panel::lesson::figure_8(language, dispatch) } }
+                        if lesson.is_last && self.page.asks_figure_8 {
+                            { crate::panel::lesson::figure_8(language, dispatch) }
+                        }
                         { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div class="telling-turn">
-                            <button disabled={lesson.place <= 1 && !lesson.is_left} onclick={on_click(dispatch, Msg::PreviousNote)}>{ say!(language, "back") }</button>
-                            <span>{ say!(language, "note-of", place = lesson.place, of = lesson.of) }</span>
+                            <button
+                                disabled={lesson.place <= 1 && !lesson.is_left}
+                                onclick={on_click(dispatch, Msg::PreviousNote)}
+                            >
+                                { say!(language, "back") }
+                            </button>
+                            <span>
+                                { say!(language, "note-of", place = lesson.place, of = lesson.of) }
+                            </span>
                             { onward(lesson, language, dispatch) }
-                            if presents { <button aria-label={say!(language, "stage-leave")} onclick={go(Screen::Stage)}>{ "×" }</button> }
+                            if presents {
+                                <button
+                                    aria-label={say!(language, "stage-leave")}
+                                    onclick={go(Screen::Stage)}
+                                >
+                                    { "×" }
+                                </button>
+                            }
                         </div>
                     </div>
                 </main>
@@ -82,9 +111,14 @@ impl App {
                 if lesson.goal.is_some() {
                     { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
                 } else if 1 < lesson.place {
-                    <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>{ glyph(AGAIN) }{ say!(language, "stage-replay") }</button>
+                    <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>
+                        { glyph(AGAIN) }
+                        { say!(language, "stage-replay") }
+                    </button>
                 }
-                if self.store.is_moving() || !self.store.playback().is_at_note() { { button("plain", plays, Msg::PlayOrPause, dispatch) } }
+                if self.store.is_moving() || !self.store.playback().is_at_note() {
+                    { button("plain", plays, Msg::PlayOrPause, dispatch) }
+                }
             </footer>
         }
     }
@@ -103,30 +137,54 @@ impl App {
             html! {
                 if let Some(asked) = telling.word {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
-                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }{ colon(language) }{ asked.says(language) }
+                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }
+                        { colon(language) }
+                        { asked.says(language) }
                     </p>
                 } else {
-                    <p key={telling.rest.clone()} class={classes!("telling-rest", setup)} {tabindex}>{ told(&unbroken(&telling.rest, language), &rest, language) }</p>
+                    <p
+                        key={telling.rest.clone()}
+                        class={classes!("telling-rest", setup)}
+                        {tabindex}
+                    >
+                        { told(&unbroken(&telling.rest, language), &rest, language) }
+                    </p>
                 }
             }
         };
         html! {
-            <div data-name={NOTE} class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
-                aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
-                if !telling.above.is_empty() { <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p> }
-                if is_asking { { note() } }
-                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>{ told(&unbroken(&telling.large, language), &large, language) }</h2>
+            <div
+                data-name={NOTE}
+                class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
+                aria-live="polite"
+                tabindex="0"
+                role="group"
+                aria-label={say!(language, "panel.lesson")}
+            >
+                if !telling.above.is_empty() {
+                    <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p>
+                }
+                if is_asking {
+                    { note() }
+                }
+                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>
+                    { told(&unbroken(&telling.large, language), &large, language) }
+                </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
                         { aims(goal) }
-                        if goal.reached.is_none() { <small>{ say!(language, "stage-crash") }</small> }
+                        if goal.reached.is_none() {
+                            <small>{ say!(language, "stage-crash") }</small>
+                        }
                     </div>
                 } else if let Some(question) = &lesson.question {
                     { self.answers(question) }
                 }
                 if !is_asking { { note() } }
                 if lesson.is_left { <p class="telling-above">{ say!(language, "lesson-left") }</p> }
-                if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) { <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p> }
+                if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
+                    <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p>
+                }
             </div>
         }
     }
@@ -142,13 +200,23 @@ impl App {
             html! {
                 if it.is_right || it.is_yours {
                     <span class={it.is_right.then_some("is-right")}>
-                        if it.is_right { <span role="img" aria-label={say!(language, "is-right")}>{ "✓ " }</span> }
+                        if it.is_right {
+                            <span role="img" aria-label={say!(language, "is-right")}>
+                                { "✓ " }
+                            </span>
+                        }
                         { &it.label }
-                        if it.is_yours { <small>{ " · " }{ say!(language, "stage-yours") }</small> }
+                        if it.is_yours {
+                            <small>{ " · " }{ say!(language, "stage-yours") }</small>
+                        }
                     </span>
                 }
             }
         };
-        html! { <div class="telling-answers">{ for question.answers.iter().enumerate().map(answer) }</div> }
+        html! {
+            <div class="telling-answers">
+                { for question.answers.iter().enumerate().map(answer) }
+            </div>
+        }
     }
 }

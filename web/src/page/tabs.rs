@@ -26,8 +26,14 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
         let name = language.part("panel", tab.id(), 0);
         let name = if tab == Tab::Why { why.unwrap_or(name) } else { name };
         html! {
-            <button key={name} {class} aria-current={(tab == shown).then_some("true")}
-                onclick={on_click(dispatch, Msg::Show(tab))}>{ name }</button>
+            <button
+                key={name}
+                {class}
+                aria-current={(tab == shown).then_some("true")}
+                onclick={on_click(dispatch, Msg::Show(tab))}
+            >
+                { name }
+            </button>
         }
     };
     let there = Tab::ALL.iter().filter(|tab| match tab {
@@ -39,9 +45,14 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
         <nav class="tabs" aria-label={say!(language, "panels")}>
             { for there.map(tab) }
             if let Some((name, term)) = &selection {
-                <button class="tab of-selection" aria-pressed={is_looking.to_string()}
-                    onclick={on_click(dispatch, Msg::Look)}>
-                    <span key={name.clone()} class={classes!("name", term_class(*term))}>{ name }</span>
+                <button
+                    class="tab of-selection"
+                    aria-pressed={is_looking.to_string()}
+                    onclick={on_click(dispatch, Msg::Look)}
+                >
+                    <span key={name.clone()} class={classes!("name", term_class(*term))}>
+                        { name }
+                    </span>
                 </button>
             }
         </nav>

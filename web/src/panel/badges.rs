@@ -35,19 +35,28 @@ fn badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
             <span class="lamp" title={format!("{name}: {}", say!(language, "holds"))}>
                 { tick() }
                 <span class="full" aria-hidden="true">{ name }</span>
-                <span class="brief" aria-hidden="true">{ language.part("property", badge.property.id(), 1) }</span>
+                <span class="brief" aria-hidden="true">
+                    { language.part("property", badge.property.id(), 1) }
+                </span>
                 <span class="unseen">{ format!("{name}: {}", say!(language, "holds")) }</span>
             </span>
         },
         Some((record, says)) => {
             let record = *record;
             html! {
-                <button class="lamp is-broken" title={says.clone()}
-                    onclick={on_click(dispatch, Msg::SeekRecord(record))}>
+                <button
+                    class="lamp is-broken"
+                    title={says.clone()}
+                    onclick={on_click(dispatch, Msg::SeekRecord(record))}
+                >
                     <span aria-hidden="true">{ "✗" }</span>
                     <span class="full" aria-hidden="true">{ name }</span>
-                    <span class="brief" aria-hidden="true">{ language.part("property", badge.property.id(), 1) }</span>
-                    <span class="unseen">{ format!("{name}: {}. {says}", say!(language, "broken")) }</span>
+                    <span class="brief" aria-hidden="true">
+                        { language.part("property", badge.property.id(), 1) }
+                    </span>
+                    <span class="unseen">
+                        { format!("{name}: {}. {says}", say!(language, "broken")) }
+                    </span>
                 </button>
             }
         }
@@ -67,7 +76,9 @@ fn others(others: &[Property], language: Language) -> Html {
                 <span class="full">{ &count }</span>
                 <span class="brief">{ say!(language, "more-count", count = others.len()) }</span>
             </summary>
-            <ul>{ for names.iter().map(|name| html! { <li class="lamp">{ tick() }{ *name }</li> }) }</ul>
+            <ul>
+                { for names.iter().map(|name| html! { <li class="lamp">{ tick() }{ *name }</li> }) }
+            </ul>
         </details>
     }
 }
@@ -75,7 +86,8 @@ fn others(others: &[Property], language: Language) -> Html {
 fn tick() -> Html {
     html! {
         <svg viewBox="0 0 11 11" aria-hidden="true">
-            <circle cx="5.5" cy="5.5" r="5.5" /><path d="m3 5.6 1.8 1.9L8.2 3.6" />
+            <circle cx="5.5" cy="5.5" r="5.5" />
+            <path d="m3 5.6 1.8 1.9L8.2 3.6" />
         </svg>
     }
 }

@@ -34,19 +34,41 @@ impl Drawing for Broken {
             <section class="panel why broken" aria-label={say!(language, "panel.why")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.why") }</h2>
-                    <button class="plain close" aria-label={close} title={close} onclick={send(Msg::CloseAccount)}>{ "×" }</button>
+                    <button
+                        class="plain close"
+                        aria-label={close}
+                        title={close}
+                        onclick={send(Msg::CloseAccount)}
+                    >
+                        { "×" }
+                    </button>
                 </div>
                 <div class="account" tabindex="0" role="group" aria-label={broken.title.clone()}>
                     <div class="verdict" key={broken.title.clone()} role="alert">
-                        <p class="breaks"><span aria-hidden="true">{ "✗ " }</span>{ &broken.title }</p>
+                        <p class="breaks">
+                            <span aria-hidden="true">{ "✗ " }</span>
+                            { &broken.title }
+                        </p>
                         <p class="headline">{ &broken.says }</p>
-                        <p class="promise">{ broken.sentence }{ " " }<span class="section">{ broken.section }</span></p>
+                        <p class="promise">
+                            { broken.sentence }
+                            { " " }
+                            <span class="section">{ broken.section }</span>
+                        </p>
                     </div>
                     { for broken.entries.iter().map(|entry| html! { <p key={entry.clone()} class="holds">{ entry }</p> }) }
                     <p class="told" key={broken.told.clone()}>{ &broken.told }</p>
-                    <ol>{ for broken.steps.iter().map(|step| html! { <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li> }) }</ol>
+                    <ol>
+                        { for broken.steps.iter().map(|step| html! { <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li> }) }
+                    </ol>
                     if let Some((cause, section)) = broken.cause {
-                        <p class="cause"><b>{ say!(language, "log-cause") }</b>{ " " }{ cause }{ " " }<span class="section">{ section }</span></p>
+                        <p class="cause">
+                            <b>{ say!(language, "log-cause") }</b>
+                            { " " }
+                            { cause }
+                            { " " }
+                            <span class="section">{ section }</span>
+                        </p>
                     }
                 </div>
                 <div class="decide">
@@ -54,11 +76,17 @@ impl Drawing for Broken {
                         { button("primary", say!(language, "broke-again"), Msg::PlayAgain, dispatch) }
                     }
                     if let Some((place, property)) = broken.next {
-                        <button key={property} class="primary" onclick={send(Msg::Drawer(DrawerMsg::ShowBroken(place)))}>
+                        <button
+                            key={property}
+                            class="primary"
+                            onclick={send(Msg::Drawer(DrawerMsg::ShowBroken(place)))}
+                        >
                             { say!(language, "log-next", property = property) }
                         </button>
                     }
-                    if !*is_log { { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Link)), dispatch) } }
+                    if !*is_log {
+                        { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Link)), dispatch) }
+                    }
                 </div>
             </section>
         }
@@ -85,8 +113,13 @@ pub(crate) fn number(number: usize, kind: StepKind, term: Term, at: Point) -> Ht
         StepKind::Break => html! { <rect x="-8" y="-8" width="16" height="16" rx="3" /> },
     };
     html! {
-        <g class={classes!("number", term_class(term), of_kind(kind))} transform={translate(at)} aria-hidden="true">
-            { shape }<text y="4">{ number }</text>
+        <g
+            class={classes!("number", term_class(term), of_kind(kind))}
+            transform={translate(at)}
+            aria-hidden="true"
+        >
+            { shape }
+            <text y="4">{ number }</text>
         </g>
     }
 }
@@ -97,9 +130,13 @@ fn view(step: &StepView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             <b class="place" aria-hidden="true">{ step.number }</b>
             <div>
-                <button class="earlier" aria-current={step.is_here.then_some("step")}
-                    onclick={on_click(dispatch, Msg::SeekRecord(record))}>
-                    <time translate="no">{ &step.time }</time><span>{ &step.headline }</span>
+                <button
+                    class="earlier"
+                    aria-current={step.is_here.then_some("step")}
+                    onclick={on_click(dispatch, Msg::SeekRecord(record))}
+                >
+                    <time translate="no">{ &step.time }</time>
+                    <span>{ &step.headline }</span>
                     if let Some(LineView { number, .. }) = &step.line {
                         <span key={number.clone()} class="section">{ number }</span>
                     } else {
@@ -107,7 +144,11 @@ fn view(step: &StepView, language: Language, dispatch: &Dispatch) -> Html {
                     }
                 </button>
                 if let Some(LineView { text: [before, marked, after], .. }) = &step.line {
-                    <code class="source" key={format!("{before}{marked}{after}")} translate="no">{ before }<mark>{ marked }</mark>{ after }</code>
+                    <code class="source" key={format!("{before}{marked}{after}")} translate="no">
+                        { before }
+                        <mark>{ marked }</mark>
+                        { after }
+                    </code>
                 }
                 if let Some((is_off, keeps)) = &step.off {
                     <p class="missed"><b>{ is_off }</b>{ colon(language) }{ *keeps }</p>

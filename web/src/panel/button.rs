@@ -31,7 +31,11 @@ pub(crate) fn sign_button(
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
-    html! { <button {class} aria-label={says} title={says} onclick={on_click(dispatch, msg)}>{ sign }</button> }
+    html! {
+        <button {class} aria-label={says} title={says} onclick={on_click(dispatch, msg)}>
+            { sign }
+        </button>
+    }
 }
 
 /// One of several, of which one is on.
@@ -45,7 +49,14 @@ pub(crate) fn choice(
     let says = says.into();
     let class = classes!(class, is_on.then_some("is-on"));
     html! {
-        <button type="button" key={says.to_string()} {class} aria-pressed={is_on.to_string()}
-            onclick={on_click(dispatch, msg)}>{ says }</button>
+        <button
+            type="button"
+            key={says.to_string()}
+            {class}
+            aria-pressed={is_on.to_string()}
+            onclick={on_click(dispatch, msg)}
+        >
+            { says }
+        </button>
     }
 }

@@ -55,16 +55,26 @@ impl Drawing for Client {
         };
         html! {
             <section class="panel client" aria-label={say!(language, "panel.client")}>
-                <div class="panel-head">
-                    <h2>{ say!(language, "panel.client") }</h2>
-                </div>
+                <div class="panel-head"><h2>{ say!(language, "panel.client") }</h2></div>
                 <form {onsubmit}>
-                    <input data-name={INPUT} type="text" aria-label={say!(language, "panel.client")} value={client.input.clone()} {oninput}
-                        placeholder={say!(language, "client-example")} title={say!(language, "client-hint")}
-                        autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="140"
-                        aria-invalid={client.error.is_some().to_string()} />
+                    <input
+                        data-name={INPUT}
+                        type="text"
+                        aria-label={say!(language, "panel.client")}
+                        value={client.input.clone()}
+                        {oninput}
+                        placeholder={say!(language, "client-example")}
+                        title={say!(language, "client-hint")}
+                        autocomplete="off"
+                        autocapitalize="off"
+                        spellcheck="false"
+                        maxlength="140"
+                        aria-invalid={client.error.is_some().to_string()}
+                    />
                     <select aria-label={say!(language, "client-target")} {onchange}>
-                        <option value="" selected={client.target.is_none()}>{ say!(language, "to-leader") }</option>
+                        <option value="" selected={client.target.is_none()}>
+                            { say!(language, "to-leader") }
+                        </option>
                         { for NodeSet::first(*servers).iter().map(choice) }
                     </select>
                     <button type="submit">{ say!(language, "send") }</button>
@@ -88,9 +98,7 @@ fn reads(chosen: Option<ReadBy>, language: Language, dispatch: &Dispatch) -> Htm
         let is_on = by == chosen;
         let says =
             by.map_or(say!(language, "through-log"), |by| language.part("choice", by.id(), 0));
-        html! {
-            { choice("", says, is_on, Msg::ReadBy(by), dispatch) }
-        }
+        html! { { choice("", says, is_on, Msg::ReadBy(by), dispatch) } }
     };
     html! {
         <div class="seek reads">
@@ -120,12 +128,24 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
     let open = on_click(dispatch, Msg::OpenRequest(id));
     html! {
         <li key={id.0} class={request.detail.is_some().then_some("is-open")}>
-            <button type="button" class="command" title={format!("#{} {}", id.0, request.text)} translate="no"
-                aria-expanded={request.detail.is_some().to_string()} onclick={open}>{ &request.text }</button>
+            <button
+                type="button"
+                class="command"
+                title={format!("#{} {}", id.0, request.text)}
+                translate="no"
+                aria-expanded={request.detail.is_some().to_string()}
+                onclick={open}
+            >
+                { &request.text }
+            </button>
             <span class="to" translate="no">{ request.server.to_string() }</span>
-            <span key={request.outcome.clone()} {class} title={request.hint.clone()}>{ &request.outcome }</span>
+            <span key={request.outcome.clone()} {class} title={request.hint.clone()}>
+                { &request.outcome }
+            </span>
             if !request.took.is_empty() {
-                <span key={request.took.clone()} class="took" translate="no">{ &request.took }</span>
+                <span key={request.took.clone()} class="took" translate="no">
+                    { &request.took }
+                </span>
             }
             if let Some(retry) = &request.retry {
                 { action(retry, "↻", say!(language, "ask-again"), dispatch) }
@@ -133,7 +153,10 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
             if let Some(unwatch) = &request.unwatch {
                 { action(unwatch, "×", say!(language, "unwatch"), dispatch) }
             }
-            if let Some(detail) = &request.detail { <p class="detail">{ detail }</p><span class="pin-it">{ pin() }</span> }
+            if let Some(detail) = &request.detail {
+                <p class="detail">{ detail }</p>
+                <span class="pin-it">{ pin() }</span>
+            }
         </li>
     }
 }
@@ -141,5 +164,9 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
 /// A button that performs an act of the request's client.
 fn action(act: &Act, sign: &'static str, says: &'static str, dispatch: &Dispatch) -> Html {
     let onclick = on_click(dispatch, Msg::Act(act.clone()));
-    html! { <button type="button" class="again" title={says} aria-label={says} {onclick}>{ sign }</button> }
+    html! {
+        <button type="button" class="again" title={says} aria-label={says} {onclick}>
+            { sign }
+        </button>
+    }
 }

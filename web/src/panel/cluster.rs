@@ -101,24 +101,59 @@ impl Drawing for Cluster {
         });
         let is_even = cluster.servers.len().is_multiple_of(2);
         html! {
-            <section class="panel cluster" aria-label={label(say!(language, "panel.cluster"), pair.as_ref())}>
-                <div class={classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"))}>
+            <section
+                class="panel cluster"
+                aria-label={label(say!(language, "panel.cluster"), pair.as_ref())}
+            >
+                <div
+                    class={classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"))}
+                >
                     <h2>{ say!(language, "panel.cluster") }</h2>
-                    if *has_both { { whose(pair.as_ref()) } } else if let Some(names) = &**pair { { switch(names, dispatch) } }
-                    if *is_log { <p key="log" class="hint">{ say!(language, "log-readonly") }</p> } else { { head(cluster, *language, dispatch) } }
+                    if *has_both {
+                        { whose(pair.as_ref()) }
+                    } else if let Some(names) = &**pair {
+                        { switch(names, dispatch) }
+                    }
+                    if *is_log {
+                        <p key="log" class="hint">{ say!(language, "log-readonly") }</p>
+                    } else {
+                        { head(cluster, *language, dispatch) }
+                    }
                 </div>
-                <div data-name={STAGE} translate="no" class={classes!("stage", composing.map(|_| "is-composing"),
-                    (!ring.has_labels()).then_some("is-crowded"))}>
-                    <svg viewBox={format!("0 0 {} {}", width.px(), height.px())} role="group" onpointerdown={drag::begin}
-                        onpointermove={drag::go_on(ring.clone(), *language)} onpointerup={drag::end(ring.clone(), dispatch)} onpointercancel={drag::give_up}
-                        aria-label={say!(language, "panel.cluster")}>
+                <div
+                    data-name={STAGE}
+                    translate="no"
+                    class={classes!("stage", composing.map(|_| "is-composing"),
+                    (!ring.has_labels()).then_some("is-crowded"))}
+                >
+                    <svg
+                        viewBox={format!("0 0 {} {}", width.px(), height.px())}
+                        role="group"
+                        onpointerdown={drag::begin}
+                        onpointermove={drag::go_on(ring.clone(), *language)}
+                        onpointerup={drag::end(ring.clone(), dispatch)}
+                        onpointercancel={drag::give_up}
+                        aria-label={say!(language, "panel.cluster")}
+                    >
                         <path data-name={LINKS} class="links" />
                         <path data-name={CUT_LINKS} class="links is-cut" />
-                        <g class="link-marks">{ for cluster.links.iter().filter_map(|link| marks::link(link, ring)) }</g>
-                        <g class="ways" onclick={pick_link(dispatch)} oncontextmenu={pick_link(dispatch)}>{ for ways(ring, cluster.selected) }</g>
+                        <g class="link-marks">
+                            { for cluster.links.iter().filter_map(|link| marks::link(link, ring)) }
+                        </g>
+                        <g
+                            class="ways"
+                            onclick={pick_link(dispatch)}
+                            oncontextmenu={pick_link(dispatch)}
+                        >
+                            { for ways(ring, cluster.selected) }
+                        </g>
                         <g class="borders">{ for borders.iter().map(border) }</g>
                         <g class="servers">{ for servers }</g>
-                        <g data-name={MESSAGES} onpointerdown={pick(dispatch)} onkeydown={press(dispatch)} />
+                        <g
+                            data-name={MESSAGES}
+                            onpointerdown={pick(dispatch)}
+                            onkeydown={press(dispatch)}
+                        />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
                     </svg>
                 </div>
@@ -144,16 +179,37 @@ fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Ht
         leaders.max_by_key(|it| it.term).map(|it| send(Msg::Act(ServerAct::Crash(it.id).into())));
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
-            if !groups.is_empty() { <span key={groups.clone()} class="groups unseen" translate="no">{ &groups }</span> }
-            <button class="small danger is-extra" disabled={crash.is_none()} onclick={crash}>{ say!(language, "scene.do-crash") }</button>
+            if !groups.is_empty() {
+                <span key={groups.clone()} class="groups unseen" translate="no">{ &groups }</span>
+            }
+            <button
+                class="small danger is-extra"
+                disabled={crash.is_none()}
+                onclick={crash}
+            >
+                { say!(language, "scene.do-crash") }
+            </button>
             if cluster.can_heal {
-                <button class="small danger heal" aria-label={say!(language, "heal")}
-                    onclick={send(Msg::Act(LinkAct::Heal().into()))}>{ language.part("act", "heal", 0) }</button>
+                <button
+                    class="small danger heal"
+                    aria-label={say!(language, "heal")}
+                    onclick={send(Msg::Act(LinkAct::Heal().into()))}
+                >
+                    { language.part("act", "heal", 0) }
+                </button>
             } else if 1 < cluster.servers.len() {
                 { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
-            <button data-name={MENU_BUTTON} class="small icon cluster-menu" aria-haspopup="dialog" aria-label={say!(language, "cluster-menu")}
-                title={say!(language, "cluster-menu")} onclick={on_click(dispatch, Intent::ClusterMenu)}>{ "⋯" }</button>
+            <button
+                data-name={MENU_BUTTON}
+                class="small icon cluster-menu"
+                aria-haspopup="dialog"
+                aria-label={say!(language, "cluster-menu")}
+                title={say!(language, "cluster-menu")}
+                onclick={on_click(dispatch, Intent::ClusterMenu)}
+            >
+                { "⋯" }
+            </button>
         </div>
     }
 }
@@ -168,8 +224,15 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
     let make = |item: &frame::Item| {
         let class = classes!("small", item.is_harm.then_some("danger"));
         html! {
-            <button key={item.label.clone()} {class} disabled={item.refusal.is_some()} title={item.refusal.clone()}
-                onclick={on_click(dispatch, item.message.clone())}>{ &item.label }</button>
+            <button
+                key={item.label.clone()}
+                {class}
+                disabled={item.refusal.is_some()}
+                title={item.refusal.clone()}
+                onclick={on_click(dispatch, item.message.clone())}
+            >
+                { &item.label }
+            </button>
         }
     };
     html! {

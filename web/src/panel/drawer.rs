@@ -48,9 +48,16 @@ pub(crate) fn tools(
             language.part("panel", group[0].id(), 0)
         };
         Some(html! {
-            <button data-name={button_of(first)} class={classes!("plain", "tool", shown.map(|_| "is-open"))}
-                aria-pressed={shown.is_some().to_string()} disabled={why_not.is_some()} title={why_not}
-                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Open(shown.unwrap_or(first))))}>{ name }</button>
+            <button
+                data-name={button_of(first)}
+                class={classes!("plain", "tool", shown.map(|_| "is-open"))}
+                aria-pressed={shown.is_some().to_string()}
+                disabled={why_not.is_some()}
+                title={why_not}
+                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Open(shown.unwrap_or(first))))}
+            >
+                { name }
+            </button>
         })
     };
     html! { <nav class="tools">{ for GROUPS.iter().filter_map(button) }</nav> }
@@ -75,11 +82,21 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
         let onclick =
             (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
         html! {
-            <button role="tab" class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
-                aria-selected={(*tool == open).to_string()} {onclick}>{ language.part("panel", tool.id(), 0) }</button>
+            <button
+                role="tab"
+                class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
+                aria-selected={(*tool == open).to_string()}
+                {onclick}
+            >
+                { language.part("panel", tool.id(), 0) }
+            </button>
         }
     };
-    html! { if 1 < group.len() { <div class="siblings" role="tablist">{ for group.iter().map(tab) }</div> } }
+    html! {
+        if 1 < group.len() {
+            <div class="siblings" role="tablist">{ for group.iter().map(tab) }</div>
+        }
+    }
 }
 
 /// A card in the column of Why and Client; a sheet from below where there is no such column.
@@ -123,13 +140,25 @@ impl Drawer {
             answers: self.answers.as_deref(),
         };
         html! {
-            <section class="panel drawer" aria-label={language.part("panel", tool.id(), 0)} key={button_of(tool)}>
+            <section
+                class="panel drawer"
+                aria-label={language.part("panel", tool.id(), 0)}
+                key={button_of(tool)}
+            >
                 <header>
-                    <h2 data-name={HEADING} tabindex="-1">{ language.part("panel", tool.id(), 0) }</h2>
+                    <h2 data-name={HEADING} tabindex="-1">
+                        { language.part("panel", tool.id(), 0) }
+                    </h2>
                     <p class="hint">{ language.part("panel", tool.id(), 1) }</p>
-                    <button class="plain icon widen" aria-pressed={is_wide.to_string()}
-                        aria-label={say!(language, "widen")} title={say!(language, "widen")}
-                        onclick={send(Msg::Drawer(DrawerMsg::Widen(!is_wide)))}>{ "⇔" }</button>
+                    <button
+                        class="plain icon widen"
+                        aria-pressed={is_wide.to_string()}
+                        aria-label={say!(language, "widen")}
+                        title={say!(language, "widen")}
+                        onclick={send(Msg::Drawer(DrawerMsg::Widen(!is_wide)))}
+                    >
+                        { "⇔" }
+                    </button>
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(DrawerMsg::Shut), dispatch) }
                 </header>
                 { siblings(tool, self.offered, *language, dispatch) }

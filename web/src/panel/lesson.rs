@@ -66,10 +66,16 @@ impl Drawing for Lesson {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.lesson") }</h2>
                     <span key={lesson.title.clone()} class="name">{ &lesson.title }</span>
-                    <span key={lesson.place} class="place">{ say!(language, "note-of", place = lesson.place, of = lesson.of) }</span>
+                    <span key={lesson.place} class="place">
+                        { say!(language, "note-of", place = lesson.place, of = lesson.of) }
+                    </span>
                     <span class="turn">
-                        <button disabled={lesson.place <= 1 && !lesson.is_left}
-                            onclick={send(Msg::PreviousNote)}>{ say!(language, "back") }</button>
+                        <button
+                            disabled={lesson.place <= 1 && !lesson.is_left}
+                            onclick={send(Msg::PreviousNote)}
+                        >
+                            { say!(language, "back") }
+                        </button>
                         { onward(lesson, *language, dispatch) }
                     </span>
                     if *fits_stage {
@@ -82,16 +88,31 @@ impl Drawing for Lesson {
                     { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
-                <div data-name={NOTE} class={classes!("note", lesson.is_passing.then_some("is-passing"))} aria-live="polite" tabindex="0" role="group" aria-label={say!(language, "panel.lesson")}>
-                    if !lesson.note.is_empty() { <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p> }
+                <div
+                    data-name={NOTE}
+                    class={classes!("note", lesson.is_passing.then_some("is-passing"))}
+                    aria-live="polite"
+                    tabindex="0"
+                    role="group"
+                    aria-label={say!(language, "panel.lesson")}
+                >
+                    if !lesson.note.is_empty() {
+                        <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p>
+                    }
                     { for pinned.as_ref().map(|it| pins::pinned(it, *language)) }
-                    if let Some(asked) = &lesson.question { { question(asked, *language, dispatch) } }
+                    if let Some(asked) = &lesson.question {
+                        { question(asked, *language, dispatch) }
+                    }
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
-                        <p key={lesson.section.clone()} class="section">{ read_next(&lesson.section, *language) }</p>
+                        <p key={lesson.section.clone()} class="section">
+                            { read_next(&lesson.section, *language) }
+                        </p>
                     }
                     if lesson.is_last && *has_initial_logs {
-                        <p>{ button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }</p>
+                        <p>
+                            { button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }
+                        </p>
                     }
                     if lesson.is_last && *asks_figure_8 { { figure_8(*language, dispatch) } }
                     { write_it(lesson, exercise.as_ref(), *language) }
@@ -108,10 +129,10 @@ pub(crate) fn write_it(lesson: &LessonView, exercise: Option<&String>, language:
         return Html::default();
     }
     html! {
-    if let Some(address) = exercise {
-               <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
-           }
-       }
+        if let Some(address) = exercise {
+            <p><a class="write-it" href={address.clone()}>{ say!(language, "own-write") }</a></p>
+        }
+    }
 }
 
 /// The progress as a line.
@@ -153,7 +174,11 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
     let ask = |(is_later, part): (bool, &str)| {
         let onclick = on_click(dispatch, Intent::Search(SearchMsg::Figure8(is_later)));
-        html! { <button class="small" title={figure_8_title(is_later, language)} {onclick}>{ say!(language, "search-ask-figure", part = part) }</button> }
+        html! {
+            <button class="small" title={figure_8_title(is_later, language)} {onclick}>
+                { say!(language, "search-ask-figure", part = part) }
+            </button>
+        }
     };
     html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }
 }

@@ -83,7 +83,10 @@ impl Drawing for Logs {
             table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
         );
         html! {
-            <section class="panel logs" aria-label={label(say!(language, "panel.logs"), pair.as_ref())}>
+            <section
+                class="panel logs"
+                aria-label={label(say!(language, "panel.logs"), pair.as_ref())}
+            >
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
@@ -93,31 +96,58 @@ impl Drawing for Logs {
                         { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
                     }
                     if *can_ask {
-                        <button data-name={EDIT_LOGS} class="small edit" onclick={on_click(dispatch, Intent::Edit(Edit::Open))}>{ say!(language, "table-edit") }</button>
+                        <button
+                            data-name={EDIT_LOGS}
+                            class="small edit"
+                            onclick={on_click(dispatch, Intent::Edit(Edit::Open))}
+                        >
+                            { say!(language, "table-edit") }
+                        </button>
                     }
-                    if !*is_log { { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) } }
+                    if !*is_log {
+                        { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
+                    }
                 </div>
-                <div data-name={TABLE} class="log-scroll" tabindex="0" role="group" aria-label={say!(language, "panel.logs")}>
+                <div
+                    data-name={TABLE}
+                    class="log-scroll"
+                    tabindex="0"
+                    role="group"
+                    aria-label={say!(language, "panel.logs")}
+                >
                     <table {class} translate="no">
                         <thead>
                             <tr>
                                 <td><span class="unseen">{ say!(language, "server") }</span></td>
                                 { for heads }
                                 if variables.is_empty() {
-                                    <th class="number" scope="col">{ named("committed", say!(language, "commit"), *language) }</th>
-                                    <th class="number applied" scope="col">{ named("applied", say!(language, "applied"), *language) }</th>
-                                    <th class="stored" scope="col">{ named("store", say!(language, "store"), *language) }</th>
+                                    <th class="number" scope="col">
+                                        { named("committed", say!(language, "commit"), *language) }
+                                    </th>
+                                    <th class="number applied" scope="col">
+                                        { named("applied", say!(language, "applied"), *language) }
+                                    </th>
+                                    <th class="stored" scope="col">
+                                        { named("store", say!(language, "store"), *language) }
+                                    </th>
                                 } else {
                                     { for variables.iter().zip(&table.pinned).map(pinned_head) }
                                 }
                             </tr>
                         </thead>
-                        <tbody onclick={can_ask.then(|| asks(dispatch))}>{ for logs.rows.iter().enumerate().map(row) }</tbody>
+                        <tbody onclick={can_ask.then(|| asks(dispatch))}>
+                            { for logs.rows.iter().enumerate().map(row) }
+                        </tbody>
                     </table>
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {
-                    <div class="lamps" role="alert"><button class="lamp is-broken" onclick={back_to_code.clone()}>{ "✗ " }{ says }</button></div>
+                    <div class="lamps" role="alert">
+                        <button class="lamp is-broken" onclick={back_to_code.clone()}>
+                            { "✗ " }
+                            { says }
+                        </button>
+                    </div>
                 } else {
                     { super::badges::badges(lamps, *is_log, *language, dispatch) }
                 }
@@ -152,13 +182,24 @@ fn legend(language: Language, term: Term, is_log: bool, has_conflict: bool) -> H
     let swatch = |class: &'static str| html! { <i class={classes!("swatch", class)} /> };
     html! {
         <p class={classes!("legend", term_class(term))}>
-            if has_conflict { <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span> }
-            <span>{ swatch("is-committed") }{ named("committed", say!(language, "legend-solid"), language) }</span>
+            if has_conflict {
+                <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span>
+            }
+            <span>
+                { swatch("is-committed") }
+                { named("committed", say!(language, "legend-solid"), language) }
+            </span>
             <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
             if !is_log {
                 <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
-                <span><b>{ "▲" }</b>{ named("next", say!(language, "legend-next"), language) }</span>
-                <span><b>{ "◆" }</b>{ named("match", say!(language, "legend-match"), language) }</span>
+                <span>
+                    <b>{ "▲" }</b>
+                    { named("next", say!(language, "legend-next"), language) }
+                </span>
+                <span>
+                    <b>{ "◆" }</b>
+                    { named("match", say!(language, "legend-match"), language) }
+                </span>
             }
         </p>
     }
@@ -177,10 +218,24 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
     let at_end = logs.last.0 < logs.first.0 + columns;
     html! {
         <div class="scrolling" role="group" aria-label={say!(language, "panel.logs")}>
-            <button class="small" aria-label={say!(language, "earlier")} title={say!(language, "earlier")}
-                disabled={logs.first <= Index(1)} onclick={to(Some(earlier))}>{ "◀" }</button>
-            <button class="small" aria-label={say!(language, "later")} title={say!(language, "later")} disabled={at_end}
-                onclick={to(Some(later))}>{ "▶" }</button>
+            <button
+                class="small"
+                aria-label={say!(language, "earlier")}
+                title={say!(language, "earlier")}
+                disabled={logs.first <= Index(1)}
+                onclick={to(Some(earlier))}
+            >
+                { "◀" }
+            </button>
+            <button
+                class="small"
+                aria-label={say!(language, "later")}
+                title={say!(language, "later")}
+                disabled={at_end}
+                onclick={to(Some(later))}
+            >
+                { "▶" }
+            </button>
             <button class="small" onclick={to(None)}>{ say!(language, "newest") }</button>
         </div>
     }
@@ -199,20 +254,33 @@ fn view(
     let compacted = compacted.min(row.cells.len());
     let cells = row.cells.iter().zip(first.0..).skip(compacted).map(|(entry, index)| {
         let concern = row.concern.filter(|(about, _)| about.0 == index).map(|(_, concern)| concern);
-        let is_concerned = concern.map(|_| "is-concerned").or((selected == Some(index)).then_some("is-asked"));
-        let marks = html! { <>{ marks(row, Index(index), leader, language) }{ for concern.map(number) }</> };
+        let is_concerned =
+            concern.map(|_| "is-concerned").or((selected == Some(index)).then_some("is-asked"));
+        let marks = html! {
+            <>{ marks(row, Index(index), leader, language) }{ for concern.map(number) }</>
+        };
         match entry {
             Some(entry) => cell(entry, index, is_concerned, marks, language),
-            None => html! { <td key={index} class={classes!("entry", "is-empty", is_concerned)}>{ marks }</td> },
+            None => html! {
+                <td key={index} class={classes!("entry", "is-empty", is_concerned)}>{ marks }</td>
+            },
         }
     });
     html! {
-        <tr key={row.id.number()} data-server={row.id.number().to_string()} class={standing_class(row.standing)}>
+        <tr
+            key={row.id.number()}
+            data-server={row.id.number().to_string()}
+            class={standing_class(row.standing)}
+        >
             <th scope="row">
                 { sign(row.standing, row.term, language) }
                 { row.id.to_string() }
                 if hidden != [0, 0] { { outside(hidden, language) } }
-                if let Some(name) = name { <small class="log-name" title={name.to_owned()}>{ names::shortened(name) }</small> }
+                if let Some(name) = name {
+                    <small class="log-name" title={name.to_owned()}>
+                        { names::shortened(name) }
+                    </small>
+                }
             </th>
             if 0 < compacted { { for row.snapshot.map(|last| snapshot(last, compacted, language)) } }
             { for cells }
@@ -229,7 +297,11 @@ fn outside([before, after]: [u64; 2], language: Language) -> Html {
         (0, _) => format!("{after}›"),
         _ => format!("‹{}›", before + after),
     };
-    html! { <small key={text.clone()} class="outside" role="img" aria-label={title.clone()} {title}>{ text }</small> }
+    html! {
+        <small key={text.clone()} class="outside" role="img" aria-label={title.clone()} {title}>
+            { text }
+        </small>
+    }
 }
 
 /// The entries that a snapshot replaced: one cell over their indexes, in the colour of the last
@@ -238,8 +310,12 @@ fn snapshot(last: LogPosition, columns: usize, language: Language) -> Html {
     let title = say!(language, "compacted", index = last.index, term = last.term);
     let range = format!("1–{}", last.index);
     html! {
-        <td key="snapshot" colspan={columns.to_string()} title={title.clone()}
-            class={classes!("entry", "is-snapshot", term_class(last.term))}>
+        <td
+            key="snapshot"
+            colspan={columns.to_string()}
+            title={title.clone()}
+            class={classes!("entry", "is-snapshot", term_class(last.term))}
+        >
             <span class="command" aria-hidden="true">{ range }</span>
             <span class="of-term" aria-hidden="true">{ last.term.0 }</span>
             <span class="unseen">{ title }</span>
@@ -251,15 +327,23 @@ fn snapshot(last: LogPosition, columns: usize, language: Language) -> Html {
 fn volatile(row: &LogRow, language: Language) -> Html {
     let Some(held) = &row.volatile else {
         let gone = |class: &'static str| {
-            html! { <td class={classes!(class, "is-gone")} title={say!(language, "volatile")}>{ "–" }</td> }
+            html! {
+                <td class={classes!(class, "is-gone")} title={say!(language, "volatile")}>
+                    { "–" }
+                </td>
+            }
         };
         return html! { <>{ gone("number") }{ gone("number applied") }{ gone("stored") }</> };
     };
     html! {
         <>
             <td key={format!("commit {}", held.commit)} class="number">{ held.commit.0 }</td>
-            <td key={format!("applied {}", held.applied)} class="number applied">{ held.applied.0 }</td>
-            <td key={format!("stored {}", held.store)} class="stored" title={held.store.clone()}>{ &held.store }</td>
+            <td key={format!("applied {}", held.applied)} class="number applied">
+                { held.applied.0 }
+            </td>
+            <td key={format!("stored {}", held.store)} class="stored" title={held.store.clone()}>
+                { &held.store }
+            </td>
         </>
     }
 }
@@ -319,14 +403,19 @@ fn marks(row: &LogRow, index: Index, leader: Term, language: Language) -> Html {
     let mark = |class: &'static str, sign: &'static str, means: &'static str| {
         html! {
             <span class={classes!("mark", class, term_class(leader))} title={means}>
-                <span aria-hidden="true">{ sign }</span><span class="unseen">{ means }</span>
+                <span aria-hidden="true">{ sign }</span>
+                <span class="unseen">{ means }</span>
             </span>
         }
     };
     html! {
         <>
-            if row.next_index == Some(index) { { mark("is-next", "▲", say!(language, "legend-next")) } }
-            if row.match_index == Some(index) { { mark("is-match", "◆", say!(language, "legend-match")) } }
+            if row.next_index == Some(index) {
+                { mark("is-next", "▲", say!(language, "legend-next")) }
+            }
+            if row.match_index == Some(index) {
+                { mark("is-match", "◆", say!(language, "legend-match")) }
+            }
         </>
     }
 }

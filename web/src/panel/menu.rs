@@ -38,15 +38,27 @@ impl Drawing for Menu {
             html! { <div key={format!("{name} {value}")}><dt>{ *name }</dt><dd>{ value }</dd></div> }
         };
         html! {
-            <section data-name={MENU} class="menu" role="dialog" aria-label={title.clone()} tabindex="-1"
-                key={title.clone()} onkeydown={walk}>
+            <section
+                data-name={MENU}
+                class="menu"
+                role="dialog"
+                aria-label={title.clone()}
+                tabindex="-1"
+                key={title.clone()}
+                onkeydown={walk}
+            >
                 <header>
                     <h3 class={name}>{ title }</h3>
                     <span key={state.clone()} class="state">{ state }</span>
                     { sign_button("plain icon", say!(language, "close"), "×", Msg::Menu(MenuOf::Nothing), dispatch) }
                 </header>
                 if !view.fields.is_empty() {
-                    <dl translate={is_code.then_some("no")} class={(!is_code).then_some("is-prose")}>{ for view.fields.iter().map(field) }</dl>
+                    <dl
+                        translate={is_code.then_some("no")}
+                        class={(!is_code).then_some("is-prose")}
+                    >
+                        { for view.fields.iter().map(field) }
+                    </dl>
                 }
                 { for view.sections.iter().map(|it| section(it, dispatch)) }
             </section>
@@ -72,13 +84,21 @@ fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
     let buttons = row.items.iter().map(|it| item(it, is_single, dispatch));
     let keys = row.items.iter().filter(|item| !item.key.is_empty());
     html! {
-        <li key={name.clone()} class={classes!(refusal.map(|_| "is-refused"), (!is_single).then_some("is-choice"))}>
+        <li
+            key={name.clone()}
+            class={classes!(refusal.map(|_| "is-refused"), (!is_single).then_some("is-choice"))}
+        >
             if !is_single { <span class="of">{ &row.name }</span> }
             { for buttons }
             if !row.hint.is_empty() {
-                <span key={row.hint.clone()} class="hint" title={row.hint.clone()}>{ &row.hint }</span>
+                <span key={row.hint.clone()} class="hint" title={row.hint.clone()}>
+                    { &row.hint }
+                </span>
             }
-            <span class="strokes" aria-hidden="true">
+            <span
+                class="strokes"
+                aria-hidden="true"
+            >
                 { for keys.map(|item| html! { <kbd key={item.key}>{ item.key }</kbd> }) }
             </span>
             if let Some(refusal) = refusal {
@@ -98,9 +118,17 @@ fn item(item: &Item, is_single: bool, dispatch: &Dispatch) -> Html {
     );
     let described = item.refusal.clone();
     html! {
-        <button key={item.label.clone()} {class} aria-disabled={described.is_some().then_some("true")}
-            title={described} aria-pressed={item.is_on.then_some("true")}
-            aria-keyshortcuts={(!item.key.is_empty()).then_some(item.key)} {onclick}>{ &item.label }</button>
+        <button
+            key={item.label.clone()}
+            {class}
+            aria-disabled={described.is_some().then_some("true")}
+            title={described}
+            aria-pressed={item.is_on.then_some("true")}
+            aria-keyshortcuts={(!item.key.is_empty()).then_some(item.key)}
+            {onclick}
+        >
+            { &item.label }
+        </button>
     }
 }
 

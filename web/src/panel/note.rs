@@ -31,11 +31,20 @@ pub(crate) fn note_form(
     };
     html! {
         <section class="note-form" aria-label={say!(language, "note-text")}>
-            <textarea data-name={FIELD} aria-label={say!(language, "note-text")} placeholder={say!(language, "note-text")}
-                rows="3" value={text.to_owned()} {oninput} {onkeydown} />
+            <textarea
+                data-name={FIELD}
+                aria-label={say!(language, "note-text")}
+                placeholder={say!(language, "note-text")}
+                rows="3"
+                value={text.to_owned()}
+                {oninput}
+                {onkeydown}
+            />
             { button("primary", say!(language, "note-save"), Intent::SaveNote, dispatch) }
             { button("", say!(language, "note-cancel"), Intent::TypeNote(None), dispatch) }
-            <span key={moment.clone()} class="hint">{ say!(language, "note-moment", moment = moment) }</span>
+            <span key={moment.clone()} class="hint">
+                { say!(language, "note-moment", moment = moment) }
+            </span>
         </section>
     }
 }

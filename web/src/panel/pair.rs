@@ -13,13 +13,23 @@ pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
         let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
         let says = names.sides[side].clone();
         html! {
-            <button key={says.clone()} class={classes!("small", is_on.then_some("is-on"))} aria-pressed={is_on.to_string()}
-                aria-label={names.whole(side)} title={names.whole(side)} onclick={turn}>{ says }</button>
+            <button
+                key={says.clone()}
+                class={classes!("small", is_on.then_some("is-on"))}
+                aria-pressed={is_on.to_string()}
+                aria-label={names.whole(side)}
+                title={names.whole(side)}
+                onclick={turn}
+            >
+                { says }
+            </button>
         }
     };
     html! {
         <span class="which-run" role="group" aria-label={names.subject}>
-            <span class="whose">{ names.subject }</span>{ side(0) }{ side(1) }
+            <span class="whose">{ names.subject }</span>
+            { side(0) }
+            { side(1) }
         </span>
     }
 }

@@ -23,7 +23,11 @@ pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> 
         Some(_) | None => choice("", says, true, Msg::Dismiss, dispatch),
     };
     let both = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
-    html! { <div class="seek mode"><div role="group" aria-label={say!(language, "mode")}>{ for both.map(one) }</div></div> }
+    html! {
+        <div class="seek mode">
+            <div role="group" aria-label={say!(language, "mode")}>{ for both.map(one) }</div>
+        </div>
+    }
 }
 
 /// The panel with the pending events.
@@ -52,12 +56,30 @@ impl Drawing for PendingList {
                         { button("plain small", say!(language, "pending-deliver-all"), all, dispatch) }
                     }
                 </div>
-                <div class="pending-messages" tabindex="0" role="group" aria-label={say!(language, "pending-title")}>
+                <div
+                    class="pending-messages"
+                    tabindex="0"
+                    role="group"
+                    aria-label={say!(language, "pending-title")}
+                >
                     <ul>{ for pending.messages.iter().map(|it| self.message(it)) }</ul>
-                    if 0 < pending.more { <p key={pending.more} class="hint">{ say!(language, "pending-more", count = pending.more) }</p> }
-                    <p key={hint} class="hint">{ hint }</p>
+                    if 0 < pending.more {
+                        <p key={pending.more} class="hint">
+                            { say!(language, "pending-more", count = pending.more) }
+                        </p>
+                    }
+                    <p
+                        key={hint}
+                        class="hint"
+                    >
+                        { hint }
+                    </p>
                 </div>
-                <div class="pending-timers" role="group" aria-label={say!(language, "pending-timers")}>
+                <div
+                    class="pending-timers"
+                    role="group"
+                    aria-label={say!(language, "pending-timers")}
+                >
                     <span class="hint">{ say!(language, "pending-time-out") }</span>
                     { for pending.timers.iter().map(|it| self.timer(*it)) }
                 </div>
@@ -107,6 +129,12 @@ impl PendingList {
             Timer::Heartbeat => say!(self.language, "pending-heartbeat"),
         };
         let onclick = on_click(&self.dispatch, Msg::Act(ServerAct::timeout(id, timer).into()));
-        html! { <button key={format!("{id} {name}")} class="small" {onclick}><b>{ id.to_string() }</b>{ " " }{ name }</button> }
+        html! {
+            <button key={format!("{id} {name}")} class="small" {onclick}>
+                <b>{ id.to_string() }</b>
+                { " " }
+                { name }
+            </button>
+        }
     }
 }

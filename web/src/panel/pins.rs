@@ -14,7 +14,12 @@ use yew::prelude::*;
 pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
     let row = |variable: &PinnedVariable| {
         let cells = variable.values.iter().map(|it| html! { <td>{ value(it) }</td> });
-        html! { <tr key={variable.name.clone()}><th scope="row">{ &variable.name }</th>{ for cells }</tr> }
+        html! {
+            <tr key={variable.name.clone()}>
+                <th scope="row">{ &variable.name }</th>
+                { for cells }
+            </tr>
+        }
     };
     let heads = pinned.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
     html! {
@@ -45,9 +50,14 @@ pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispa
     let card = |card: &PinnedCard| {
         html! {
             <li key={format!("{} {} {}", card.pin, card.text, card.state)}>
-                if card.request.is_some() { <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg> }
+                if card.request.is_some() {
+                    <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg>
+                }
                 <p>
-                    <b translate="no">{ &card.ends }</b>{ " " }<code translate="no">{ &card.text }</code>{ " " }
+                    <b translate="no">{ &card.ends }</b>
+                    { " " }
+                    <code translate="no">{ &card.text }</code>
+                    { " " }
                     <span class={card.request.map_or("hint", outcome_class)}>{ &card.state }</span>
                 </p>
                 { for dispatch.map(|it| sign_button("plain icon small", say!(language, "unpin"), "×", Intent::Pin(card.pin), it)) }

@@ -21,19 +21,33 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
             classes!(answer.is_right.then_some("is-right"), answer.is_yours.then_some("is-yours"));
         let key = format!("{place} {} {}", answer.label, answer.is_right);
         html! {
-            <button {key} {class} disabled={!question.is_open} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}>
+            <button
+                {key}
+                {class}
+                disabled={!question.is_open}
+                onclick={on_click(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}
+            >
                 if answer.is_right {
-                    <span aria-hidden="true">{ "✓" }</span><span class="unseen">{ say!(language, "is-right") }</span>
+                    <span aria-hidden="true">{ "✓" }</span>
+                    <span class="unseen">{ say!(language, "is-right") }</span>
                 }
-                <b>{ &answer.label }</b>
+                <b>
+                    { &answer.label }
+                </b>
                 if answer.is_yours { <small>{ say!(language, "yours") }</small> }
             </button>
         }
     };
     html! {
         <div class="question">
-            if !question.text.is_empty() { <p key={question.text.clone()}><b>{ &question.text }</b></p> }
-            <div {class} role="group" aria-label={question.text.clone()}>
+            if !question.text.is_empty() {
+                <p key={question.text.clone()}><b>{ &question.text }</b></p>
+            }
+            <div
+                {class}
+                role="group"
+                aria-label={question.text.clone()}
+            >
                 { for question.answers.iter().enumerate().map(answer) }
             </div>
         </div>
@@ -48,10 +62,20 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
     };
     html! {
         <div class="goal">
-            <p key={goal.text.clone()}><b>{ say!(language, "your-turn") }</b>{ " " }{ &goal.text }</p>
+            <p key={goal.text.clone()}>
+                <b>{ say!(language, "your-turn") }</b>
+                { " " }
+                { &goal.text }
+            </p>
             { aims(goal) }
             <div class="tally">
-                <span key={faults.clone()} role="status" class={goal.reached.as_ref().map(|_| "holds")}>{ faults }</span>
+                <span
+                    key={faults.clone()}
+                    role="status"
+                    class={goal.reached.as_ref().map(|_| "holds")}
+                >
+                    { faults }
+                </span>
                 { button("small", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
             </div>
             if let Some(reason) = goal.reached.as_ref().filter(|reason| !reason.is_empty()) {
@@ -67,7 +91,9 @@ pub(crate) fn aims(goal: &GoalView) -> Html {
         let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
         html! {
             <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
-                <span aria-hidden="true">{ sign }</span><span>{ &aim.says }</span><small>{ &aim.stands }</small>
+                <span aria-hidden="true">{ sign }</span>
+                <span>{ &aim.says }</span>
+                <small>{ &aim.stands }</small>
             </li>
         }
     };

@@ -62,11 +62,17 @@ impl Drawing for Roles {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.roles") }</h2>
                     if 0 < of {
-                        <span key={majority.clone()} class="majority">{ named("majority", &majority, *language) }</span>
+                        <span key={majority.clone()} class="majority">
+                            { named("majority", &majority, *language) }
+                        </span>
                     }
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
-                    <svg viewBox={view_box} role="group" aria-label={say!(language, "panel.roles")}>
+                    <svg
+                        viewBox={view_box}
+                        role="group"
+                        aria-label={say!(language, "panel.roles")}
+                    >
                         { for edges }
                         { for stands }
                     </svg>
@@ -122,15 +128,26 @@ fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispat
         html! { <tspan x={line.label.x.px().to_string()} y={y.px().to_string()}>{ *text }</tspan> }
     });
     html! {
-        <g {class} role="button" tabindex="0" aria-label={format!("{} ×{}. {last}", join(says(0).lines()), taken.count)}
+        <g
+            {class}
+            role="button"
+            tabindex="0"
+            aria-label={format!("{} ×{}. {last}", join(says(0).lines()), taken.count)}
             aria-disabled={(taken.count == 0).to_string()}
-            onclick={move |_: MouseEvent| sender.emit(Msg::SeekEdge(edge))} {onkeydown}>
+            onclick={move |_: MouseEvent| sender.emit(Msg::SeekEdge(edge))}
+            {onkeydown}
+        >
             <title>{ &last }</title>
             <path class="hit" d={line.path.clone()} />
             <path class="way" d={line.path.clone()} marker-end="url(#arrow)" />
-            <rect class="back" x={(left - 3.0).px().to_string()} y={(line.label.y - 11.5).px().to_string()}
-                width={(wide + 6.0).px().to_string()} height={(LINE * lines.len() as f64 + 2.0).px().to_string()}
-                rx="3" />
+            <rect
+                class="back"
+                x={(left - 3.0).px().to_string()}
+                y={(line.label.y - 11.5).px().to_string()}
+                width={(wide + 6.0).px().to_string()}
+                height={(LINE * lines.len() as f64 + 2.0).px().to_string()}
+                rx="3"
+            />
             <text key={label.clone()} text-anchor={line.anchor.svg()}>{ for text }</text>
         </g>
     }

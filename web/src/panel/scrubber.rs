@@ -56,7 +56,12 @@ impl Drawing for Scrubber {
         };
         let step = |class: &'static str, of: &'static str, label: &'static str, msg: Msg| {
             html! {
-                <button class={classes!("icon", class)} aria-label={label} title={label} onclick={send(msg)}>
+                <button
+                    class={classes!("icon", class)}
+                    aria-label={label}
+                    title={label}
+                    onclick={send(msg)}
+                >
                     { icon(of) }
                 </button>
             }
@@ -84,24 +89,57 @@ impl Drawing for Scrubber {
             <div class="scrub" role="group" aria-label={say!(language, "panel.timeline")}>
                 { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
                 { step("back", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary icon play" aria-label={play} title={play} onclick={send(Msg::PlayOrPause)}>{ icon(of) }</button>
+                <button
+                    class="primary icon play"
+                    aria-label={play}
+                    title={play}
+                    onclick={send(Msg::PlayOrPause)}
+                >
+                    { icon(of) }
+                </button>
                 { step("", FORWARD, say!(language, "step-forward"), Msg::StepForward) }
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <div data-name={SCRUBBER} class="rail" translate="no">
-                    <svg viewBox={format!("0 0 {} 32", size.width.max(1.0).px())} preserveAspectRatio="none"
-                        onpointerdown={seek(true)} onpointermove={seek(false)}>
+                    <svg
+                        viewBox={format!("0 0 {} 32", size.width.max(1.0).px())}
+                        preserveAspectRatio="none"
+                        onpointerdown={seek(true)}
+                        onpointermove={seek(false)}
+                    >
                         <rect class="ground" width="100%" height="100%" />
-                        <rect class="length" x={MARGIN.px().to_string()} y="14.500" rx="2" height="4" width={scale.width.px().to_string()} />
-                        <rect data-name={DONE} class="done" x={MARGIN.px().to_string()} y="14.500" rx="2" height="4" />
+                        <rect
+                            class="length"
+                            x={MARGIN.px().to_string()}
+                            y="14.500"
+                            rx="2"
+                            height="4"
+                            width={scale.width.px().to_string()}
+                        />
+                        <rect
+                            data-name={DONE}
+                            class="done"
+                            x={MARGIN.px().to_string()}
+                            y="14.500"
+                            rx="2"
+                            height="4"
+                        />
                         { for embed.markers.iter().map(|marker| mark(marker, scale)) }
-                        <g data-name={KNOB} role="slider" tabindex="0" aria-label={say!(language, "moment")}
-                            aria-orientation="horizontal" aria-valuemin={(embed.from.0 / 1_000).to_string()}
-                            aria-valuemax={(embed.to.0 / 1_000).to_string()}>
+                        <g
+                            data-name={KNOB}
+                            role="slider"
+                            tabindex="0"
+                            aria-label={say!(language, "moment")}
+                            aria-orientation="horizontal"
+                            aria-valuemin={(embed.from.0 / 1_000).to_string()}
+                            aria-valuemax={(embed.to.0 / 1_000).to_string()}
+                        >
                             <circle class="knob" cy="16.500" r="6" />
                         </g>
                     </svg>
                 </div>
-                <span key={timeline.speed_label.clone()} class="rate" translate="no">{ &timeline.speed_label }</span>
+                <span key={timeline.speed_label.clone()} class="rate" translate="no">
+                    { &timeline.speed_label }
+                </span>
             </div>
         }
     }
@@ -110,7 +148,10 @@ impl Drawing for Scrubber {
 fn mark(marker: &MarkerView, scale: Scale) -> Html {
     let place = scale.x(marker.time).px();
     html! {
-        <path class={classes!("happened", kind_class(marker.kind))} d={format!("M{place} 10l-4-7h8Z")}>
+        <path
+            class={classes!("happened", kind_class(marker.kind))}
+            d={format!("M{place} 10l-4-7h8Z")}
+        >
             <title>{ &marker.label }</title>
         </path>
     }

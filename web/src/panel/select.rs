@@ -20,7 +20,9 @@ pub(crate) fn select<T: Copy + PartialEq + 'static>(
         choose(value.copied().unwrap_or(chosen))
     });
     let option = |(value, says): &(T, AttrValue)| {
-        html! { <option key={says.to_string()} selected={*value == chosen}>{ says.clone() }</option> }
+        html! {
+            <option key={says.to_string()} selected={*value == chosen}>{ says.clone() }</option>
+        }
     };
     html! {
         <label key={says}>

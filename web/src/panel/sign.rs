@@ -20,8 +20,12 @@ pub(crate) fn sign(standing: RoleKind, term: Term, language: Language) -> Html {
     };
     let class = classes!("sign", term_class(term), standing_class(standing));
     html! {
-        <svg {class} viewBox="-9 -8 18 16" role="img"
-            aria-label={language.part("standing", standing.id(), 0)}>
+        <svg
+            {class}
+            viewBox="-9 -8 18 16"
+            role="img"
+            aria-label={language.part("standing", standing.id(), 0)}
+        >
             { shape }
         </svg>
     }

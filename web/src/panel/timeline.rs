@@ -103,20 +103,35 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
     let send = |msg: Msg| on_click(dispatch, msg);
     html! {
-        <section class={classes!("panel", "timeline", (!has_overview && !timeline.is_stretched).then_some("is-short"), timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
-            aria-label={say!(language, "panel.timeline")}>
+        <section
+            class={classes!("panel", "timeline", (!has_overview && !timeline.is_stretched).then_some("is-short"), timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
+            aria-label={say!(language, "panel.timeline")}
+        >
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
             { transport(timeline, if *is_embedded { None } else { pending.as_deref() }, *language, dispatch) }
             <div class="reach">
                 if !*is_embedded && !*is_log {
                     { mode(pending.is_some(), *language, dispatch) }
-                    <button data-name={note::BUTTON} class="small add-note" onclick={on_click(dispatch, Intent::BeginNote)}>{ say!(language, "note-add") }</button>
+                    <button
+                        data-name={note::BUTTON}
+                        class="small add-note"
+                        onclick={on_click(dispatch, Intent::BeginNote)}
+                    >
+                        { say!(language, "note-add") }
+                    </button>
                 }
-                <Overview overview={overview.clone()} size={*strip} language={*language} dispatch={dispatch.clone()} />
+                <Overview
+                    overview={overview.clone()}
+                    size={*strip}
+                    language={*language}
+                    dispatch={dispatch.clone()}
+                />
                 if !timeline.branches.is_empty() {
                     <button class="small branches" onclick={send(Msg::Open(Opening::Branches))}>
-                        <span key={timeline.branches.len()}>{ count(*language, timeline.branches.len()) }</span>
+                        <span key={timeline.branches.len()}>
+                            { count(*language, timeline.branches.len()) }
+                        </span>
                     </button>
                 }
                 { sign_button("small icon", say!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
@@ -125,21 +140,42 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             </div>
             if let Some(beside) = &**beside { { names(&beside.names, dispatch) } }
             <div data-name={TRACKS} class="tracks" translate="no">
-                <svg ref={&surface} viewBox={format!("0 0 {} {}", width.px(), height.px())}
-                    preserveAspectRatio="none" role="group" aria-label={say!(language, "panel.timeline")} {onpointerdown} {onpointermove}
-                    onpointercancel={onpointerup.clone()} {onpointerup}>
-                    <rect class="surface" width={width.px().to_string()} height={height.px().to_string()} />
+                <svg
+                    ref={&surface}
+                    viewBox={format!("0 0 {} {}", width.px(), height.px())}
+                    preserveAspectRatio="none"
+                    role="group"
+                    aria-label={say!(language, "panel.timeline")}
+                    {onpointerdown}
+                    {onpointermove}
+                    onpointercancel={onpointerup.clone()}
+                    {onpointerup}
+                >
+                    <rect
+                        class="surface"
+                        width={width.px().to_string()}
+                        height={height.px().to_string()}
+                    />
                     { axis(timeline, scale, tracks) }
-                    <rect class="axis-hit" x={scale.left.px().to_string()} y={tracks.below().px().to_string()}
-                        width={scale.width.px().to_string()} height={Tracks::AXIS.px().to_string()} />
-                    if let (Some(first), Some(runs)) = (beside.as_ref().and_then(|beside| beside.first), runs) {
-                        { parted(first, scale, runs) }
+                    <rect
+                        class="axis-hit"
+                        x={scale.left.px().to_string()}
+                        y={tracks.below().px().to_string()}
+                        width={scale.width.px().to_string()}
+                        height={Tracks::AXIS.px().to_string()}
+                    />
+                    if let (Some(first), Some(runs)) = (beside.as_ref().and_then(|beside| beside.first), runs) { { parted(first, scale, runs) } }
+                    if let Some(tracks) = others {
+                        { drawn("beside", Beside { beside: beside.clone(), scale, tracks }) }
                     }
-                    if let Some(tracks) = others { { drawn("beside", Beside { beside: beside.clone(), scale, tracks }) } }
                     { drawn("bands", Bands { bands: bands.clone(), names: server_names.clone(), scale, tracks }) }
                     { drawn("flights", Flights { flights: flights.clone(), scale, tracks }) }
-                    <rect data-name={VEIL} class="veil" y={tracks.above().px().to_string()}
-                        height={(tracks.below() - tracks.above()).px().to_string()} />
+                    <rect
+                        data-name={VEIL}
+                        class="veil"
+                        y={tracks.above().px().to_string()}
+                        height={(tracks.below() - tracks.above()).px().to_string()}
+                    />
                     { playhead(timeline, tracks, say!(language, "moment")) }
                     { drawn("markers", Markers { markers: markers.clone(), scale, tracks, dispatch: dispatch.clone() }) }
                     { printed(console, scale, tracks, dispatch) }
@@ -171,8 +207,15 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
         let class = classes!("run", is_on.then_some("is-on"));
         let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
         html! {
-            <button key={names.whole(side)} {class} aria-pressed={is_on.to_string()} onclick={turn}>
-                <span>{ names.subject }</span>{ " " }<b>{ names.sides[side].clone() }</b>
+            <button
+                key={names.whole(side)}
+                {class}
+                aria-pressed={is_on.to_string()}
+                onclick={turn}
+            >
+                <span>{ names.subject }</span>
+                { " " }
+                <b>{ names.sides[side].clone() }</b>
             </button>
         }
     };
@@ -197,8 +240,16 @@ fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html 
         }
     };
     html! {
-        <button class="plain stretch" aria-expanded={is_stretched.to_string()} aria-label={label}
-            title={label} {onclick} {onpointermove}><i /></button>
+        <button
+            class="plain stretch"
+            aria-expanded={is_stretched.to_string()}
+            aria-label={label}
+            title={label}
+            {onclick}
+            {onpointermove}
+        >
+            <i />
+        </button>
     }
 }
 
@@ -223,8 +274,12 @@ fn axis(timeline: &TimelineView, scale: Scale, tracks: Tracks) -> Html {
         }
         html! {
             <g key={time.0} class="tick">
-                <line x1={x.clone()} x2={x.clone()} y1={tracks.above().px().to_string()}
-                    y2={tracks.below().px().to_string()} />
+                <line
+                    x1={x.clone()}
+                    x2={x.clone()}
+                    y1={tracks.above().px().to_string()}
+                    y2={tracks.below().px().to_string()}
+                />
                 if has_room {
                     <text {x} y={(tracks.below() + 12.0).px().to_string()} text-anchor={anchor}>
                         { label }
@@ -240,9 +295,16 @@ fn axis(timeline: &TimelineView, scale: Scale, tracks: Tracks) -> Html {
 fn playhead(timeline: &TimelineView, tracks: Tracks, name: &'static str) -> Html {
     let low = tracks.below();
     html! {
-        <g data-name={PLAYHEAD} class="playhead" role="slider" tabindex="0"
-            aria-label={name} aria-orientation="horizontal" aria-valuemin="0"
-            aria-valuemax={(timeline.end.0 / 1_000).to_string()}>
+        <g
+            data-name={PLAYHEAD}
+            class="playhead"
+            role="slider"
+            tabindex="0"
+            aria-label={name}
+            aria-orientation="horizontal"
+            aria-valuemin="0"
+            aria-valuemax={(timeline.end.0 / 1_000).to_string()}
+        >
             <line y1="15" y2={low.px().to_string()} />
             <circle class="hit" cy={low.px().to_string()} r="12" />
             <circle class="knob" cy={low.px().to_string()} r="4" />

@@ -31,21 +31,29 @@ impl Drawing for Whys {
             let record = why.record;
             html! {
                 <li key={record} class={term_class(why.term)}>
-                    <button class="earlier"
-                        onclick={on_click(dispatch, Msg::SeekRecord(record))}>
-                        <time translate="no">{ &why.time }</time><span>{ &why.headline }</span>
+                    <button class="earlier" onclick={on_click(dispatch, Msg::SeekRecord(record))}>
+                        <time translate="no">{ &why.time }</time>
+                        <span>{ &why.headline }</span>
                     </button>
                 </li>
             }
         };
         html! {
-            <section class={classes!("panel", "why", is_log.then_some("of-log"))} aria-label={label(say!(language, "panel.why"), pair.as_ref())}>
-                <div class="panel-head"><h2>{ say!(language, "panel.why") }</h2>{ whose(pair.as_ref()) }</div>
+            <section
+                class={classes!("panel", "why", is_log.then_some("of-log"))}
+                aria-label={label(say!(language, "panel.why"), pair.as_ref())}
+            >
+                <div class="panel-head">
+                    <h2>{ say!(language, "panel.why") }</h2>
+                    { whose(pair.as_ref()) }
+                </div>
                 if let Some((newest, others)) = whys.split_first() {
                     { in_full(newest, *language, dispatch) }
                     <ol>{ for others.iter().map(earlier) }</ol>
                 } else {
-                    <p class="hint">{ if *is_manual { say!(language, "why-empty-manual") } else { say!(language, "why-empty") } }</p>
+                    <p class="hint">
+                        { if *is_manual { say!(language, "why-empty-manual") } else { say!(language, "why-empty") } }
+                    </p>
                 }
             </section>
         }
@@ -57,7 +65,13 @@ impl Drawing for Whys {
 fn in_full(why: &Why, language: Language, dispatch: &Dispatch) -> Html {
     let reason = |Reason { text, section, rule }: &Reason| {
         let show = on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(*rule)));
-        html! { <p>{ text }{ " " }<button class="section link" onclick={show}>{ cited(section, language) }</button></p> }
+        html! {
+            <p>
+                { text }
+                { " " }
+                <button class="section link" onclick={show}>{ cited(section, language) }</button>
+            </p>
+        }
     };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>
@@ -73,7 +87,8 @@ pub(crate) fn why_line(frame: &Frame, language: Language) -> Html {
     if let Some(broken) = &frame.broken {
         return html! {
             <p class="panel why-line is-broken" key={broken.title.clone()}>
-                <b class="headline">{ "✗ " }{ &broken.title }</b><span>{ &broken.says }</span>
+                <b class="headline">{ "✗ " }{ &broken.title }</b>
+                <span>{ &broken.says }</span>
             </p>
         };
     }
@@ -84,7 +99,11 @@ pub(crate) fn why_line(frame: &Frame, language: Language) -> Html {
             <span class="heading">{ say!(language, "panel.why") }</span>
             <b class="headline">{ &why.headline }</b>
             if let Some(Reason { text, section, .. }) = reason {
-                <span>{ text }{ " " }<span class="section">{ cited(section, language) }</span></span>
+                <span>
+                    { text }
+                    { " " }
+                    <span class="section">{ cited(section, language) }</span>
+                </span>
             }
         </p>
     }

@@ -10,8 +10,15 @@ use yew::prelude::*;
 pub(crate) fn word(word: Word, text: &str, language: Language) -> Html {
     let says = word.says(language);
     html! {
-        <button key={word.id()} class="word" title={says} aria-label={format!("{text}: {says}")}
-            data-word={word.id()}>{ text.to_owned() }</button>
+        <button
+            key={word.id()}
+            class="word"
+            title={says}
+            aria-label={format!("{text}: {says}")}
+            data-word={word.id()}
+        >
+            { text.to_owned() }
+        </button>
     }
 }
 
@@ -35,7 +42,9 @@ pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
         if from <= place.start {
             parts.push(html! { { text[from..place.start].to_owned() } });
             let button = html! {
-                <button class="word" title={known.says(language)} data-word={known.id()}>{ text[place.clone()].to_owned() }</button>
+                <button class="word" title={known.says(language)} data-word={known.id()}>
+                    { text[place.clone()].to_owned() }
+                </button>
             };
             from = place.end + closing_length(&text[place.end..]);
             // Browsers allow a line break after a button, even before punctuation.

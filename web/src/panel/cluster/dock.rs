@@ -58,7 +58,9 @@ fn strip(joint: &Joint, language: Language) -> Html {
             <tr>
                 <th scope="row">{ name }</th>
                 <td class="chips" translate="no">{ for quorum.iter().map(chip) }</td>
-                <td key={description.clone()} class={is_agreed.then_some("is-agreed")}>{ description }</td>
+                <td key={description.clone()} class={is_agreed.then_some("is-agreed")}>
+                    { description }
+                </td>
             </tr>
         }
     };
@@ -103,7 +105,7 @@ fn legend(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
                 { for marks.iter().map(|mark| mark_item(*mark, language)) }
             </ul>
             if marks.len() < FEW_MARKS {
-            <p>{ join([say!(language, "arc-hint"), say!(language, "cluster-hint")]) }</p>
+                <p>{ join([say!(language, "arc-hint"), say!(language, "cluster-hint")]) }</p>
             }
         </div>
     }
@@ -136,25 +138,43 @@ fn card(
             Some(known) => word(known, name, language),
             None => html! { { name.to_string() } },
         };
-        html! { <div key={format!("{name} {value}")} {class}><dt>{ name_of }</dt><dd>{ value }</dd></div> }
+        html! {
+            <div key={format!("{name} {value}")} {class}>
+                <dt>{ name_of }</dt>
+                <dd>{ value }</dd>
+            </div>
+        }
     };
     let doings = inspector.doings.iter().map(|it| doing(it, dispatch));
     let is_message = inspector.server.is_none() && !inspector.doings.is_empty();
     let title = &inspector.title;
     let state = &inspector.state;
     html! {
-        <aside class={classes!("inspector", is_message.then_some("of-message"))} aria-label={title.clone()}>
+        <aside
+            class={classes!("inspector", is_message.then_some("of-message"))}
+            aria-label={title.clone()}
+        >
             <header>
-                <h3 key={title.clone()} class={inspector.server.map(|_| classes!("name", term_class(inspector.term)))}>
+                <h3
+                    key={title.clone()}
+                    class={inspector.server.map(|_| classes!("name", term_class(inspector.term)))}
+                >
                     { title }
                 </h3>
                 <span key={state.clone()} class="state">{ state }</span>
                 if !is_log {
-                    <div class="doings" role="group" aria-label={say!(language, "doings")}>{
-                        for doings
-                    }
-                        if is_message { { button("", say!(language, "pin"), Intent::PinSelected, dispatch) } }
-                        <button class="more" aria-haspopup="dialog" onclick={on_click(dispatch, Msg::Menu(MenuOf::Shown))}>{ say!(language, "more") }</button>
+                    <div class="doings" role="group" aria-label={say!(language, "doings")}>
+                        { for doings }
+                        if is_message {
+                            { button("", say!(language, "pin"), Intent::PinSelected, dispatch) }
+                        }
+                        <button
+                            class="more"
+                            aria-haspopup="dialog"
+                            onclick={on_click(dispatch, Msg::Menu(MenuOf::Shown))}
+                        >
+                            { say!(language, "more") }
+                        </button>
                     </div>
                 }
                 { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
@@ -175,7 +195,13 @@ fn peers(peers: &[PeerView]) -> Html {
         html! { <tr><th scope="row">{ name }</th>{ for cells }</tr> }
     };
     html! {
-        <div class="peers" tabindex="0" role="group" aria-label="nextIndex, matchIndex" translate="no">
+        <div
+            class="peers"
+            tabindex="0"
+            role="group"
+            aria-label="nextIndex, matchIndex"
+            translate="no"
+        >
             <table>
                 <thead><tr><td />{ for names }</tr></thead>
                 <tbody>
@@ -192,7 +218,6 @@ fn doing(doing: &Doing, dispatch: &Dispatch) -> Html {
     let Doing { label, message, is_harm } = doing;
     let onclick = on_click(dispatch, message.clone());
     html! {
-        <button key={label.clone()}
-            class={is_harm.then_some("danger")} {onclick}>{ label }</button>
+        <button key={label.clone()} class={is_harm.then_some("danger")} {onclick}>{ label }</button>
     }
 }

@@ -57,8 +57,18 @@ pub(super) fn link(view: &LinkView, ring: &Ring) -> Option<Html> {
             if view.cut == (false, true) { { stop(true) } }
             <title>{ &view.label }</title>
             if !view.label.is_empty() && ring.has_labels() && width < room {
-                <g class="link-label" key={view.label.clone()} transform={translate(from.toward(to, 0.42))}>
-                    <rect x={(-width / 2.0).px().to_string()} y="-9" width={width.px().to_string()} height="18" rx="4" />
+                <g
+                    class="link-label"
+                    key={view.label.clone()}
+                    transform={translate(from.toward(to, 0.42))}
+                >
+                    <rect
+                        x={(-width / 2.0).px().to_string()}
+                        y="-9"
+                        width={width.px().to_string()}
+                        height="18"
+                        rx="4"
+                    />
                     <text y="4">{ &view.label }</text>
                 </g>
             }

@@ -107,24 +107,53 @@ impl Drawing for Server {
         goes_on.extend(self.log_name.as_deref().map(crate::panel::names::shortened));
         let pressed = is_apart.unwrap_or(server.is_selected);
         html! {
-            <g data-name={name_of(id)} {class} role="button" tabindex="0"
-                aria-pressed={pressed.to_string()} aria-label={name(self, language)}
-                {onclick} {oncontextmenu} {onkeydown} {onmousedown}>
+            <g
+                data-name={name_of(id)}
+                {class}
+                role="button"
+                tabindex="0"
+                aria-pressed={pressed.to_string()}
+                aria-label={name(self, language)}
+                {onclick}
+                {oncontextmenu}
+                {onkeydown}
+                {onmousedown}
+            >
                 if let Some(name) = &self.log_name { <title>{ name }</title> }
                 <circle class="halo" r={(radius + 6.0).px().to_string()} />
                 <circle class="track" r={radius.px().to_string()} />
-                <circle data-name={arc_of(id)} class="arc" r={radius.px().to_string()}
-                    pathLength="1" stroke-dasharray="1" stroke-dashoffset="1" transform="rotate(-90)" />
+                <circle
+                    data-name={arc_of(id)}
+                    class="arc"
+                    r={radius.px().to_string()}
+                    pathLength="1"
+                    stroke-dasharray="1"
+                    stroke-dashoffset="1"
+                    transform="rotate(-90)"
+                />
                 { shape(server.standing, body) }
                 { inside(self, language) }
                 if let Some(label) = label(self, language) {
-                    <text key={label.clone()} class="label" x={self.label.x.px().to_string()} y={self.label.y.px().to_string()}
-                        text-anchor={self.anchor.svg()}>{ label }</text>
+                    <text
+                        key={label.clone()}
+                        class="label"
+                        x={self.label.x.px().to_string()}
+                        y={self.label.y.px().to_string()}
+                        text-anchor={self.anchor.svg()}
+                    >
+                        { label }
+                    </text>
                 }
                 if *has_labels && !goes_on.is_empty() {
-                    <text key={goes_on.join(" ")} class={classes!("label", (!server.troubles.is_empty()).then_some("trouble"), server.refuses.then_some("is-bad"))}
-                        x={self.label.x.px().to_string()} y={fault_at(self.label.y).px().to_string()}
-                        text-anchor={self.anchor.svg()}>{ goes_on.join(" · ") }</text>
+                    <text
+                        key={goes_on.join(" ")}
+                        class={classes!("label", (!server.troubles.is_empty()).then_some("trouble"), server.refuses.then_some("is-bad"))}
+                        x={self.label.x.px().to_string()}
+                        y={fault_at(self.label.y).px().to_string()}
+                        text-anchor={self.anchor.svg()}
+                    >
+                        { goes_on.join(" · ") }
+                    </text>
                 }
                 { marks(server, *radius) }
             </g>
@@ -174,7 +203,8 @@ fn membership(old: bool, new: bool, radius: f64) -> Html {
     };
     html! {
         <g class="membership" transform={translate(Point::new(-far, -far))}>
-            { half(-14.0, old, "o") }{ half(0.0, new, "n") }
+            { half(-14.0, old, "o") }
+            { half(0.0, new, "n") }
         </g>
     }
 }
@@ -213,10 +243,15 @@ fn inside(props: &Server, language: Language) -> Html {
         return html! {
             <>
                 if leads {
-                    <path class="crown" d={CROWN}
-                        transform={format!("translate(0 {}) scale(.7)", (-radius * 0.5).px())} />
+                    <path
+                        class="crown"
+                        d={CROWN}
+                        transform={format!("translate(0 {}) scale(.7)", (-radius * 0.5).px())}
+                    />
                 }
-                if is_down { <path class="cross" d={cross_of(cross)} /> }
+                if is_down {
+                    <path class="cross" d={cross_of(cross)} />
+                }
                 <text class="name is-small" y={if leads { "7" } else { "4" }}>
                     { server.id.to_string() }
                 </text>
@@ -259,7 +294,17 @@ fn votes(server: &ServerView) -> Html {
         // A vote that counts is a square, one that was only asked for a diamond.
         let turned = server.standing == RoleKind::PreCandidate;
         let transform = turned.then(|| format!("rotate(45 {} 17)", x.px()));
-        html! { <rect {class} {transform} x={(x - 3.0).px().to_string()} y="14" width="6" height="6" rx="1.5" /> }
+        html! {
+            <rect
+                {class}
+                {transform}
+                x={(x - 3.0).px().to_string()}
+                y="14"
+                width="6"
+                height="6"
+                rx="1.5"
+            />
+        }
     };
     html! { <>{ for (0..needed).map(tick) }</> }
 }

@@ -30,10 +30,18 @@ pub(crate) fn role_box(
     let chips = servers.iter().zip(chips(stand, &ids)).zip(&listed);
     let chips = chips.map(|(((id, _, term), it), title)| chip(*id, *term, it, title));
     html! {
-        <g class={classes!("stand", is_down.then_some("is-down"))} role="img"
-            aria-label={format!("{name}: {}", if listed.is_empty() { "–".into() } else { listed.join(", ") })}>
-            <rect x={rect.x.px().to_string()} y={rect.y.px().to_string()} width={rect.width.px().to_string()}
-                height={rect.height.px().to_string()} rx="8" />
+        <g
+            class={classes!("stand", is_down.then_some("is-down"))}
+            role="img"
+            aria-label={format!("{name}: {}", if listed.is_empty() { "–".into() } else { listed.join(", ") })}
+        >
+            <rect
+                x={rect.x.px().to_string()}
+                y={rect.y.px().to_string()}
+                width={rect.width.px().to_string()}
+                height={rect.height.px().to_string()}
+                rx="8"
+            />
             <text x={x.px().to_string()} y={y.px().to_string()} text-anchor={anchor}>{ name }</text>
             { for chips }
         </g>
@@ -42,12 +50,21 @@ pub(crate) fn role_box(
 
 fn chip(id: NodeId, term: Term, Chip { rect, label }: Chip, title: &str) -> Html {
     html! {
-        <g key={id.number()} class={classes!("chip", term_class(term))}
-            transform={format!("translate({} {})", rect.x.px(), rect.y.px())}>
+        <g
+            key={id.number()}
+            class={classes!("chip", term_class(term))}
+            transform={format!("translate({} {})", rect.x.px(), rect.y.px())}
+        >
             <rect width={rect.width.px().to_string()} height={rect.height.px().to_string()} rx="3" />
             if label.is_empty() || title != id.to_string() { <title>{ title }</title> }
             if !label.is_empty() {
-                <text x={(rect.width / 2.0).px().to_string()} y={(rect.height / 2.0 + 4.0).px().to_string()} text-anchor="middle">{ label }</text>
+                <text
+                    x={(rect.width / 2.0).px().to_string()}
+                    y={(rect.height / 2.0 + 4.0).px().to_string()}
+                    text-anchor="middle"
+                >
+                    { label }
+                </text>
             }
         </g>
     }

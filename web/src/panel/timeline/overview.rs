@@ -47,26 +47,42 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
     };
     let note = |(time, read): &(sim::Time, bool)| {
         html! {
-            <circle class={classes!("note", read.then_some("is-read"))} r="2.6"
-                cx={lanes.x(*time).px().to_string()} cy={lanes.y(0).px().to_string()} />
+            <circle
+                class={classes!("note", read.then_some("is-read"))}
+                r="2.6"
+                cx={lanes.x(*time).px().to_string()}
+                cy={lanes.y(0).px().to_string()}
+            />
         }
     };
     html! {
         <div data-name={OVERVIEW} class="overview" translate="no">
-            <svg ref={&strip} viewBox={format!("0 0 {} {}", size.width.max(1.0).px(), size.height.max(1.0).px())}
-                preserveAspectRatio="none" role="group" aria-label={say!(language, "overview")}
-                onpointerdown={press(&strip, lanes, dispatch)} onpointermove={drag(&strip, lanes, overview, dispatch)}>
+            <svg
+                ref={&strip}
+                viewBox={format!("0 0 {} {}", size.width.max(1.0).px(), size.height.max(1.0).px())}
+                preserveAspectRatio="none"
+                role="group"
+                aria-label={say!(language, "overview")}
+                onpointerdown={press(&strip, lanes, dispatch)}
+                onpointermove={drag(&strip, lanes, overview, dispatch)}
+            >
                 <rect class="surface" width="100%" height="100%" />
                 if lanes.has_axis() { { axis(overview, &lanes) } }
-                <rect class="frame" x={from.px().to_string()} y="0.5" rx="3"
+                <rect
+                    class="frame"
+                    x={from.px().to_string()}
+                    y="0.5"
+                    rx="3"
                     width={(to - from).max(3.0).px().to_string()}
-                    height={(lanes.bottom() - 1.0).max(1.0).px().to_string()} />
+                    height={(lanes.bottom() - 1.0).max(1.0).px().to_string()}
+                />
                 { for overview.lanes.iter().enumerate().map(lane) }
                 { for overview.notes.iter().map(note) }
                 <line data-name={NOW} class="now" y1="0" y2={lanes.bottom().px().to_string()} />
                 if let Some(time) = overview.asks {
                     <g class="asks" transform={translate(Point::new(lanes.x(time), lanes.y(0)))}>
-                        <circle r="7" /><text y="4">{ "?" }</text>
+                        <circle r="7" />
+                        <text y="4">{ "?" }</text>
                     </g>
                 }
             </svg>
@@ -83,7 +99,9 @@ fn axis(overview: &frame::Overview, lanes: &Lanes) -> Html {
             <g key={time.0} class="tick">
                 <line x1={x.clone()} x2={x.clone()} y2={lanes.bottom().px().to_string()} />
                 if at < lanes.width() - 20.0 {
-                    <text {x} y={(lanes.bottom() + 11.0).px().to_string()} text-anchor={anchor}>{ label }</text>
+                    <text {x} y={(lanes.bottom() + 11.0).px().to_string()} text-anchor={anchor}>
+                        { label }
+                    </text>
                 }
             </g>
         }
@@ -102,7 +120,10 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
         let above = lanes.y(parent);
         html! {
             <>
-                <path class="fork" d={format!("M{0} {1}C{0} {3} {0} {3} {2} {3}", x.px(), above.px(), (x + 12.0).px(), y.px())} />
+                <path
+                    class="fork"
+                    d={format!("M{0} {1}C{0} {3} {0} {3} {2} {3}", x.px(), above.px(), (x + 12.0).px(), y.px())}
+                />
                 <circle class="fork" cx={x.px().to_string()} cy={above.px().to_string()} r="2.6" />
             </>
         }
@@ -115,7 +136,13 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
         let _ = write!(data, "M{} {}H{}", lanes.x(*from).px(), y.px(), lanes.x(*to).px());
     }
     let lead = |(term, data): (&&'static str, &String)| {
-        html! { <path class={classes!("lead", *term)} d={data.clone()} stroke-width={thick.px().to_string()} /> }
+        html! {
+            <path
+                class={classes!("lead", *term)}
+                d={data.clone()}
+                stroke-width={thick.px().to_string()}
+            />
+        }
     };
     let id = lane.id;
     let sender = dispatch.clone();
@@ -128,17 +155,32 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     let onclick = on_click(dispatch, Msg::Branch(id));
     let can_go = !lane.is_current;
     html! {
-        <g key={id.0} class={classes!("lane", lane.is_current.then_some("is-current"))}
-            role={if can_go { "button" } else { "img" }} tabindex={can_go.then_some("0")}
-            aria-label={lane.name.clone()} {onclick} {onkeydown}
-            ondblclick={on_click(dispatch, Msg::Open(Opening::Branches))}>
+        <g
+            key={id.0}
+            class={classes!("lane", lane.is_current.then_some("is-current"))}
+            role={if can_go { "button" } else { "img" }}
+            tabindex={can_go.then_some("0")}
+            aria-label={lane.name.clone()}
+            {onclick}
+            {onkeydown}
+            ondblclick={on_click(dispatch, Msg::Open(Opening::Branches))}
+        >
             <title>{ &lane.name }</title>
             { for fork }
             <path class="way" d={format!("M{} {}H{}", begin.px(), y.px(), end.px())} />
             { for leads.iter().map(lead) }
-            <path class="hit" d={format!("M{} {}H{}", begin.px(), y.px(), end.max(begin + 24.0).px())} />
+            <path
+                class="hit"
+                d={format!("M{} {}H{}", begin.px(), y.px(), end.max(begin + 24.0).px())}
+            />
             if lanes.has_names() && can_name {
-                <text class="name" x={(end + NAME_GAP).px().to_string()} y={(y + 4.0).px().to_string()}>{ &lane.name }</text>
+                <text
+                    class="name"
+                    x={(end + NAME_GAP).px().to_string()}
+                    y={(y + 4.0).px().to_string()}
+                >
+                    { &lane.name }
+                </text>
             }
         </g>
     }

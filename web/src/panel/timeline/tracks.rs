@@ -52,7 +52,9 @@ fn bands(bands: &[Band], names: &Names, scale: Scale, tracks: Tracks) -> Html {
                 <g key={band.id.number()}>
                     if let Some(name) = names::find(names, band.id) { <title>{ name }</title> }
                     if place.is_multiple_of(tracks.named_every()) {
-                        <text class="name" x="0" y={(tracks.y(place) + 4.0).px().to_string()}>{ band.id.to_string() }</text>
+                        <text class="name" x="0" y={(tracks.y(place) + 4.0).px().to_string()}>
+                            { band.id.to_string() }
+                        </text>
                     }
                     { for paths.iter().map(line) }
                 </g>
@@ -118,7 +120,12 @@ impl Drawing for Beside {
     fn draw(&self) -> Html {
         let Self { beside, scale, tracks } = self;
         let Some(view) = &**beside else { return Html::default() };
-        html! { <g class="beside">{ bands(&view.bands, &Names::new(), *scale, *tracks) }{ flights(&view.flights, *scale, *tracks) }</g> }
+        html! {
+            <g class="beside">
+                { bands(&view.bands, &Names::new(), *scale, *tracks) }
+                { flights(&view.flights, *scale, *tracks) }
+            </g>
+        }
     }
 }
 
@@ -127,8 +134,15 @@ pub(super) fn parted(first: Time, scale: Scale, runs: [Tracks; 2]) -> Html {
     let from = scale.x(first).clamp(scale.left, scale.right());
     let tint = |run: Tracks| {
         let (y, height) = run.area();
-        html! { <rect class="parted" x={from.px().to_string()} width={(scale.right() - from).px().to_string()}
-        y={y.px().to_string()} height={height.px().to_string()} /> }
+        html! {
+            <rect
+                class="parted"
+                x={from.px().to_string()}
+                width={(scale.right() - from).px().to_string()}
+                y={y.px().to_string()}
+                height={height.px().to_string()}
+            />
+        }
     };
     html! { <g>{ for runs.into_iter().map(tint) }</g> }
 }
@@ -188,16 +202,20 @@ fn view(
         classes!("marker", kind_class(marker.kind), marker.is_to_come.then_some("is-to-come"));
     let place = format!("translate({} 0)", scale.x(marker.time).px());
     html! {
-        <g class={class} role="button" tabindex="0"
-            aria-label={marker.label.clone()} transform={place}
-            onclick={on_click(dispatch, go)} {onkeydown}>
+        <g
+            class={class}
+            role="button"
+            tabindex="0"
+            aria-label={marker.label.clone()}
+            transform={place}
+            onclick={on_click(dispatch, go)}
+            {onkeydown}
+        >
             <title>{ &marker.label }</title>
             <rect class="hit" x="-8" y="0" width="16" height={Tracks::MARKS.px().to_string()} />
             <line y1="12" y2={tracks.below().px().to_string()} />
             { shape(marker.kind) }
-            if shows_label {
-                <text x="7" y="11">{ &marker.label }</text>
-            }
+            if shows_label { <text x="7" y="11">{ &marker.label }</text> }
         </g>
     }
 }
@@ -215,7 +233,15 @@ pub(super) fn printed(
             lines.iter().fold(format!("{time} {server}"), |text, it| text + "\n" + &it.value);
         let (x, y) = (scale.x(time).px(), tracks.y(usize::from(server.number() - 1)).px());
         html! {
-            <circle key={record} cx={x.to_string()} cy={y.to_string()} r="3" onclick={on_click(dispatch, Msg::SeekRecord(record))}><title>{ title }</title></circle>
+            <circle
+                key={record}
+                cx={x.to_string()}
+                cy={y.to_string()}
+                r="3"
+                onclick={on_click(dispatch, Msg::SeekRecord(record))}
+            >
+                <title>{ title }</title>
+            </circle>
         }
     };
     html! { <g class="printed">{ for console.chunk_by(|a, b| a.record == b.record).map(dot) }</g> }
@@ -246,7 +272,11 @@ impl Drawing for Steps {
             };
             let is_in_sight = scale.left <= at && x <= scale.right() + STEP_WIDTH;
             is_in_sight.then(|| {
-                html! { <g key={step.record}>{ number(step.number, step.kind, step.term, Point::new(x, y)) }</g> }
+                html! {
+                    <g key={step.record}>
+                        { number(step.number, step.kind, step.term, Point::new(x, y)) }
+                    </g>
+                }
             })
         };
         html! { <g class="steps">{ for broken.steps.iter().filter_map(&mut view) }</g> }
@@ -275,13 +305,12 @@ fn shape(kind: MarkerKind) -> Html {
         MarkerKind::Election => html! { <path d="M0 2 5 7.5 0 13-5 7.5Z" /> },
         MarkerKind::Difference => html! {
             <>
-                <circle cy="7.5" r="6.5" /><path class="bang" d="M-3 5.7H3M-3 9.3H3M1.8 3.8-1.8 11.2" />
+                <circle cy="7.5" r="6.5" />
+                <path class="bang" d="M-3 5.7H3M-3 9.3H3M1.8 3.8-1.8 11.2" />
             </>
         },
         MarkerKind::Violation => html! {
-            <>
-                <circle cy="7.5" r="5.5" /><path class="bang" d="M0 4.2v4M0 10v1.2" />
-            </>
+            <><circle cy="7.5" r="5.5" /><path class="bang" d="M0 4.2v4M0 10v1.2" /></>
         },
     }
 }

@@ -35,7 +35,12 @@ pub(crate) fn transport(
     });
     let step = |class: &'static str, path: &'static str, label: &'static str, msg: Msg| {
         html! {
-            <button class={classes!("icon", class)} aria-label={label} title={label} onclick={send(msg)}>
+            <button
+                class={classes!("icon", class)}
+                aria-label={label}
+                title={label}
+                onclick={send(msg)}
+            >
                 { icon(path) }
             </button>
         }
@@ -68,9 +73,16 @@ pub(crate) fn transport(
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <label class="speed">
                     <span>{ say!(language, "speed") }</span>
-                    <input type="range" aria-label={say!(language, "speed")} min="0" max={FASTEST.to_string()} step="1"
+                    <input
+                        type="range"
+                        aria-label={say!(language, "speed")}
+                        min="0"
+                        max={FASTEST.to_string()}
+                        step="1"
                         value={speed.to_string()}
-                        aria-valuetext={speed_label.clone()} {oninput} />
+                        aria-valuetext={speed_label.clone()}
+                        {oninput}
+                    />
                     <output key={speed_label.clone()} translate="no">{ speed_label }</output>
                 </label>
             </div>
@@ -99,8 +111,12 @@ fn jump(
     let arrow = |forward: bool, label: &'static str| {
         let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
         html! {
-            <button class="plain arrow" aria-label={label} title={label}
-                onclick={on_click(dispatch, Msg::Jump(jump, forward))}>
+            <button
+                class="plain arrow"
+                aria-label={label}
+                title={label}
+                onclick={on_click(dispatch, Msg::Jump(jump, forward))}
+            >
                 <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
             </button>
         }
@@ -109,7 +125,9 @@ fn jump(
         <span class="jump">
             { arrow(false, before) }
             <span class="of">{ name }</span>
-            <span key={format!("{done} {of}")} class="count">{ say!(language, "note-of", place = done, of = of) }</span>
+            <span key={format!("{done} {of}")} class="count">
+                { say!(language, "note-of", place = done, of = of) }
+            </span>
             { arrow(true, after) }
         </span>
     }

@@ -19,8 +19,15 @@ pub(crate) fn differ(
     let says = say!(language, "compare-with");
     let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(change)));
     html! {
-        <button class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))} aria-expanded={is_open.to_string()}
-            aria-label={says} title={says} {onclick}>{ "≠" }</button>
+        <button
+            class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))}
+            aria-expanded={is_open.to_string()}
+            aria-label={says}
+            title={says}
+            {onclick}
+        >
+            { "≠" }
+        </button>
     }
 }
 
@@ -35,12 +42,24 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
             <p key={view.title.clone()} class="headline">{ &view.title }</p>
             if let Some((name, value, bounds)) = &view.value {
                 <p class={classes!("other-value", view.is_wrong.then_some("is-wrong"))}>
-                    <input type="text" aria-label={*name} value={value.clone()} aria-invalid={view.is_wrong.to_string()}
-                        spellcheck="false" autocomplete="off" translate="no" {onchange} />
+                    <input
+                        type="text"
+                        aria-label={*name}
+                        value={value.clone()}
+                        aria-invalid={view.is_wrong.to_string()}
+                        spellcheck="false"
+                        autocomplete="off"
+                        translate="no"
+                        {onchange}
+                    />
                     <code translate="no">{ bounds }</code>
                 </p>
             }
-            <p key={view.told.clone()}>{ &view.told }</p>
+            <p
+                key={view.told.clone()}
+            >
+                { &view.told }
+            </p>
             <p class="deeds">
                 <span class="seek">
                     <span role="group">
@@ -50,7 +69,11 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
                         { choice("", say!(language, "compare-start"), view.is_from_start, send(DrawerMsg::DifferFromStart(true)), dispatch) }
                     </span>
                 </span>
-                <button class="primary" disabled={!view.is_possible} onclick={on_click(dispatch, send(DrawerMsg::Compare))}>
+                <button
+                    class="primary"
+                    disabled={!view.is_possible}
+                    onclick={on_click(dispatch, send(DrawerMsg::Compare))}
+                >
                     { say!(language, "compare-begin") }
                 </button>
             </p>
@@ -65,11 +88,18 @@ pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatc
             let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(*change)));
             html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
         };
-        html! { <section key={*name}><h3>{ *name }</h3><p class="differences">{ for choices.iter().map(one) }</p></section> }
+        html! {
+            <section key={*name}>
+                <h3>{ *name }</h3>
+                <p class="differences">{ for choices.iter().map(one) }</p>
+            </section>
+        }
     };
     html! {
         <div class="drawer-body compare">
-            if let Some(pair) = &view.pair { { runs(pair, language, dispatch) } } else {
+            if let Some(pair) = &view.pair {
+                { runs(pair, language, dispatch) }
+            } else {
                 if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
                 { for view.choices.iter().map(group) }
                 <p class="hint">{ say!(language, "compare-hint") }</p>
@@ -83,9 +113,11 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
     let shown = |side: usize| (pair.names.is_changed == (side == 1)).then_some("is-shown");
     let figure = |(name, [own, changed]): &(&'static str, [String; 2])| {
         html! {
-            <tr key={*name}><th scope="row">{ *name }</th>
+            <tr key={*name}>
+                <th scope="row">{ *name }</th>
                 <td key={format!("own {own}")} class={classes!(shown(0))}>{ own }</td>
-                <td key={format!("changed {changed}")} class={classes!(shown(1))}>{ changed }</td></tr>
+                <td key={format!("changed {changed}")} class={classes!(shown(1))}>{ changed }</td>
+            </tr>
         }
     };
     let left_out = |says: &String| html! { <p key={says.clone()} class="hint">{ says }</p> };
@@ -93,16 +125,27 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             <p class="two-runs">
                 <span key={pair.since.clone()}>{ pair.names.subject }{ " " }{ &pair.since }</span>
-                <button class="small" title={say!(language, "compare-end")} onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::EndComparison))}>
-                    { say!(language, "compare-stop") }</button>
+                <button
+                    class="small"
+                    title={say!(language, "compare-end")}
+                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::EndComparison))}
+                >
+                    { say!(language, "compare-stop") }
+                </button>
             </p>
-            if let Some(first) = &pair.first { { difference(pair, first, language, dispatch) } } else {
+            if let Some(first) = &pair.first {
+                { difference(pair, first, language, dispatch) }
+            } else {
                 <p class="hint">{ say!(language, "compare-none") }</p>
             }
             <table>
-                <thead><tr><th scope="col">{ say!(language, "compare-counts") }</th>
-                    <th scope="col" class={classes!(shown(0))}>{ own }</th>
-                    <th scope="col" class={classes!(shown(1))}>{ changed }</th></tr></thead>
+                <thead>
+                    <tr>
+                        <th scope="col">{ say!(language, "compare-counts") }</th>
+                        <th scope="col" class={classes!(shown(0))}>{ own }</th>
+                        <th scope="col" class={classes!(shown(1))}>{ changed }</th>
+                    </tr>
+                </thead>
                 <tbody>{ for pair.figures.iter().map(figure) }</tbody>
             </table>
             { for pair.left_out.iter().map(left_out) }
@@ -114,15 +157,35 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
 fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: &Dispatch) -> Html {
     let did = |side: usize| {
         let says = &first.did[side];
-        html! { <p key={format!("{side} {says}")}><span class="whose">{ pair.names.whole(side) }</span>{ " " }<b>{ says }</b></p> }
+        html! {
+            <p key={format!("{side} {says}")}>
+                <span class="whose">{ pair.names.whole(side) }</span>
+                { " " }
+                <b>{ says }</b>
+            </p>
+        }
     };
     html! {
         <section class="first-difference">
-            <h3>{ say!(language, "compare-first") }
-                <button key={first.at.clone()} class="link" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ToDifference))}>{ &first.at }</button></h3>
-            { did(0) }{ did(1) }
+            <h3>
+                { say!(language, "compare-first") }
+                <button
+                    key={first.at.clone()}
+                    class="link"
+                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ToDifference))}
+                >
+                    { &first.at }
+                </button>
+            </h3>
+            { did(0) }
+            { did(1) }
             if let Some(rule) = first.rule {
-                <button class="section link" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(rule)))}>{ rule.section() }</button>
+                <button
+                    class="section link"
+                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(rule)))}
+                >
+                    { rule.section() }
+                </button>
             }
         </section>
     }

@@ -15,7 +15,11 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
     let current = course.next.as_ref().map(|next| next.row.name);
     html! {
         <div class="course">
-            <p class="hint">{ &course.told }{ " " }<a href="#start">{ say!(language, "new-here") }</a></p>
+            <p class="hint">
+                { &course.told }
+                { " " }
+                <a href="#start">{ say!(language, "new-here") }</a>
+            </p>
             if let Some(next) = &course.next { { go_on(next, language, dispatch) } }
             <div class="chapters">
                 { for course.chapters.iter().map(|it| chapter(it, current, language, dispatch)) }
@@ -44,9 +48,23 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
         <div class="go-on">
             <b class="number">{ number.to_string() }</b>
             <b key={title.clone()}>{ title }</b>
-            if 0 < next.place { <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span> }
-            <span key={next.told.clone()} class="told">{ &next.told }</span>
-            <button key={label} class="primary" autofocus=true onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}>{ label }</button>
+            if 0 < next.place {
+                <span class="steps" aria-hidden="true">{ for (1..=next.of).map(part) }</span>
+            }
+            <span
+                key={next.told.clone()}
+                class="told"
+            >
+                { &next.told }
+            </span>
+            <button
+                key={label}
+                class="primary"
+                autofocus=true
+                onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}
+            >
+                { label }
+            </button>
         </div>
     }
 }
@@ -65,20 +83,39 @@ fn chapter(
         let about = (!row.about.is_empty()).then(|| row.about.clone());
         html! {
             <li key={name}>
-                <button class={classes!("choice", row.is_done.then_some("is-done"))} aria-current={is_current.then_some("true")}
-                    title={about} onclick={on_click(dispatch, Msg::OpenLesson(name))}>
-                    <span class="number">{ sign }</span><span>{ &row.title }</span>
-                    if 0 < row.minutes { <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small> }
+                <button
+                    class={classes!("choice", row.is_done.then_some("is-done"))}
+                    aria-current={is_current.then_some("true")}
+                    title={about}
+                    onclick={on_click(dispatch, Msg::OpenLesson(name))}
+                >
+                    <span class="number">{ sign }</span>
+                    <span>{ &row.title }</span>
+                    if 0 < row.minutes {
+                        <small>{ say!(language, "course-minutes", minutes = row.minutes) }</small>
+                    }
                 </button>
                 if let Some(address) = view::user_code::exercise_after(name) {
-                    <a class="write-it" href={address} title={say!(language, "own-write")} aria-label={format!("{}: {}", say!(language, "own-write"), row.title)} />
+                    <a
+                        class="write-it"
+                        href={address}
+                        title={say!(language, "own-write")}
+                        aria-label={format!("{}: {}", say!(language, "own-write"), row.title)}
+                    />
                 }
             </li>
         }
     };
     html! {
-        <details key={chapter.title} open={chapter.is_current || ports::has_room()} class={classes!("unit", chapter.is_current.then_some("is-current"))}>
-            <summary><h3>{ chapter.title }</h3><small>{ chapter.left.as_deref().unwrap_or("✓") }</small></summary>
+        <details
+            key={chapter.title}
+            open={chapter.is_current || ports::has_room()}
+            class={classes!("unit", chapter.is_current.then_some("is-current"))}
+        >
+            <summary>
+                <h3>{ chapter.title }</h3>
+                <small>{ chapter.left.as_deref().unwrap_or("✓") }</small>
+            </summary>
             <ol>{ for chapter.lessons.iter().map(row) }</ol>
         </details>
     }
@@ -90,11 +127,24 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
         let forget = say!(language, "forget-lesson", title = title);
         html! {
             <li key={format!("{place} {title}")}>
-                <button class="choice" onclick={on_click(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}>
-                    <span class="number" /><span>{ title }</span>
-                    if 0 < *minutes { <small>{ say!(language, "course-minutes", minutes = minutes) }</small> }
+                <button
+                    class="choice"
+                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}
+                >
+                    <span class="number" />
+                    <span>{ title }</span>
+                    if 0 < *minutes {
+                        <small>{ say!(language, "course-minutes", minutes = minutes) }</small>
+                    }
                 </button>
-                <button class="plain icon small" aria-label={forget.clone()} title={forget} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}>{ "×" }</button>
+                <button
+                    class="plain icon small"
+                    aria-label={forget.clone()}
+                    title={forget}
+                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}
+                >
+                    { "×" }
+                </button>
             </li>
         }
     };
@@ -102,13 +152,24 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
         <section class="unit is-own">
             <header><h3>{ say!(language, "course-own") }</h3></header>
             if let Some(closed) = &course.closed {
-                <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>{ closed.clone() }</button>
+                <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>
+                    { closed.clone() }
+                </button>
             }
-            <ol>{ for course.own.iter().enumerate().map(row) }</ol>
+            <ol>
+                { for course.own.iter().enumerate().map(row) }
+            </ol>
             if let Some(title) = &course.dropped {
-                <button key={title.clone()} onclick={on_click(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}>{ say!(language, "course-undo", title = title) }</button>
+                <button
+                    key={title.clone()}
+                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}
+                >
+                    { say!(language, "course-undo", title = title) }
+                </button>
             }
-            <div class="text-tools">
+            <div
+                class="text-tools"
+            >
                 { button("", say!(language, "new-lesson"), Msg::Drawer(DrawerMsg::NewLesson), dispatch) }
                 { open_file(language, dispatch) }
             </div>

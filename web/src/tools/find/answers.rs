@@ -14,8 +14,11 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
         html! {
             if let Some((text, has_run)) = answer {
                 <p key={text.clone()}>
-                    { text }{ " " }
-                    if *has_run { { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) } }
+                    { text }
+                    { " " }
+                    if *has_run {
+                        { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) }
+                    }
                 </p>
             }
         }
@@ -23,7 +26,9 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
     let vote = |(is_granted, servers, reason): &(bool, String, &'static str)| {
         html! {
             <li key={format!("{servers}{reason}")} class={is_granted.then_some("is-granted")}>
-                <b translate="no">{ if *is_granted { "✓ " } else { "✕ " } }{ servers }</b>{ " " }<span class="hint">{ *reason }</span>
+                <b translate="no">{ if *is_granted { "✓ " } else { "✕ " } }{ servers }</b>
+                { " " }
+                <span class="hint">{ *reason }</span>
             </li>
         }
     };
@@ -32,21 +37,36 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
         html! { <div>{ for those.map(|it| search(it, language, dispatch)) }</div> }
     };
     html! {
-        <div class="answers-of-logs" role="group" aria-label={say!(language, "table-answers")} aria-live="polite">
+        <div
+            class="answers-of-logs"
+            role="group"
+            aria-label={say!(language, "table-answers")}
+            aria-live="polite"
+        >
             if let Some((question, word)) = &answers.heading {
-                <div key={question.clone()} class={classes!("search", answers.is_lost.then_some("is-found"))}>
-                    <div class="search-head"><h3>{ question }</h3><span class="verdict"><b>{ *word }</b></span></div>
+                <div
+                    key={question.clone()}
+                    class={classes!("search", answers.is_lost.then_some("is-found"))}
+                >
+                    <div class="search-head">
+                        <h3>{ question }</h3>
+                        <span class="verdict"><b>{ *word }</b></span>
+                    </div>
                 </div>
             }
             { answer(&answers.fate, Claim::Lost) }
             if answers.is_open && answers.searches.is_empty() {
-                <p>{ button("small", say!(language, "table-search"), Intent::Edit(Edit::Search), dispatch) }</p>
+                <p>
+                    { button("small", say!(language, "table-search"), Intent::Edit(Edit::Search), dispatch) }
+                </p>
             }
             { searches(true) }
             { answer(&answers.election, Claim::Elected) }
             <ul>{ for answers.votes.iter().map(vote) }</ul>
             if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
-            <div>{ for answers.assumptions.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }</div>
+            <div>
+                { for answers.assumptions.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }
+            </div>
             { searches(false) }
         </div>
     }
@@ -71,18 +91,31 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         button(class, name, intent, dispatch)
     };
     html! {
-        <div key={view.question.clone()} class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), (view.verdict.is_some() && view.offer != Some(Offer::Stop)).then_some("is-over"))}>
+        <div
+            key={view.question.clone()}
+            class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), (view.verdict.is_some() && view.offer != Some(Offer::Stop)).then_some("is-over"))}
+        >
             <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ word }</b>{ " " }{ rest }</p>
             }
-            <ul class="turns">{ for view.steps.iter().enumerate().map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> }) }</ul>
-            <div>{ for view.sentences.iter().map(|it| html! { <p key={it.clone()}>{ it }</p> }) }</div>
-            if let Some(text) = &view.progress { <p key={text.clone()} class="hint" aria-live="off">{ text }</p> }
+            <ul
+                class="turns"
+            >
+                { for view.steps.iter().enumerate().map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> }) }
+            </ul>
+            <div>
+                { for view.sentences.iter().map(|it| html! { <p key={it.clone()}>{ it }</p> }) }
+            </div>
+            if let Some(text) = &view.progress {
+                <p key={text.clone()} class="hint" aria-live="off">{ text }</p>
+            }
             if !view.details.is_empty() {
                 <details>
                     <summary>{ say!(language, "search-assumptions") }</summary>
-                    <div>{ for view.details.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }</div>
+                    <div>
+                        { for view.details.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }
+                    </div>
                 </details>
             }
         </div>

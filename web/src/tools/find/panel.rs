@@ -31,24 +31,46 @@ pub(crate) fn find(
         Msg::Drawer(rule.map_or(DrawerMsg::StopFinding, |rule| DrawerMsg::Find(Some(rule))))
     });
     let option = |(rule, keeps): &(raft::Rule, &'static str)| {
-        html! { <option value={rule.id()} selected={chosen == Some(rule.id())}>{ rule.id() }{ colon(language) }{ *keeps }</option> }
+        html! {
+            <option value={rule.id()} selected={chosen == Some(rule.id())}>
+                { rule.id() }
+                { colon(language) }
+                { *keeps }
+            </option>
+        }
     };
     let off = |(id, instead): &(&'static str, &'static str)| {
-        html! { <p key={*id}><b class="is-modified" translate="no">{ *id }</b>{ " " }{ say!(language, "is-off") }{ colon(language) }{ *instead }</p> }
+        html! {
+            <p key={*id}>
+                <b class="is-modified" translate="no">{ *id }</b>
+                { " " }
+                { say!(language, "is-off") }
+                { colon(language) }
+                { *instead }
+            </p>
+        }
     };
     html! {
         <>
             <div class="drawer-body find">
                 <div>{ for asked.map(|it| answers(it, language, dispatch)) }</div>
-                if asked.is_some_and(|it| it.election.is_none() && it.searches.len() == 1) { <p class="hint">{ say!(language, "search-hint-entry") }</p> }
-                <h3 class="without">{ say!(language, "find-without") }</h3>
+                if asked.is_some_and(|it| it.election.is_none() && it.searches.len() == 1) {
+                    <p class="hint">{ say!(language, "search-hint-entry") }</p>
+                }
+                <h3
+                    class="without"
+                >
+                    { say!(language, "find-without") }
+                </h3>
                 <select aria-label={say!(language, "find-choose")} {onchange}>
                     <option selected={chosen.is_none()}>{ say!(language, "find-choose") }</option>
                     { for view.choices.iter().map(option) }
                 </select>
                 { for view.off.iter().map(off) }
                 { quest(view, language, dispatch) }
-                if let Some(run) = &view.found { { found(run, language, dispatch) } } else {
+                if let Some(run) = &view.found {
+                    { found(run, language, dispatch) }
+                } else {
                     <p class="hint">{ say!(language, "find-hint") }</p>
                     <p key={view.reached.clone()} class="hint">{ &view.reached }</p>
                 }
@@ -82,11 +104,19 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
 
 fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
     let act = |(place, (time, says)): (usize, &(String, String))| {
-        html! { <li key={format!("{place} {time} {says}")}><time>{ time }</time><code translate="no">{ says }</code></li> }
+        html! {
+            <li key={format!("{place} {time} {says}")}>
+                <time>{ time }</time>
+                <code translate="no">{ says }</code>
+            </li>
+        }
     };
     html! {
         <section class="found">
-            <p key={format!("{} {}", run.breaks, run.after)} class="breaks"><b>{ "✗ " }{ &run.breaks }</b><span>{ &run.after }</span></p>
+            <p key={format!("{} {}", run.breaks, run.after)} class="breaks">
+                <b>{ "✗ " }{ &run.breaks }</b>
+                <span>{ &run.after }</span>
+            </p>
             if let Some(shown) = &run.steps { { steps(shown, language) } }
             <p class="deeds">
                 { button("primary", say!(language, "find-open"), Msg::Drawer(DrawerMsg::OpenFound), dispatch) }

@@ -18,7 +18,13 @@ pub(crate) fn diagnosis(
         html! {
             <li key={format!("{} {}", it.place, it.sentence)}>
                 <span>{ &it.sentence }{ " " }</span>
-                <button class="link" translate="no" onclick={on_click(dispatch, Msg::Seek(it.time))}>{ &it.place }</button>
+                <button
+                    class="link"
+                    translate="no"
+                    onclick={on_click(dispatch, Msg::Seek(it.time))}
+                >
+                    { &it.place }
+                </button>
                 <code class="source" translate="no">{ &it.text }</code>
             </li>
         }
@@ -42,7 +48,9 @@ pub(crate) fn diagnosis(
                 { for it.notes.iter().map(hint) }
                 if let Some((lesson, title)) = &it.lesson {
                     // A new tab keeps the log open.
-                    <a href={format!("#lesson/{lesson}")} target="_blank">{ say!(language, "outage-lesson", title = title) }</a>
+                    <a href={format!("#lesson/{lesson}")} target="_blank">
+                        { say!(language, "outage-lesson", title = title) }
+                    </a>
                 }
             </section>
         }
@@ -50,7 +58,9 @@ pub(crate) fn diagnosis(
     html! {
         <div class="diagnosis">
             <h3>{ say!(language, "log-diagnosis") }</h3>
-            <p key={diagnosis.status.clone()} class={diagnosis.is_leaderless.then_some("error")}><b>{ &diagnosis.status }</b></p>
+            <p key={diagnosis.status.clone()} class={diagnosis.is_leaderless.then_some("error")}>
+                <b>{ &diagnosis.status }</b>
+            </p>
             { for diagnosis.missing.iter().map(hint) }
             { hint(checked) }
             { for warnings.iter().map(warning) }

@@ -26,7 +26,9 @@ pub(crate) fn own_log(
                 { chooser(view.file.as_ref(), annex.follows, language, dispatch) }
                 if !annex.clusters.is_empty() { { clusters(&annex.clusters, language, dispatch) } }
                 if let Some(it) = report { { diagnosis(it, language, dispatch) } }
-                if let Some(file) = &view.file { { understood(file, language, dispatch) } } else {
+                if let Some(file) = &view.file {
+                    { understood(file, language, dispatch) }
+                } else {
                     <p class="hint">{ &view.format }</p>
                     { lines(language, dispatch) }
                 }
@@ -84,12 +86,26 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
     match follows {
         Some(is_on) => {
             let onclick = on_click(dispatch, Intent::Follow(!is_on));
-            html! { <button key="follow" class={is_on.then_some("primary")} aria-pressed={is_on.to_string()} title={hint} {onclick}>{ say!(language, "log-follow") }</button> }
+            html! {
+                <button
+                    key="follow"
+                    class={is_on.then_some("primary")}
+                    aria-pressed={is_on.to_string()}
+                    title={hint}
+                    {onclick}
+                >
+                    { say!(language, "log-follow") }
+                </button>
+            }
         }
         None if files::can_choose() => {
             let dispatch = dispatch.clone();
             let onclick = move |_: MouseEvent| files::choose_and_follow(&dispatch);
-            html! { <button key="choose" title={hint} {onclick}>{ say!(language, "log-follow-choose") }</button> }
+            html! {
+                <button key="choose" title={hint} {onclick}>
+                    { say!(language, "log-follow-choose") }
+                </button>
+            }
         }
         None => Html::default(),
     }
@@ -102,8 +118,11 @@ fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html
         html! {
             <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
-                    <b translate="no">{ &it.name }</b><span>{ &it.told }</span>
-                    if let Some(broken) = &it.broken { <span class="is-broken">{ "✗ " }{ broken }</span> }
+                    <b translate="no">{ &it.name }</b>
+                    <span>{ &it.told }</span>
+                    if let Some(broken) = &it.broken {
+                        <span class="is-broken">{ "✗ " }{ broken }</span>
+                    }
                 </button>
             </li>
         }
@@ -130,8 +149,13 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
     };
     html! {
         <form {onsubmit}>
-            <textarea aria-label={say!(language, "log-paste")} placeholder={say!(language, "log-paste")}
-                spellcheck="false" translate="no" autocapitalize="off" />
+            <textarea
+                aria-label={say!(language, "log-paste")}
+                placeholder={say!(language, "log-paste")}
+                spellcheck="false"
+                translate="no"
+                autocapitalize="off"
+            />
             <button class="primary">{ say!(language, "log-read") }</button>
         </form>
     }
@@ -149,7 +173,10 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
     let has_prints = !file.left_out.is_empty() || !file.patterns.is_empty();
     html! {
         <>
-            <h3>{ say!(language, "log-understood") }<span key={file.read.clone()}>{ &file.read }</span></h3>
+            <h3>
+                { say!(language, "log-understood") }
+                <span key={file.read.clone()}>{ &file.read }</span>
+            </h3>
             <dl class="counts">{ for file.counts.iter().map(count) }</dl>
             if let Some(unit) = file.unit { { units(unit, language, dispatch) } }
             { for file.notes.iter().map(note) }
@@ -160,15 +187,30 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
             if has_prints {
                 <label class="patterns">
                     <span>{ say!(language, "log-pattern") }</span>
-                    <textarea spellcheck="false" translate="no" autocapitalize="off" rows={file.patterns.lines().count().clamp(2, 6).to_string()}
-                        value={file.patterns.clone()} aria-invalid={file.wrong.is_some().to_string()} {oninput} />
+                    <textarea
+                        spellcheck="false"
+                        translate="no"
+                        autocapitalize="off"
+                        rows={file.patterns.lines().count().clamp(2, 6).to_string()}
+                        value={file.patterns.clone()}
+                        aria-invalid={file.wrong.is_some().to_string()}
+                        {oninput}
+                    />
                 </label>
-                if let Some(wrong) = &file.wrong { <p key={wrong.clone()} class="error" role="alert">{ wrong }</p> }
-                <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ReadAgain))}>{ say!(language, "log-read-again") }</button>
+                if let Some(wrong) = &file.wrong {
+                    <p key={wrong.clone()} class="error" role="alert">{ wrong }</p>
+                }
+                <button
+                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ReadAgain))}
+                >
+                    { say!(language, "log-read-again") }
+                </button>
             }
             <h3>{ say!(language, "share") }</h3>
             <p class="hint">{ say!(language, "log-save") }</p>
-            <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::SaveLog))}>{ say!(language, "page-save") }</button>
+            <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::SaveLog))}>
+                { say!(language, "page-save") }
+            </button>
         </>
     }
 }
@@ -192,7 +234,9 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
 fn left_out(it: &LeftOutView) -> Html {
     html! {
         <li key={it.why}>
-            <b>{ it.count }</b><span>{ it.why }</span><span key={it.from.clone()} class="from">{ &it.from }</span>
+            <b>{ it.count }</b>
+            <span>{ it.why }</span>
+            <span key={it.from.clone()} class="from">{ &it.from }</span>
             <code key={it.example.clone()} translate="no">{ &it.example }</code>
         </li>
     }

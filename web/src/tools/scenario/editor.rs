@@ -53,9 +53,17 @@ pub(super) fn Editor(props: &Props) -> Html {
                     { tool(say!(language, "save-file"), DrawerMsg::Save) }
                     { open_file(language, dispatch) }
                     { tool(say!(language, "new-lesson"), DrawerMsg::NewLesson) }
-                    if draft.has_old_draft { { button("small", say!(language, "draft-restore"), Intent::RestoreDraft, dispatch) } }
+                    if draft.has_old_draft {
+                        { button("small", say!(language, "draft-restore"), Intent::RestoreDraft, dispatch) }
+                    }
                 </div>
-                <Field text={view.text.clone()} problems={problems.clone()} handle={handle.clone()} {language} {input} />
+                <Field
+                    text={view.text.clone()}
+                    problems={problems.clone()}
+                    handle={handle.clone()}
+                    {language}
+                    {input}
+                />
                 if !problems.is_empty() {
                     <ul class="mistakes" aria-label={say!(language, "mistakes")}>
                         { for problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch)) }
@@ -67,11 +75,24 @@ pub(super) fn Editor(props: &Props) -> Html {
                 }
             </div>
             <footer>
-                <p class="hint" role="status">{ if draft.is_outdated { say!(language, "editor-outdated") } else { say!(language, "editor-hint") } }</p>
-                if view.is_draft { { button("", say!(language, "reread"), Msg::Drawer(DrawerMsg::Reread), dispatch) } }
-                if draft.is_lesson { <button onclick={unless_wrong(Intent::PresentDraft)}>{ say!(language, "stage-present") }</button> }
+                <p class="hint" role="status">
+                    { if draft.is_outdated { say!(language, "editor-outdated") } else { say!(language, "editor-hint") } }
+                </p>
                 if view.is_draft {
-                    <button class="primary" onclick={unless_wrong(Msg::Drawer(DrawerMsg::Run).into())}>{ say!(language, "run") }</button>
+                    { button("", say!(language, "reread"), Msg::Drawer(DrawerMsg::Reread), dispatch) }
+                }
+                if draft.is_lesson {
+                    <button onclick={unless_wrong(Intent::PresentDraft)}>
+                        { say!(language, "stage-present") }
+                    </button>
+                }
+                if view.is_draft {
+                    <button
+                        class="primary"
+                        onclick={unless_wrong(Msg::Drawer(DrawerMsg::Run).into())}
+                    >
+                        { say!(language, "run") }
+                    </button>
                 }
             </footer>
         </>
@@ -133,10 +154,18 @@ fn problem(
         if it.is_error { ("mistake", "✕ ") } else { ("mistake is-warning", "! ") };
     html! {
         <li key={format!("{index} {place} {}", it.message)} {class}>
-            <button class="link" onclick={reveal(handle, it.line, it.column)}>{ sign }{ place }</button>
+            <button class="link" onclick={reveal(handle, it.line, it.column)}>
+                { sign }
+                { place }
+            </button>
             <span role="status">{ &it.message }</span>
             if let Some(fix) = &it.fix {
-                <button class="small" onclick={input(dispatch).reform(move |_| Input::Fix(index, line))}>{ fix }</button>
+                <button
+                    class="small"
+                    onclick={input(dispatch).reform(move |_| Input::Fix(index, line))}
+                >
+                    { fix }
+                </button>
             }
         </li>
     }
@@ -154,11 +183,17 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
             <li key={format!("{} {}", it.expected, it.says)} {class}>
                 <b aria-hidden="true">{ sign }</b>
                 <code translate="no">{ &it.expected }</code>
-                <button class="link" onclick={on_click(dispatch, Msg::Seek(at))}>{ &it.says }</button>
+                <button class="link" onclick={on_click(dispatch, Msg::Seek(at))}>
+                    { &it.says }
+                </button>
             </li>
         }
     };
-    html! { <ul class="verdicts" aria-label={say!(language, "verdicts")}>{ for all.iter().map(verdict) }</ul> }
+    html! {
+        <ul class="verdicts" aria-label={say!(language, "verdicts")}>
+            { for all.iter().map(verdict) }
+        </ul>
+    }
 }
 
 pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {

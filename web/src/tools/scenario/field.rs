@@ -159,8 +159,22 @@ pub(super) fn Field(props: &Props) -> Html {
             Input::Write(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
         return html! {
-            <textarea aria-label={label} spellcheck="false" translate="no" autocapitalize="off" value={text.clone()} {oninput} />
+            <textarea
+                aria-label={label}
+                spellcheck="false"
+                translate="no"
+                autocapitalize="off"
+                value={text.clone()}
+                {oninput}
+            />
         };
     }
-    html! { <div ref={host} class="scenario-field" translate="no" aria-busy={(*loading == Loading::Pending).to_string()} /> }
+    html! {
+        <div
+            ref={host}
+            class="scenario-field"
+            translate="no"
+            aria-busy={(*loading == Loading::Pending).to_string()}
+        />
+    }
 }

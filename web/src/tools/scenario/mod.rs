@@ -17,8 +17,13 @@ impl Tool for Scenario {
         let Slot::Drawer { content: Content::Text(view), draft: Some(draft), .. } = slot else {
             return None;
         };
-        Some(
-            html! { <Editor view={view.clone()} draft={draft.clone()} {language} dispatch={dispatch.clone()} /> },
-        )
+        Some(html! {
+            <Editor
+                view={view.clone()}
+                draft={draft.clone()}
+                {language}
+                dispatch={dispatch.clone()}
+            />
+        })
     }
 }

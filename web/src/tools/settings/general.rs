@@ -16,19 +16,29 @@ use yew::prelude::*;
 pub(crate) fn settings(view: &SettingsView, language: Language, dispatch: &Dispatch) -> Html {
     html! {
         <>
-            <div class="drawer-body" tabindex="0" role="group" aria-label={language.part("panel", "settings", 0)}>
+            <div
+                class="drawer-body"
+                tabindex="0"
+                role="group"
+                aria-label={language.part("panel", "settings", 0)}
+            >
                 if let Some(changed) = &view.changed {
                     <p class="changed">
-                        <span key={changed.clone()}>{ changed }</span>{ " · " }
+                        <span key={changed.clone()}>{ changed }</span>
+                        { " · " }
                         { button("link", say!(language, "put-back"), Msg::Drawer(DrawerMsg::PutBack), dispatch) }
                     </p>
                 }
-                if view.has_profiles() { { profiles(view.profile, language, dispatch) } }
+                if view.has_profiles() {
+                    { profiles(view.profile, language, dispatch) }
+                }
                 { for view.groups.iter().map(|it| group(it, language, dispatch)) }
             </div>
             if !view.waits.is_empty() {
                 <footer>
-                    <p role="status">{ for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }</p>
+                    <p role="status">
+                        { for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
+                    </p>
                     { button("", say!(language, "discard"), Msg::Drawer(DrawerMsg::Discard), dispatch) }
                     { button("primary", say!(language, "start-run"), Msg::Drawer(DrawerMsg::Start), dispatch) }
                 </footer>
@@ -43,8 +53,12 @@ fn profiles(chosen: Option<&'static Profile>, language: Language, dispatch: &Dis
     let button = |profile: &'static Profile| {
         let is_on = chosen == Some(profile);
         html! {
-            <button class={is_on.then_some("is-on")} aria-pressed={is_on.to_string()} translate="no"
-                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Profile(profile)))}>
+            <button
+                class={is_on.then_some("is-on")}
+                aria-pressed={is_on.to_string()}
+                translate="no"
+                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Profile(profile)))}
+            >
                 { name(profile) }
             </button>
         }
@@ -52,7 +66,9 @@ fn profiles(chosen: Option<&'static Profile>, language: Language, dispatch: &Dis
     let figure = |figure: &Figure| {
         html! {
             <li key={figure.setting}>
-                <code>{ figure.setting }{ " " }{ figure.value }</code>{ ": " }{ figure.real }
+                <code>{ figure.setting }{ " " }{ figure.value }</code>
+                { ": " }
+                { figure.real }
                 <span class="hint">{ " — " }{ figure.source }</span>
             </li>
         }
@@ -60,11 +76,21 @@ fn profiles(chosen: Option<&'static Profile>, language: Language, dispatch: &Dis
     html! {
         <section class="settings profiles">
             <h3>{ say!(language, "profiles") }</h3>
-            <div class="seek"><div role="group" aria-label={say!(language, "profiles")}>{ for Profile::ALL.iter().map(button) }</div></div>
+            <div class="seek">
+                <div role="group" aria-label={say!(language, "profiles")}>
+                    { for Profile::ALL.iter().map(button) }
+                </div>
+            </div>
             if let Some(profile) = chosen {
                 <div key={profile.id}>
-                    if 1 < profile.slower { <p>{ say!(language, "profile-slower", slower = profile.slower) }</p> }
-                    <p class="hint">{ language.part("profile", profile.id, 1) }</p>
+                    if 1 < profile.slower {
+                        <p>{ say!(language, "profile-slower", slower = profile.slower) }</p>
+                    }
+                    <p
+                        class="hint"
+                    >
+                        { language.part("profile", profile.id, 1) }
+                    </p>
                     <details>
                         <summary>{ say!(language, "profile-figures") }</summary>
                         <ul translate="no">{ for profile.figures.iter().map(figure) }</ul>
@@ -94,17 +120,29 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
         <div {class}>
             <div class="setting-head">
                 <span class="name">{ row.name }</span>
-                if row.takes_new_run { <span class="hint">{ "↻ " }{ say!(language, "new-run") }</span> }
-                <span class="spring" />
+                if row.takes_new_run {
+                    <span class="hint">{ "↻ " }{ say!(language, "new-run") }</span>
+                }
+                <span
+                    class="spring"
+                />
                 { was(row, dispatch) }
-                if let Some(change) = row.differs { { differ(change, row.choosing.is_some(), language, dispatch) } }
+                if let Some(change) = row.differs {
+                    { differ(change, row.choosing.is_some(), language, dispatch) }
+                }
                 { control(row, language, dispatch) }
             </div>
             <p class="means">
                 if row.is_wrong {
-                    <span key="wrong" role="alert">{ say!(language, "can-be", bounds = row.bounds) }</span>
+                    <span key="wrong" role="alert">
+                        { say!(language, "can-be", bounds = row.bounds) }
+                    </span>
                 } else {
-                    <span key="means">{ row.means }{ " " }<span class="section">{ row.refers }</span></span>
+                    <span key="means">
+                        { row.means }
+                        { " " }
+                        <span class="section">{ row.refers }</span>
+                    </span>
                     <code translate="no">{ &row.bounds }</code>
                 }
             </p>
@@ -144,7 +182,9 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
             let label = say!(language, "fresh-seed");
             html! {
                 <>
-                    <button class="icon" aria-label={label} title={label} onclick={fresh}>{ "⚄" }</button>
+                    <button class="icon" aria-label={label} title={label} onclick={fresh}>
+                        { "⚄" }
+                    </button>
                     { field(row, dispatch) }
                 </>
             }
@@ -166,7 +206,9 @@ fn step(
     let to = to.map(Amount::Number).filter(|amount| setting.check(*amount).is_ok());
     let onclick = to.map(|to| on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, to))));
     html! {
-        <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>{ sign }</button>
+        <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>
+            { sign }
+        </button>
     }
 }
 
@@ -181,8 +223,17 @@ fn field(row: &RowView, dispatch: &Dispatch) -> Html {
         }
     });
     html! {
-        <input type="text" aria-label={row.name} value={row.text.clone()} aria-description={row.means} spellcheck="false"
-            aria-invalid={row.is_wrong.to_string()} autocomplete="off" translate="no" {onchange} />
+        <input
+            type="text"
+            aria-label={row.name}
+            value={row.text.clone()}
+            aria-description={row.means}
+            spellcheck="false"
+            aria-invalid={row.is_wrong.to_string()}
+            autocomplete="off"
+            translate="no"
+            {onchange}
+        />
     }
 }
 
@@ -194,8 +245,15 @@ pub(crate) fn switch(
 ) -> Html {
     let says = if on { say!(language, "is-on") } else { say!(language, "is-off") };
     html! {
-        <button class="switch" role="switch" aria-checked={on.to_string()} aria-label={name} {onclick}>
-            <span key={says}>{ says }</span><i />
+        <button
+            class="switch"
+            role="switch"
+            aria-checked={on.to_string()}
+            aria-label={name}
+            {onclick}
+        >
+            <span key={says}>{ says }</span>
+            <i />
         </button>
     }
 }

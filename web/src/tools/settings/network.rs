@@ -30,7 +30,11 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
         }
     };
     html! {
-        <div class="drawer-body network" role="group" aria-label={language.part("panel", "network", 0)}>
+        <div
+            class="drawer-body network"
+            role="group"
+            aria-label={language.part("panel", "network", 0)}
+        >
             <table {class} translate="no" onkeydown={walk}>
                 <thead><tr><td>{ say!(language, "from-to") }</td>{ for heads }</tr></thead>
                 <tbody>{ for view.servers.iter().zip(&view.rows).map(row) }</tbody>
@@ -52,8 +56,14 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let kind = |(name, msg, is_on): &(&'static str, Msg, bool)| {
         html! {
-            <button key={*name} class={classes!("small", is_on.then_some("is-on"))} aria-pressed={is_on.to_string()}
-                onclick={send(msg)}>{ *name }</button>
+            <button
+                key={*name}
+                class={classes!("small", is_on.then_some("is-on"))}
+                aria-pressed={is_on.to_string()}
+                onclick={send(msg)}
+            >
+                { *name }
+            </button>
         }
     };
     let onchange = dispatch.reform(|event: Event| {
@@ -68,13 +78,22 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
                 if let Some(count) = &view.count {
                     <span key={count.clone()} class="hint">{ count }</span>
                 }
-                <span class="spring" />
+                <span
+                    class="spring"
+                />
                 { switch(view.is_on, name, language, send(&view.switch)) }
             </p>
             <div class="dial">
                 <span class="name">{ say!(language, "trouble-every") }</span>
-                <input type="text" aria-label={say!(language, "trouble-every")} value={view.every.clone()}
-                    spellcheck="false" autocomplete="off" translate="no" {onchange} />
+                <input
+                    type="text"
+                    aria-label={say!(language, "trouble-every")}
+                    value={view.every.clone()}
+                    spellcheck="false"
+                    autocomplete="off"
+                    translate="no"
+                    {onchange}
+                />
             </div>
             <p class="same">{ for view.kinds.iter().map(kind) }</p>
         </section>
@@ -122,10 +141,7 @@ fn way(way: &WayView, language: Language, dispatch: &Dispatch) -> Html {
                 { choice("small danger", language.part("menu", "cut", 0), way.is_cut, way.cut.clone(), dispatch) }
             </p>
             { for way.dials.iter().map(|it| dial(it, language, dispatch)) }
-            <p class="same">
-                <span>{ say!(language, "set-the-same") }</span>
-                { for same }
-            </p>
+            <p class="same"><span>{ say!(language, "set-the-same") }</span>{ for same }</p>
         </section>
     }
 }
@@ -149,9 +165,17 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
             Msg::Drawer(DrawerMsg::Dial(ways, dial, typed))
         });
         html! {
-            <input type="text" aria-label={view.name} aria-description={view.means} value={view.text.clone()}
-                spellcheck="false" autocomplete="off" translate="no"
-                aria-invalid={view.wrong.is_some().to_string()} {onchange} />
+            <input
+                type="text"
+                aria-label={view.name}
+                aria-description={view.means}
+                value={view.text.clone()}
+                spellcheck="false"
+                autocomplete="off"
+                translate="no"
+                aria-invalid={view.wrong.is_some().to_string()}
+                {onchange}
+            />
         }
     };
     html! {
@@ -159,7 +183,9 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
             <span class="name">{ view.name }</span>
             { control }
             if let Some(wrong) = &view.wrong {
-                <span key="wrong" class="wrong" role="alert">{ say!(language, "can-be", bounds = wrong) }</span>
+                <span key="wrong" class="wrong" role="alert">
+                    { say!(language, "can-be", bounds = wrong) }
+                </span>
             }
         </div>
     }

@@ -31,26 +31,49 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
     let words = say!(language, "rules-words");
     html! {
         <>
-            <div class="drawer-body" tabindex="0" role="group" aria-label={language.part("panel", "rules", 0)}>
+            <div
+                class="drawer-body"
+                tabindex="0"
+                role="group"
+                aria-label={language.part("panel", "rules", 0)}
+            >
                 <p key={view.told.clone()} class="hint">{ &view.told }</p>
                 <div class="seek">
-                    <input type="text" role="searchbox" placeholder={words} aria-label={words} value={view.words.clone()} autocomplete="off" {oninput} />
-                    <div role="group" aria-label={say!(language, "rules-listed")}>{ for Listed::ALL.iter().map(kind) }</div>
+                    <input
+                        type="text"
+                        role="searchbox"
+                        placeholder={words}
+                        aria-label={words}
+                        value={view.words.clone()}
+                        autocomplete="off"
+                        {oninput}
+                    />
+                    <div role="group" aria-label={say!(language, "rules-listed")}>
+                        { for Listed::ALL.iter().map(kind) }
+                    </div>
                 </div>
                 if !explained.is_empty() {
-                    <dl class="explained">{ for explained.iter().map(|(word, says)| html! {
+                    <dl class="explained">
+                        { for explained.iter().map(|(word, says)| html! {
                         <div key={*word}><dt>{ *word }</dt><dd>{ *says }</dd></div>
-                    }) }</dl>
+                    }) }
+                    </dl>
                 }
                 { for view.chapters.iter().map(|it| chapter(it, language, dispatch)) }
                 { for view.runs.iter().map(|it| runs(it, dispatch)) }
-                <p><a class="write-it" href="#own">{ say!(language, "own-rules") }</a></p>
-                if view.chapters.is_empty() && explained.is_empty() { <p class="hint">{ say!(language, "rules-none") }</p> }
+                <p>
+                    <a class="write-it" href="#own">{ say!(language, "own-rules") }</a>
+                </p>
+                if view.chapters.is_empty() && explained.is_empty() {
+                    <p class="hint">{ say!(language, "rules-none") }</p>
+                }
             </div>
             if let Some((told, setting, none)) = &view.off {
                 <footer>
                     <p key={told.clone()} class="is-modified">{ told }</p>
-                    <button onclick={reset_settings(setting, *none, dispatch)}>{ say!(language, "rules-back") }</button>
+                    <button onclick={reset_settings(setting, *none, dispatch)}>
+                        { say!(language, "rules-back") }
+                    </button>
                 </footer>
             }
         </>
@@ -89,7 +112,9 @@ fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html 
         <section class="chapter" key={section}>
             <h3>
                 <button class="plain" aria-expanded={view.is_open.to_string()} onclick={fold}>
-                    <span class="section" translate="no">{ cited(section, language) }</span>{ " " }<span>{ view.name }</span>
+                    <span class="section" translate="no">{ cited(section, language) }</span>
+                    { " " }
+                    <span>{ view.name }</span>
                     <span key={view.told.clone()} class="hint">{ &view.told }</span>
                 </button>
             </h3>
@@ -103,7 +128,11 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
     let last = |(record, told, term): &(u64, String, raft::Term)| {
         let record = *record;
         let onclick = on_click(dispatch, Msg::SeekRecord(record));
-        html! { <button key={told.clone()} class={classes!("link", term_class(*term))} {onclick}>{ told }</button> }
+        html! {
+            <button key={told.clone()} class={classes!("link", term_class(*term))} {onclick}>
+                { told }
+            </button>
+        }
     };
     let run = on_click(dispatch, Msg::Drawer(DrawerMsg::RunWithout(rule)));
     let is_quoted = rule.sentence().starts_with('“');
@@ -124,19 +153,35 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             if is_foreign && !row.keeps.is_empty() { <p>{ row.keeps }</p> }
             if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
             if !row.instead.is_empty() {
-                <p class={row.is_off.then_some("is-modified")}>{ say!(language, "is-off") }{ colon(language) }{ row.instead }</p>
+                <p class={row.is_off.then_some("is-modified")}>
+                    { say!(language, "is-off") }
+                    { colon(language) }
+                    { row.instead }
+                </p>
             }
-            <p class="hint">
+            <p
+                class="hint"
+            >
                 <code translate="no">{ rule.id() }</code>
                 <span>{ source }</span>
-                <span key={row.fired.clone()} class={row.is_off.then_some("is-modified")}>{ &row.fired }</span>
+                <span key={row.fired.clone()} class={row.is_off.then_some("is-modified")}>
+                    { &row.fired }
+                </span>
                 { for row.last.iter().map(last) }
                 if let Some(guards) = &row.guards { <span>{ guards }</span> }
             </p>
             if row.switch.is_some() {
-                <button class="small" onclick={run}>{ "▶ " }{ say!(language, "run-without") }</button>
+                <button class="small" onclick={run}>
+                    { "▶ " }
+                    { say!(language, "run-without") }
+                </button>
                 if row.is_off {
-                    <button class="small" onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Find(Some(rule))))}>{ say!(language, "find-run") }</button>
+                    <button
+                        class="small"
+                        onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Find(Some(rule))))}
+                    >
+                        { say!(language, "find-run") }
+                    </button>
                 }
             }
         </div>

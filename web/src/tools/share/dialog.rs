@@ -87,7 +87,9 @@ fn long_link(length: usize, (name, text): (&str, &str), language: Language) -> H
     let save = move |_: MouseEvent| ports::save(&name, &text, "text/plain");
     html! {
         <div class="share-actions">
-            <span key={length} class="is-modified">{ say!(language, "link-long", length = length) }</span>
+            <span key={length} class="is-modified">
+                { say!(language, "link-long", length = length) }
+            </span>
             <button onclick={save}>{ say!(language, "save-file") }</button>
         </div>
     }
@@ -116,10 +118,21 @@ pub(crate) fn share(
     let link = html! {
         <div>
             <div class="with-button">
-                <input aria-label={named(shared, language)} type="text" readonly=true autofocus=true value={said.to_owned()}
-                    aria-description={hint} />
-                <button class="primary" onclick={copies(said, "input", Some(Msg::Copied), dispatch)}>
-                    <span key={copied.to_string()}>{ if copied { say!(language, "copied") } else { say!(language, "copy") } }</span>
+                <input
+                    aria-label={named(shared, language)}
+                    type="text"
+                    readonly=true
+                    autofocus=true
+                    value={said.to_owned()}
+                    aria-description={hint}
+                />
+                <button
+                    class="primary"
+                    onclick={copies(said, "input", Some(Msg::Copied), dispatch)}
+                >
+                    <span key={copied.to_string()}>
+                        { if copied { say!(language, "copied") } else { say!(language, "copy") } }
+                    </span>
                 </button>
             </div>
             <p key={hint} class="hint">{ hint }</p>
@@ -129,7 +142,9 @@ pub(crate) fn share(
     html! {
         <div class="share">
             <div class="seek">
-                <div role="group" aria-label={say!(language, "share-as")}>{ for Shared::ALL.into_iter().filter(is_offered).map(form) }</div>
+                <div role="group" aria-label={say!(language, "share-as")}>
+                    { for Shared::ALL.into_iter().filter(is_offered).map(form) }
+                </div>
                 if let Some(begins) = annex.begins {
                     <div role="group" aria-label={say!(language, "share-from")}>
                         { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), dispatch) }
@@ -143,8 +158,12 @@ pub(crate) fn share(
                     </div>
                 }
             </div>
-            if sharing.has_draft { <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p> }
-            if sharing.has_other_notes { <p class="is-modified" role="alert">{ say!(language, "share-other-notes") }</p> }
+            if sharing.has_draft {
+                <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p>
+            }
+            if sharing.has_other_notes {
+                <p class="is-modified" role="alert">{ say!(language, "share-other-notes") }</p>
+            }
             if let Some(view) = film {
                 { moving(view, &picture.svg, link, language, dispatch) }
             } else if let Some(page) = page {
@@ -155,15 +174,36 @@ pub(crate) fn share(
                     { long_link(said.len(), (&picture.name, text), language) }
                 }
                 if let Ok(svg) = &picture.svg {
-                    <PngButtons svg={AttrValue::from(svg.clone())} name={AttrValue::from(picture.name.clone())} {language} />
+                    <PngButtons
+                        svg={AttrValue::from(svg.clone())}
+                        name={AttrValue::from(picture.name.clone())}
+                        {language}
+                    />
                 }
                 <span>{ say!(language, "scenario-text") }</span>
-                <textarea aria-label={say!(language, "scenario-text")} readonly=true rows="12" spellcheck="false"
-                    value={text.to_owned()} />
-                <div><button onclick={copies(text, "textarea", None, dispatch)}>{ say!(language, "copy-text") }</button></div>
+                <textarea
+                    aria-label={say!(language, "scenario-text")}
+                    readonly=true
+                    rows="12"
+                    spellcheck="false"
+                    value={text.to_owned()}
+                />
+                <div>
+                    <button onclick={copies(text, "textarea", None, dispatch)}>
+                        { say!(language, "copy-text") }
+                    </button>
+                </div>
             }
-            <p class="hint">{ ports::VERSION }{ " · " }{ say!(language, "engine") }{ colon(language) }<code>{ engine }</code></p>
-            <span class="unseen" role="status">{ if copied { say!(language, "copied") } else { "" } }</span>
+            <p class="hint">
+                { ports::VERSION }
+                { " · " }
+                { say!(language, "engine") }
+                { colon(language) }
+                <code>{ engine }</code>
+            </p>
+            <span class="unseen" role="status">
+                { if copied { say!(language, "copied") } else { "" } }
+            </span>
         </div>
     }
 }
@@ -211,7 +251,11 @@ fn one_file(page: &PageFile, language: Language, dispatch: &Dispatch) -> Html {
     html! {
         <div class="share">
             <div>{ say!(language, "page-hint") }</div>
-            <div><button class="primary" autofocus=true onclick={save}>{ say!(language, "page-save") }</button></div>
+            <div>
+                <button class="primary" autofocus=true onclick={save}>
+                    { say!(language, "page-save") }
+                </button>
+            </div>
         </div>
     }
 }
@@ -226,7 +270,9 @@ fn moving(
 ) -> Html {
     let shown = match picture {
         Ok(svg) => {
-            html! { <img key={file.clone()} src={ports::svg_address(svg)} alt={say!(language, "film")} /> }
+            html! {
+                <img key={file.clone()} src={ports::svg_address(svg)} alt={say!(language, "film")} />
+            }
         }
         Err(why) => html! { <p key={why.clone()} role="alert">{ why }</p> },
     };
@@ -269,13 +315,19 @@ fn moving(
         <div class="film">
             <div class="screen">{ shown }</div>
             <div class="seek">
-                <div role="group" aria-label={say!(language, "film-shows")}>{ for AnimationOptions::PANELS.map(panel) }</div>
-                <div role="group" aria-label={say!(language, "colours")}>{ for themes.map(theme) }</div>
+                <div role="group" aria-label={say!(language, "film-shows")}>
+                    { for AnimationOptions::PANELS.map(panel) }
+                </div>
+                <div role="group" aria-label={say!(language, "colours")}>
+                    { for themes.map(theme) }
+                </div>
             </div>
             { slider(say!(language, "film-from"), film.from, *end, from, dispatch) }
             { slider(say!(language, "film-until"), film.until, *end, until, dispatch) }
             { select(say!(language, "speed"), &speeds, film.slower, slower, dispatch) }
-            <button class="primary" disabled={picture.is_err()} onclick={save}>{ say!(language, "film-save") }</button>
+            <button class="primary" disabled={picture.is_err()} onclick={save}>
+                { say!(language, "film-save") }
+            </button>
             <p class="hint">{ say!(language, "film-hint") }</p>
             { link }
         </div>
@@ -298,8 +350,14 @@ fn slider(
     html! {
         <label key={says}>
             <span>{ says }</span>
-            <input type="range" min="0" max={(end.0 / AnimationOptions::STEP).to_string()} value={(at.0 / AnimationOptions::STEP).to_string()}
-                aria-valuetext={now.clone()} {onchange} />
+            <input
+                type="range"
+                min="0"
+                max={(end.0 / AnimationOptions::STEP).to_string()}
+                value={(at.0 / AnimationOptions::STEP).to_string()}
+                aria-valuetext={now.clone()}
+                {onchange}
+            />
             <span key={now.clone()}>{ now }</span>
         </label>
     }

@@ -79,8 +79,13 @@ impl Drawn {
             <figure key={plot.name} class="plot">
                 <figcaption><b>{ plot.name }</b><span>{ &plot.total }</span></figcaption>
                 <span class="top">{ &plot.top_label }</span>
-                <svg viewBox={format!("0 0 {} {HEIGHT}", self.width.fine())} preserveAspectRatio="none"
-                    role="img" aria-label={format!("{}: {}", plot.name, plot.total)} onclick={&self.seek}>
+                <svg
+                    viewBox={format!("0 0 {} {HEIGHT}", self.width.fine())}
+                    preserveAspectRatio="none"
+                    role="img"
+                    aria-label={format!("{}: {}", plot.name, plot.total)}
+                    onclick={&self.seek}
+                >
                     { for plot.layers.iter().map(layer) }
                     <path class="now" d={now} />
                 </svg>

@@ -16,9 +16,15 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
         let id: raft::NodeId = *id;
         let is_chosen = id == view.chosen;
         html! {
-            <button key={id.to_string()} class={classes!("chip-of", term_class(*term), is_chosen.then_some("is-chosen"))}
-                role="radio" aria-checked={is_chosen.to_string()}
-                onclick={on_click(dispatch, Msg::Select(id))}>{ id.to_string() }</button>
+            <button
+                key={id.to_string()}
+                class={classes!("chip-of", term_class(*term), is_chosen.then_some("is-chosen"))}
+                role="radio"
+                aria-checked={is_chosen.to_string()}
+                onclick={on_click(dispatch, Msg::Select(id))}
+            >
+                { id.to_string() }
+            </button>
         }
     };
     let fact = |(name, value): &(&'static str, String)| {
@@ -39,13 +45,20 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
     });
     let costs = view.costs.iter().map(|(name, each)| [(*name).to_owned(), each.clone()].to_vec());
     html! {
-        <div class="drawer-body status" tabindex="0" role="group" aria-label={language.part("panel", "status", 0)}>
+        <div
+            class="drawer-body status"
+            tabindex="0"
+            role="group"
+            aria-label={language.part("panel", "status", 0)}
+        >
             <div class="chips" role="radiogroup" aria-label={say!(language, "server")}>
                 { for view.servers.iter().map(chip) }
                 <span class="spring" />
                 <button onclick={copy}>{ say!(language, "copy") }</button>
             </div>
-            <dl class={classes!("facts", (!view.is_healthy).then_some("is-ill"))} translate="no">{ for view.facts.iter().map(fact) }</dl>
+            <dl class={classes!("facts", (!view.is_healthy).then_some("is-ill"))} translate="no">
+                { for view.facts.iter().map(fact) }
+            </dl>
             { table(&[say!(language, "status-peer"), "nextIndex", "matchIndex", say!(language, "status-last")], peers.collect()) }
             { table(&[say!(language, "status-kind"), say!(language, "status-sent"), say!(language, "status-received")], messages.collect()) }
             { table(&[say!(language, "status-index"), say!(language, "status-term"), say!(language, "status-entry"), say!(language, "status-at")], entries.collect()) }
@@ -66,7 +79,9 @@ fn table(heads: &[&'static str], rows: Vec<Vec<String>>) -> Html {
         |row: Vec<String>| html! { <tr key={row.join(" ")}>{ for row.iter().map(cell) }</tr> };
     html! {
         <table translate="no">
-            <thead><tr>{ for heads.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr></thead>
+            <thead>
+                <tr>{ for heads.iter().map(|head| html! { <th scope="col">{ *head }</th> }) }</tr>
+            </thead>
             <tbody>{ for rows.into_iter().map(row) }</tbody>
         </table>
     }

@@ -34,7 +34,13 @@ impl Drawing for LogEditor {
             Some(false) => ("is-impossible", "✕ ", say!(language, "table-run-anyway")),
             None => ("hint", "", say!(language, "table-run")),
         };
-        let name = |(place, (number, _)): (usize, &(&str, &str))| html! { <option value={place.to_string()}>{ say!(language, "table-figure", number = number) }</option> };
+        let name = |(place, (number, _)): (usize, &(&str, &str))| {
+            html! {
+                <option value={place.to_string()}>
+                    { say!(language, "table-figure", number = number) }
+                </option>
+            }
+        };
         let onchange = dispatch.reform(|event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
             let place = select.value().parse().unwrap_or(usize::MAX);
@@ -49,7 +55,9 @@ impl Drawing for LogEditor {
                     <div class="panel-head">
                         <h2>{ say!(language, "table-edit") }</h2>
                         <select aria-label={say!(language, "table-examples")} {onchange}>
-                            <option value="" selected=true>{ say!(language, "table-examples") }</option>
+                            <option value="" selected=true>
+                                { say!(language, "table-examples") }
+                            </option>
                             { for PRESETS.iter().enumerate().map(name) }
                         </select>
                         { self.button(say!(language, "table-paste").to_owned(), true, Edit::Type(view.text.is_none().then(String::new))) }
@@ -57,28 +65,49 @@ impl Drawing for LogEditor {
                         { self.button(format!("− S{count}"), 1 < count, Edit::Servers(count - 1)) }
                         { self.button(format!("+ S{}", count + 1), count < max, Edit::Servers(count + 1)) }
                     </div>
-                    if let Some(text) = &view.text { { self.paste(text) } } else {
+                    if let Some(text) = &view.text {
+                        { self.paste(text) }
+                    } else {
                         <div class="table-and-answers">
-                            if !view.note.is_empty() { <p key={view.note.clone()} class="table-note">{ &view.note }</p> }
+                            if !view.note.is_empty() {
+                                <p key={view.note.clone()} class="table-note">{ &view.note }</p>
+                            }
                             { self.grid() }
                             { self.pad() }
-                            <p key={view.verdict.clone()} class={classes!("occurs", class)} role="status">
-                                { sign }{ &view.verdict }{ " " }
+                            <p
+                                key={view.verdict.clone()}
+                                class={classes!("occurs", class)}
+                                role="status"
+                            >
+                                { sign }
+                                { &view.verdict }
+                                { " " }
                                 if view.is_possible == Some(true) && view.rows.iter().any(|it| !it.stated.entries.is_empty()) {
                                     { button("small", say!(language, "table-show-how"), Intent::Edit(Edit::Show(Claim::Occurs)), dispatch) }
                                 }
                             </p>
-                            <ul>{ for view.followers.iter().map(|it| html! { <li key={it.clone()}>{ it }</li> }) }</ul>
+                            <ul>
+                                { for view.followers.iter().map(|it| html! { <li key={it.clone()}>{ it }</li> }) }
+                            </ul>
                             { answers(&view.answers, *language, dispatch) }
                             <p key={view.assumptions.clone()} class="hint">{ &view.assumptions }</p>
                         </div>
                     }
                     <footer>
                         { button("plain", say!(language, "note-cancel"), Intent::Edit(Edit::Close), dispatch) }
-                        <button key={run} class="primary" onclick={on_click(dispatch, Intent::Edit(Edit::Run))}>{ run }</button>
+                        <button
+                            key={run}
+                            class="primary"
+                            onclick={on_click(dispatch, Intent::Edit(Edit::Run))}
+                        >
+                            { run }
+                        </button>
                     </footer>
                 </section>
-                <section class="panel votes" aria-label={say!(language, "table-row", server = view.cursor.0)}>
+                <section
+                    class="panel votes"
+                    aria-label={say!(language, "table-row", server = view.cursor.0)}
+                >
                     { ring(view) }
                     { form(view, *language, dispatch) }
                 </section>
@@ -89,7 +118,16 @@ impl Drawing for LogEditor {
 
 impl LogEditor {
     fn button(&self, name: String, is_enabled: bool, edit: Edit) -> Html {
-        html! { <button key={name.clone()} class="small" disabled={!is_enabled} onclick={on_click(&self.dispatch, Intent::Edit(edit))}>{ name }</button> }
+        html! {
+            <button
+                key={name.clone()}
+                class="small"
+                disabled={!is_enabled}
+                onclick={on_click(&self.dispatch, Intent::Edit(edit))}
+            >
+                { name }
+            </button>
+        }
     }
 
     fn grid(&self) -> Html {
@@ -98,7 +136,13 @@ impl LogEditor {
         let (has_votes, has_line) =
             view.rows.first().map_or((false, false), |it| (it.voters.is_some(), it.safe.is_some()));
         html! {
-            <div data-name={LOG_GRID} class="grid" tabindex="0" role="group" aria-label={say!(language, "table-hint")}>
+            <div
+                data-name={LOG_GRID}
+                class="grid"
+                tabindex="0"
+                role="group"
+                aria-label={say!(language, "table-hint")}
+            >
                 <table>
                     <thead>
                         <tr>
@@ -106,16 +150,24 @@ impl LogEditor {
                             <th scope="col" class="current" translate="no">{ "currentTerm" }</th>
                             { for (1..=view.columns).map(|index| html! { <th key={index} scope="col">{ index }</th> }) }
                             if has_votes {
-                                <th scope="col" class="elected">{ say!(language, "table-electable") }</th>
-                                <th scope="col" class="voters">{ say!(language, "table-votes", needed = view.rows.len() / 2 + 1) }</th>
+                                <th scope="col" class="elected">
+                                    { say!(language, "table-electable") }
+                                </th>
+                                <th scope="col" class="voters">
+                                    { say!(language, "table-votes", needed = view.rows.len() / 2 + 1) }
+                                </th>
                             } else {
-                                <td class="elected" /><td class="voters" />
+                                <td class="elected" />
+                                <td class="voters" />
                             }
                         </tr>
                     </thead>
                     <tbody>{ for view.rows.iter().map(|it| self.row(it)) }</tbody>
                 </table>
-                <p class="hint"><span class="keys">{ say!(language, "table-hint") }{ " " }</span>if has_line { { say!(language, "table-legend") } }</p>
+                <p class="hint">
+                    <span class="keys">{ say!(language, "table-hint") }{ " " }</span>
+                    if has_line { { say!(language, "table-legend") } }
+                </p>
             </div>
         }
     }
@@ -145,7 +197,17 @@ impl LogEditor {
                 .map(|it| it.to_string())
                 .unwrap_or_else(|| if stated.is_unknown { "?" } else { "" }.to_owned());
             let command = entry.map(|it| it.1.clone()).unwrap_or_default();
-            html! { <td key={index} {class} aria-current={(view.cursor == (id, index)).then_some("true")} {onclick}>{ text }<small title={command.clone()}>{ command }</small></td> }
+            html! {
+                <td
+                    key={index}
+                    {class}
+                    aria-current={(view.cursor == (id, index)).then_some("true")}
+                    {onclick}
+                >
+                    { text }
+                    <small title={command.clone()}>{ command }</small>
+                </td>
+            }
         };
         let votes = row.voters.map(|voters| {
             let can_win = row.can_be_elected == Some(true);
@@ -154,16 +216,29 @@ impl LogEditor {
             html! {
                 <>
                     <td class={classes!("elected", can_win.then_some("is-granted"))}>
-                        <b>{ word }</b>{ " " }
-                        <span class="hint">{ say!(language, "table-count", count = voters.len(), all = view.rows.len()) }</span>
+                        <b>{ word }</b>
+                        { " " }
+                        <span class="hint">
+                            { say!(language, "table-count", count = voters.len(), all = view.rows.len()) }
+                        </span>
                     </td>
                     <td class="voters">{ names.collect::<Vec<_>>().join(" ") }</td>
                 </>
             }
         });
         html! {
-            <tr key={id.number()} class={classes!((view.cursor.0 == id).then_some("is-selected"), stated.is_down.then_some("is-down"))} translate="no">
-                <th scope="row" onclick={on_click(&self.dispatch, Intent::Edit(Edit::Select(id, usize::MAX)))}>{ id.to_string() }<small>{ remarks(stated, language) }</small></th>
+            <tr
+                key={id.number()}
+                class={classes!((view.cursor.0 == id).then_some("is-selected"), stated.is_down.then_some("is-down"))}
+                translate="no"
+            >
+                <th
+                    scope="row"
+                    onclick={on_click(&self.dispatch, Intent::Edit(Edit::Select(id, usize::MAX)))}
+                >
+                    { id.to_string() }
+                    <small>{ remarks(stated, language) }</small>
+                </th>
                 { for (0..=view.columns).map(cell) }
                 { for votes }
             </tr>
@@ -192,12 +267,24 @@ impl LogEditor {
             )))
         });
         let reading = |(place, (text, doubts)): (usize, &(String, Vec<String>))| {
-            html! { <div key={text.clone()}>{ self.button(text.clone(), true, Edit::Choose(place)) }<p class="hint">{ join(doubts) }</p></div> }
+            html! {
+                <div key={text.clone()}>
+                    { self.button(text.clone(), true, Edit::Choose(place)) }
+                    <p class="hint">{ join(doubts) }</p>
+                </div>
+            }
         };
         html! {
             <div class="pasted">
-                <textarea data-name={LOG_GRID} aria-label={say!(language, "table-paste-hint")} placeholder={say!(language, "table-paste-hint")}
-                    rows="7" spellcheck="false" value={text.to_owned()} {oninput} />
+                <textarea
+                    data-name={LOG_GRID}
+                    aria-label={say!(language, "table-paste-hint")}
+                    placeholder={say!(language, "table-paste-hint")}
+                    rows="7"
+                    spellcheck="false"
+                    value={text.to_owned()}
+                    {oninput}
+                />
                 if view.readings.is_empty() {
                     { self.button(say!(language, "table-paste-read").to_owned(), true, Edit::Paste(text.to_owned())) }
                 }
@@ -206,7 +293,9 @@ impl LogEditor {
                 } else if !view.readings.is_empty() {
                     <p role="alert">{ say!(language, "table-paste-which") }</p>
                 }
-                <div class="readings" translate="no">{ for view.readings.iter().enumerate().map(reading) }</div>
+                <div class="readings" translate="no">
+                    { for view.readings.iter().enumerate().map(reading) }
+                </div>
             </div>
         }
     }

@@ -25,7 +25,12 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         let onchange = dispatch.reform(move |event: Event| {
             Intent::Edit(Edit::Row(edit(event.target_unchecked_into::<HtmlInputElement>().value())))
         });
-        html! { <label key={format!("{id}{name}")}><span>{ name }</span><input inputmode={mode} autocapitalize="off" spellcheck="false" {value} {onchange} /></label> }
+        html! {
+            <label key={format!("{id}{name}")}>
+                <span>{ name }</span>
+                <input inputmode={mode} autocapitalize="off" spellcheck="false" {value} {onchange} />
+            </label>
+        }
     };
     let number = |value: Option<u8>| value.map(|it| it.to_string()).unwrap_or_default();
     let has_next = !row.is_leader && view.rows.iter().any(|it| it.stated.is_leader);
@@ -65,7 +70,10 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
                 { toggle(say!(language, "table-unknown-log"), row.is_unknown, RowEdit::Unknown) }
             </p>
             <div>{ for fields.into_iter().flatten() }</div>
-            <label><span>{ say!(language, "table-note") }</span><textarea rows="2" maxlength="1000" value={view.note.clone()} {oninput} /></label>
+            <label>
+                <span>{ say!(language, "table-note") }</span>
+                <textarea rows="2" maxlength="1000" value={view.note.clone()} {oninput} />
+            </label>
         </div>
     }
 }
@@ -94,5 +102,10 @@ pub(super) fn ring(view: &EditorView) -> Html {
             </g>
         })
     };
-    html! { <svg viewBox="0 0 400 380" aria-hidden="true"><path d={lines} />{ for view.rows.iter().filter_map(server) }</svg> }
+    html! {
+        <svg viewBox="0 0 400 380" aria-hidden="true">
+            <path d={lines} />
+            { for view.rows.iter().filter_map(server) }
+        </svg>
+    }
 }
