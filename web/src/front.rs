@@ -12,6 +12,9 @@ use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
 use yew::prelude::*;
 
+/// The outline of a pencil.
+const PENCIL: &str = "M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z";
+
 /// The place to which the laboratory is called.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -125,39 +128,29 @@ impl Component for Front {
         let pause =
             language.say(if view.is_paused { key!("scene.play") } else { key!("scene.pause") });
         let [course, lessons] = view.course();
+        let is_open = view.value.is_some_and(|(_, is_saved)| !is_saved);
+        let value_class = classes!("value", "term-0", is_open.then_some("is-open"));
+
         html! {
             <div class="front" key={view.language.code()}>
-                <header class="front-bar">
-                    <span class="front-brand">{ "Raft Playground" }</span>
-                    <span class="front-spring" />
-                    <a class="front-link is-wide" href="#lab;log">
-                        { say!(language, "scene.log") }
-                    </a>
-                    <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>
-                        { say!(language, "scene.lab") }
-                    </button>
-                    { languages(view.language, say!(language, "scene.language"), &link.callback(|it| FrontMsg::Input(Msg::Speak(it)))) }
-                    { colours(view.theme, say!(language, "scene.colours"), &link.callback(|it| FrontMsg::Input(Msg::Paint(it)))) }
-                </header>
+                { top_bar(&view, link) }
                 <main>
                     <section class="front-play">
                         <div class="say">
                             <h1>
                                 <span>{ before }</span>
-                                if let Some((value, is_saved)) = view.value {
+                                if let Some((value, _)) = view.value {
                                     { " " }
                                     <span class="whole">
                                         <button
-                                            class={classes!("value", "term-0", (!is_saved).then_some("is-open"))}
+                                            class={value_class}
                                             title={view.next_value()}
                                             aria-label={format!("x = {value}. {}", view.next_value())}
                                             onclick={send(Msg::Write)}
                                         >
                                             { format!("x = {value}") }
                                             <svg viewBox="0 0 12 12" aria-hidden="true">
-                                                <path
-                                                    d="M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z"
-                                                />
+                                                <path d={PENCIL} />
                                             </svg>
                                         </button>
                                         if !after.is_empty() { { period(language) } }
@@ -270,11 +263,10 @@ fn key(event: &KeyboardEvent) -> Option<Msg> {
 
 fn question(number: usize, door: &Door, send: &impl Fn(Msg) -> Callback<MouseEvent>) -> Html {
     let does = door.answer.as_ref().map_or(&door.does, |(answer, ..)| answer);
+    let item_class =
+        classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"));
     html! {
-        <li
-            key={number.to_string()}
-            class={classes!(door.is_open.then_some("is-open"), door.answer.as_ref().map(|_| "is-done"))}
-        >
+        <li key={number.to_string()} class={item_class}>
             <button
                 class="door"
                 aria-current={door.is_open.then_some("true")}
@@ -342,4 +334,22 @@ fn sign(number: usize) -> Html {
         }
     };
     html! { <svg class="term-0" viewBox="0 0 60 40" aria-hidden="true">{ inside }</svg> }
+}
+
+fn top_bar(view: &View, link: &html::Scope<Front>) -> Html {
+    let language = view.language;
+    let on_language = link.callback(|it| FrontMsg::Input(Msg::Speak(it)));
+    let on_theme = link.callback(|it| FrontMsg::Input(Msg::Paint(it)));
+    html! {
+        <header class="front-bar">
+            <span class="front-brand">{ "Raft Playground" }</span>
+            <span class="front-spring" />
+            <a class="front-link is-wide" href="#lab;log">{ say!(language, "scene.log") }</a>
+            <button class="lab" onclick={link.callback(|_: MouseEvent| FrontMsg::Lab)}>
+                { say!(language, "scene.lab") }
+            </button>
+            { languages(view.language, say!(language, "scene.language"), &on_language) }
+            { colours(view.theme, say!(language, "scene.colours"), &on_theme) }
+        </header>
+    }
 }

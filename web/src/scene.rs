@@ -65,10 +65,15 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
         }
     }
     let size = format!("of-{} rows-{}", stage.plan.columns, stage.plan.rows);
+    let scene_class = classes!(
+        "scene",
+        size,
+        stage.first.map(|_| "has-indexes"),
+        stage.plan.has_joint.then_some("has-joint"),
+        is_crowned.then_some("is-crowned")
+    );
     html! {
-        <div
-            class={classes!("scene", size, stage.first.map(|_| "has-indexes"), stage.plan.has_joint.then_some("has-joint"), is_crowned.then_some("is-crowned"))}
-        >
+        <div class={scene_class}>
             <span class={classes!("bracket", has_fallen.then_some("is-lit"))} />
             <>{ for all.lanes }</>
             <div class="lights"><svg aria-hidden="true">{ for all.lights }</svg></div>
@@ -126,11 +131,8 @@ fn indexes(rows: &[(Index, Option<usize>)], notify: &Callback<Press>) -> Html {
 /// A list of members: a bar in the column of each, filled if it has the entry.
 fn members(list: &Members) -> Html {
     let bar = |(id, has_it): &(raft::NodeId, bool)| {
-        html! {
-            <b class={classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"))}>
-                { format!(" {id}") }
-            </b>
-        }
+        let label_class = classes!(at(usize::from(id.number()) - 1), has_it.then_some("has-it"));
+        html! { <b class={label_class}>{ format!(" {id}") }</b> }
     };
     html! { <p>{ list.name }<>{ for list.all.iter().map(bar) }</>{ ": " }{ &list.sum }</p> }
 }
@@ -179,8 +181,10 @@ fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
         Some(_) => Some("is-asked"),
         None => view.button.as_ref().map(|_| "is-asked"),
     };
+    let throne_class = classes!("throne", side, is_hint.then_some("is-hint"));
+
     html! {
-        <p class={classes!("throne", side, is_hint.then_some("is-hint"))}>
+        <p class={throne_class}>
             if view.stage.leader().is_none() {
                 <svg viewBox="-11 -7 22 13" aria-hidden="true"><path d={CROWN} /></svg>
             }
@@ -237,9 +241,7 @@ fn column(
                 labels.push(html! { <span class="front-label">{ label }</span> });
             }
             ServerMark::Votes(votes, boxes) => face.push(html! {
-                <g class="front-votes">
-                    { for (0..boxes).map(|it| vote(it, boxes, it < votes)) }
-                </g>
+                <g class="front-votes">{ for (0..boxes).map(|it| vote(it, boxes, it < votes)) }</g>
             }),
             ServerMark::Ring(Ring::Asked) => ring = Some("has-ring"),
             ServerMark::Ring(Ring::Right) => ring = Some("has-ring is-right"),
@@ -249,24 +251,23 @@ fn column(
             }),
             ServerMark::Entry(it, details) => rows.push(entry(view, it, details)),
             ServerMark::EmptyRow => rows.push(html! { <li class="is-empty" /> }),
-            ServerMark::NextIndex(row, label, is_beside) => rows.push(html! {
-                <li class={classes!("sends-from", at(row), is_beside.then_some("is-beside"))}>
-                    <span>{ label }</span>
-                </li>
-            }),
+            ServerMark::NextIndex(row, label, is_beside) => {
+                let class = classes!("sends-from", at(row), is_beside.then_some("is-beside"));
+                rows.push(html! { <li {class}><span>{ label }</span></li> });
+            }
         }
     }
     let press = notify.reform(move |_: MouseEvent| Press::Server(id));
     let is_from_throne = |it: &Flight| it.id.from == id && it.ends[0].1 <= Lane::Leader.height();
     let has_left = actor.lane != Lane::Leader && view.stage.flights.iter().any(is_from_throne);
+    let column_class =
+        classes!("front-column", at(actor.place()), role, has_left.then_some("has-left"));
+    let server_class = classes!("front-server", term_class(actor.term), ring);
     html! {
-        <div
-            class={classes!("front-column", at(actor.place()), role, has_left.then_some("has-left"))}
-            key={id.to_string()}
-        >
+        <div class={column_class} key={id.to_string()}>
             <span class="front-rail" />
             <button
-                class={classes!("front-server", term_class(actor.term), ring)}
+                class={server_class}
                 aria-label={view.describe(actor)}
                 aria-disabled={(!view.takes_press(actor)).then_some("true")}
                 onclick={press}
@@ -333,16 +334,8 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
 /// One of the votes that a candidate needs.
 fn vote(place: usize, needed: usize, is_there: bool) -> Html {
     let x = place as i32 * 13 - needed as i32 * 13 / 2 + 2;
-    html! {
-        <rect
-            class={classes!("vote", (!is_there).then_some("is-missing"))}
-            x={x.to_string()}
-            y="15"
-            width="9"
-            height="9"
-            rx="2"
-        />
-    }
+    let vote_class = classes!("vote", (!is_there).then_some("is-missing"));
+    html! { <rect class={vote_class} x={x.to_string()} y="15" width="9" height="9" rx="2" /> }
 }
 
 /// A message. It is the marker at the end of a line, so the browser turns and scales it.
@@ -378,7 +371,14 @@ fn flight(number: usize, flight: &Flight, details: &[FlightMark<'_>]) -> Html {
         <g {class}>
             <line x1={percent(x1)} y1={percent(y1)} x2={percent(x2)} y2={percent(y2)} />
             <marker id={id.clone()} {orient}><use href={format!("#{}", shape_id(flight.kind))} /></marker>
-            <line class="carrier" x1={percent(x1)} y1={percent(y1)} x2={percent(x)} y2={percent(y)} marker-end={format!("url(#{id})")} />
+            <line
+                class="carrier"
+                x1={percent(x1)}
+                y1={percent(y1)}
+                x2={percent(x)}
+                y2={percent(y)}
+                marker-end={format!("url(#{id})")}
+            />
             <>{ for more }</>
         </g>
     }

@@ -52,6 +52,7 @@ pub(super) fn exercise(
         let class = classes!(look, (*msg == Msg::Search).then_some("is-breaking"));
         html! { <button {class} onclick={on_click(notify, msg.clone())}>{ says }</button> }
     };
+    let section_class = classes!("front-play", sheet.is_of_search.then_some("is-of-search"));
     html! {
         <main>
             <div class="own-say">
@@ -62,7 +63,7 @@ pub(super) fn exercise(
                     { matters }
                 </p>
             </div>
-            <div class={classes!("front-play", sheet.is_of_search.then_some("is-of-search"))}>
+            <div class={section_class}>
                 if !sheet.notice.is_empty() {
                     <p class="own-notice" role="alert">{ &sheet.notice }</p>
                 }
@@ -108,27 +109,7 @@ pub(super) fn exercise(
                         />
                     </label>
                 }
-                <div
-                    class="own-rest"
-                >
-                    <span>
-                        <kbd>{ "Ctrl" }</kbd>
-                        { " " }
-                        <kbd>{ "Enter" }</kbd>
-                        { " " }
-                        { say!(language, "exercise.runs-it") }
-                    </span>
-                    if !workshop.exercise().is_whole() {
-                        <details>
-                            <summary>{ say!(language, "exercise.given") }</summary>
-                            <pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre>
-                        </details>
-                    }
-                    <details>
-                        <summary>{ say!(language, "exercise.api") }</summary>
-                        <pre tabindex="0" lang="en" translate="no">{ internal::API }</pre>
-                    </details>
-                </div>
+                { reference(workshop, language) }
             </div>
             if let Some(id) = sheet.asked {
                 <svg
@@ -260,9 +241,7 @@ fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
         }
     };
     let longer = |acts: &u32| {
-        html! {
-            <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p>
-        }
+        html! { <p><>{ for (0..*acts).map(|_| html! { <i /> }) }</>{ acts.to_string() }</p> }
     };
     if *proof == Proof::default() {
         return Html::default();
@@ -297,4 +276,29 @@ fn proof(proof: &Proof, language: Language, notify: &Callback<Msg>) -> Html {
 
 fn on_click(notify: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     notify.reform(move |_| msg.clone())
+}
+
+/// The shortcut, the given code and the API, below the editor.
+fn reference(workshop: &Workshop, language: Language) -> Html {
+    html! {
+        <div class="own-rest">
+            <span>
+                <kbd>{ "Ctrl" }</kbd>
+                { " " }
+                <kbd>{ "Enter" }</kbd>
+                { " " }
+                { say!(language, "exercise.runs-it") }
+            </span>
+            if !workshop.exercise().is_whole() {
+                <details>
+                    <summary>{ say!(language, "exercise.given") }</summary>
+                    <pre tabindex="0" translate="no">{ workshop.exercise().given() }</pre>
+                </details>
+            }
+            <details>
+                <summary>{ say!(language, "exercise.api") }</summary>
+                <pre tabindex="0" lang="en" translate="no">{ internal::API }</pre>
+            </details>
+        </div>
+    }
 }

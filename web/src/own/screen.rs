@@ -157,11 +157,22 @@ impl Component for Own {
         let theme = *theme;
         let workshop = self.open.as_ref().map(|(workshop, _)| workshop);
         let is_whole = workshop.is_ok_and(|it| it.exercise().is_whole());
+        let page_class = classes!("front", "own", is_whole.then_some("is-all"));
+        let on_language = link.callback(move |it| OwnMsg::Preferences(it, theme));
+        let on_theme = link.callback(move |it| OwnMsg::Preferences(language, it));
+        let on_input = link.callback(OwnMsg::Input);
+        let main = match workshop {
+            Ok(it) => draw::exercise(
+                it,
+                &ViewModel::of(it, language),
+                self.shared.as_ref(),
+                language,
+                &on_input,
+            ),
+            Err(why) => html! { <main><p role="status">{ language.say(*why) }</p></main> },
+        };
         html! {
-            <div
-                class={classes!("front", "own", is_whole.then_some("is-all"))}
-                key={language.code()}
-            >
+            <div class={page_class} key={language.code()}>
                 <header class="front-bar">
                     <a class="front-brand" href="#start">{ "Raft Playground" }</a>
                     if let Ok(workshop) = workshop {
@@ -171,13 +182,10 @@ impl Component for Own {
                         class="front-spring"
                     />
                     <a class="lab" href="#lab">{ say!(language, "exercise.open-lab") }</a>
-                    { languages(language, say!(language, "language"), &link.callback(move |it| OwnMsg::Preferences(it, theme))) }
-                    { colours(theme, say!(language, "colours"), &link.callback(move |it| OwnMsg::Preferences(language, it))) }
+                    { languages(language, say!(language, "language"), &on_language) }
+                    { colours(theme, say!(language, "colours"), &on_theme) }
                 </header>
-                { match workshop {
-                    Ok(it) => draw::exercise(it, &ViewModel::of(it, language), self.shared.as_ref(), language, &link.callback(OwnMsg::Input)),
-                    Err(why) => html! { <main><p role="status">{ language.say(*why) }</p></main> },
-                } }
+                { main }
             </div>
         }
     }

@@ -70,6 +70,8 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
             }
         }
     };
+    let is_course = matches!(**dialog, Some(Dialog::Lessons(_)));
+    let dialog_class = classes!("dialog", is_course.then_some("is-course"));
     html! {
         <dialog
             ref={element}
@@ -78,9 +80,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
             {onclick}
         >
             if let Some(open) = &**dialog {
-                <div
-                    class={classes!("dialog", matches!(open, Dialog::Lessons(_)).then_some("is-course"))}
-                >
+                <div class={dialog_class}>
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Close, dispatch) }
@@ -147,6 +147,13 @@ fn menu(props: &Props) -> Html {
     } else {
         Tool::ALL
     };
+    let mode_item =
+        set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into()));
+    let tool_items = tools.iter().map(|it| {
+        item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())
+    });
+    let language_items =
+        others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into()));
     html! {
         <>
             <p class="hint">
@@ -160,11 +167,11 @@ fn menu(props: &Props) -> Html {
                     { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) }
                 }
                 if !is_log {
-                    { for set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into())) }
+                    { for mode_item }
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }
                 }
-                { for tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())) }
-                { for others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into())) }
+                { for tool_items }
+                { for language_items }
             </ul>
             <ul class="choices">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
@@ -259,10 +266,12 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
             </li>
         }
     };
+    let name_field =
+        branches.iter().filter(|branch| branch.is_current).map(|it| rename(it, language, dispatch));
     html! {
         <>
             <p class="hint">{ say!(language, "branches-hint") }</p>
-            { for branches.iter().filter(|branch| branch.is_current).map(|it| rename(it, language, dispatch)) }
+            { for name_field }
             <ul class="choices">{ for branches.iter().map(branch) }</ul>
         </>
     }

@@ -48,6 +48,13 @@ impl Drawing for Header {
         let send = |msg: Msg| on_click(dispatch, msg);
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
+        let departure = if *is_violated { "is-broken" } else { "is-modified" };
+        let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));
+        let badge_class = classes!(
+            "badge",
+            (!header.is_standard).then_some(departure),
+            header.is_paxos.then_some("is-paxos")
+        );
         html! {
             <header class="bar">
                 <h1 class="brand" title={say!(language, "tagline")}>
@@ -63,7 +70,7 @@ impl Drawing for Header {
                 if *is_log {
                     <button
                         aria-pressed={opens_log.to_string()}
-                        class={classes!("plain", "tool", "open-log", opens_log.then_some("is-open"))}
+                        class={button_class}
                         onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}
                     >
                         { say!(language, "log-open") }
@@ -86,7 +93,7 @@ impl Drawing for Header {
                 }
                 <span
                     key={header.raft.clone()}
-                    class={classes!("badge", (!header.is_standard).then_some(if *is_violated { "is-broken" } else { "is-modified" }), header.is_paxos.then_some("is-paxos"))}
+                    class={badge_class}
                     title={format!("{}. {}", header.raft, header.engine)}
                     data-engine={header.engine.clone()}
                 >

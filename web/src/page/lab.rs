@@ -22,13 +22,6 @@ impl App {
         let key = |place: u8| format!("{} {place}", language.code());
         // With two runs, why something happened stands where the roles were.
         let has_pair = frame.pair.is_some();
-        // The run without the difference stands at the left.
-        let is_turned = frame.pair.as_ref().is_some_and(|names| names.is_changed);
-        let both = self
-            .page
-            .other
-            .as_ref()
-            .map(|_| if is_turned { "has-both is-turned" } else { "has-both" });
         // The scenario editor has its column to itself, so the lesson takes the place of the roles.
         let is_writing = self.page.draft.is_some();
         let header = Header {
@@ -56,10 +49,7 @@ impl App {
         html! {
             <>
                 { drawn(key(0), header) }
-                <main
-                    key={key(1)}
-                    class={classes!("panels", frame.drawer.as_ref().map(|drawer| if drawer.is_wide || is_writing { "has-drawer is-wide" } else { "has-drawer" }), tabs::class(frame.tab), frame.is_looking.then_some("is-looking"), frame.lesson.as_ref().map(|_| "has-lesson"), both, is_writing.then_some("is-writing"), self.page.pending.as_ref().map(|_| "is-manual"), self.page.has_initial_logs.then_some("has-table"), self.page.presents_lab.then_some("is-enlarged"))}
-                >
+                <main key={key(1)} class={self.panels_class()}>
                     { self.panel(Panel::Cluster) }
                     { self.menu() }
                     { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
@@ -91,6 +81,30 @@ impl App {
                 </p>
             </>
         }
+    }
+
+    /// The classes that select the grid of the panels.
+    fn panels_class(&self) -> Classes {
+        let page = &self.page;
+        let frame = &page.frame;
+        let is_writing = page.draft.is_some();
+        let has_wide_drawer = frame.drawer.as_ref().is_some_and(|it| it.is_wide || is_writing);
+        // The run without the difference stands at the left.
+        let is_turned = page.other.is_some() && frame.pair.as_ref().is_some_and(|it| it.is_changed);
+        classes!(
+            "panels",
+            frame.drawer.is_some().then_some("has-drawer"),
+            has_wide_drawer.then_some("is-wide"),
+            tabs::class(frame.tab),
+            frame.is_looking.then_some("is-looking"),
+            frame.lesson.is_some().then_some("has-lesson"),
+            page.other.is_some().then_some("has-both"),
+            is_turned.then_some("is-turned"),
+            is_writing.then_some("is-writing"),
+            page.pending.is_some().then_some("is-manual"),
+            page.has_initial_logs.then_some("has-table"),
+            page.presents_lab.then_some("is-enlarged"),
+        )
     }
 
     /// The name of the panel that has the tab of Why, if another one does.

@@ -15,10 +15,12 @@ pub(crate) fn notice(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
+    let is_error = notice.is_some_and(|notice| notice.is_error);
+    let notice_class = classes!("notice", is_error.then_some("is-error"));
     html! {
         <div class="notices" role="alert" {key}>
             if let Some(notice) = notice {
-                <div class={classes!("notice", notice.is_error.then_some("is-error"))}>
+                <div class={notice_class}>
                     <p key={notice.text.clone()}>{ &notice.text }</p>
                     { sign_button("plain icon", say!(language, "dismiss"), "×", Msg::Dismiss, dispatch) }
                 </div>

@@ -25,11 +25,9 @@ impl App {
         let dispatch = &self.dispatch;
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
+        let page_class = classes!("front", "is-lesson", presents.then_some("is-presented"));
         html! {
-            <div
-                key={format!("{} stage", language.code())}
-                class={classes!("front", "is-lesson", presents.then_some("is-presented"))}
-            >
+            <div key={format!("{} stage", language.code())} class={page_class}>
                 <header class="front-bar">
                     <a class="front-brand" href="#start">{ "Raft Playground" }</a>
                     <span class="front-spring" />
@@ -152,10 +150,11 @@ impl App {
                 }
             }
         };
+        let text_class = classes!("telling-text", lesson.is_passing.then_some("is-passing"));
         html! {
             <div
                 data-name={NOTE}
-                class={classes!("telling-text", lesson.is_passing.then_some("is-passing"))}
+                class={text_class}
                 aria-live="polite"
                 tabindex="0"
                 role="group"

@@ -30,6 +30,16 @@ impl Drawing for Broken {
         let Some(broken) = &**broken else { return Html::default() };
         let send = |msg: Msg| on_click(dispatch, msg);
         let close = say!(language, "broke-close");
+        let entries = broken
+            .entries
+            .iter()
+            .map(|entry| html! { <p key={entry.clone()} class="holds">{ entry }</p> });
+        let steps = broken.steps.iter().map(|step| {
+            html! {
+                <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li>
+            }
+        });
+        let copy_link = Msg::Drawer(DrawerMsg::Copy(Copied::Link));
         html! {
             <section class="panel why broken" aria-label={say!(language, "panel.why")}>
                 <div class="panel-head">
@@ -56,11 +66,9 @@ impl Drawing for Broken {
                             <span class="section">{ broken.section }</span>
                         </p>
                     </div>
-                    { for broken.entries.iter().map(|entry| html! { <p key={entry.clone()} class="holds">{ entry }</p> }) }
+                    { for entries }
                     <p class="told" key={broken.told.clone()}>{ &broken.told }</p>
-                    <ol>
-                        { for broken.steps.iter().map(|step| html! { <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li> }) }
-                    </ol>
+                    <ol>{ for steps }</ol>
                     if let Some((cause, section)) = broken.cause {
                         <p class="cause">
                             <b>{ say!(language, "log-cause") }</b>
@@ -84,9 +92,7 @@ impl Drawing for Broken {
                             { say!(language, "log-next", property = property) }
                         </button>
                     }
-                    if !*is_log {
-                        { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Link)), dispatch) }
-                    }
+                    if !*is_log { { button("", say!(language, "copy-link"), copy_link, dispatch) } }
                 </div>
             </section>
         }

@@ -100,14 +100,19 @@ impl Drawing for Cluster {
             drawn(server.id.number(), of)
         });
         let is_even = cluster.servers.len().is_multiple_of(2);
+        let panel_head_class =
+            classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"));
+        let stage_class = classes!(
+            "stage",
+            composing.map(|_| "is-composing"),
+            (!ring.has_labels()).then_some("is-crowded")
+        );
         html! {
             <section
                 class="panel cluster"
                 aria-label={label(say!(language, "panel.cluster"), pair.as_ref())}
             >
-                <div
-                    class={classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"))}
-                >
+                <div class={panel_head_class}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
                     if *has_both {
                         { whose(pair.as_ref()) }
@@ -120,12 +125,7 @@ impl Drawing for Cluster {
                         { head(cluster, *language, dispatch) }
                     }
                 </div>
-                <div
-                    data-name={STAGE}
-                    translate="no"
-                    class={classes!("stage", composing.map(|_| "is-composing"),
-                    (!ring.has_labels()).then_some("is-crowded"))}
-                >
+                <div data-name={STAGE} translate="no" class={stage_class}>
                     <svg
                         viewBox={format!("0 0 {} {}", width.px(), height.px())}
                         role="group"

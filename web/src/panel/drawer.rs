@@ -81,10 +81,11 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
     let tab = |tool: &Tool| {
         let onclick =
             (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
+        let button_class = classes!("plain", "tool", (*tool == open).then_some("is-open"));
         html! {
             <button
                 role="tab"
-                class={classes!("plain", "tool", (*tool == open).then_some("is-open"))}
+                class={button_class}
                 aria-selected={(*tool == open).to_string()}
                 {onclick}
             >
@@ -139,6 +140,7 @@ impl Drawer {
             draft,
             answers: self.answers.as_deref(),
         };
+        let close = Msg::Drawer(DrawerMsg::Shut);
         html! {
             <section
                 class="panel drawer"
@@ -159,7 +161,7 @@ impl Drawer {
                     >
                         { "⇔" }
                     </button>
-                    { sign_button("plain icon", say!(language, "close-drawer"), "×", Msg::Drawer(DrawerMsg::Shut), dispatch) }
+                    { sign_button("plain icon", say!(language, "close-drawer"), "×", close, dispatch) }
                 </header>
                 { siblings(tool, self.offered, *language, dispatch) }
                 { content(*is_readonly && tool != Tool::Status, self.tools.view(slot, *language, dispatch)) }

@@ -61,6 +61,18 @@ impl Drawing for Lesson {
         let Some(lesson) = &**lesson else {
             return Html::default();
         };
+        let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
+        let (screen, screen_label) = if *fits_stage {
+            (Screen::Stage, say!(language, "stage-return"))
+        } else if *is_presented {
+            (Screen::Lab, say!(language, "stage-leave"))
+        } else {
+            (Screen::Present, say!(language, "stage-present"))
+        };
+        let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
+        let screen_class =
+            if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
+        let edit_logs = Intent::Edit(Edit::OpenInitial);
         html! {
             <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>
                 <div class="panel-head">
@@ -78,19 +90,13 @@ impl Drawing for Lesson {
                         </button>
                         { onward(lesson, *language, dispatch) }
                     </span>
-                    if *fits_stage {
-                        { sign_button("plain icon small", say!(language, "stage-return"), "⤢", Intent::Screen(Screen::Stage), dispatch) }
-                    } else if *is_presented {
-                        { sign_button("plain icon small", say!(language, "stage-leave"), "⤡", Intent::Screen(Screen::Lab), dispatch) }
-                    } else {
-                        { sign_button("plain icon small present", say!(language, "stage-present"), "⤢", Intent::Screen(Screen::Present), dispatch) }
-                    }
+                    { sign_button(screen_class, screen_label, sign, Intent::Screen(screen), dispatch) }
                     { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
                 <div
                     data-name={NOTE}
-                    class={classes!("note", lesson.is_passing.then_some("is-passing"))}
+                    class={note_class}
                     aria-live="polite"
                     tabindex="0"
                     role="group"
@@ -111,7 +117,7 @@ impl Drawing for Lesson {
                     }
                     if lesson.is_last && *has_initial_logs {
                         <p>
-                            { button("small", say!(language, "table-edit-these"), Intent::Edit(Edit::OpenInitial), dispatch) }
+                            { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
                         </p>
                     }
                     if lesson.is_last && *asks_figure_8 { { figure_8(*language, dispatch) } }

@@ -54,8 +54,6 @@ impl Drawing for Logs {
     fn draw(&self) -> Html {
         let Self { logs, pair, lamps, table, can_ask, asked, pinned, .. } = self;
         let Self { exception, is_log, language, back_to_code, dispatch, .. } = self;
-        let indexes = (logs.first.0..).take(logs.columns);
-        let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
         // `nextIndex` and `matchIndex` are the leader's, so they have the colour of its term.
         let leaders = logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
         let term = leaders.map(|row| row.term).max().unwrap_or_default();
@@ -82,6 +80,7 @@ impl Drawing for Logs {
             (!table.has_store).then_some("lacks-store"),
             table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
         );
+        let toggle_terms = Intent::ShrinkLogs(!table.is_compact);
         html! {
             <section
                 class="panel logs"
@@ -93,7 +92,7 @@ impl Drawing for Logs {
                     { legend(*language, term, *is_log, has_conflict) }
                     { scrolling(logs, *language, dispatch) }
                     if table.is_crowded {
-                        { choice("small", say!(language, "logs-terms"), table.is_compact, Intent::ShrinkLogs(!table.is_compact), dispatch) }
+                        { choice("small", say!(language, "logs-terms"), table.is_compact, toggle_terms, dispatch) }
                     }
                     if *can_ask {
                         <button
@@ -116,25 +115,7 @@ impl Drawing for Logs {
                     aria-label={say!(language, "panel.logs")}
                 >
                     <table {class} translate="no">
-                        <thead>
-                            <tr>
-                                <td><span class="unseen">{ say!(language, "server") }</span></td>
-                                { for heads }
-                                if variables.is_empty() {
-                                    <th class="number" scope="col">
-                                        { named("committed", say!(language, "commit"), *language) }
-                                    </th>
-                                    <th class="number applied" scope="col">
-                                        { named("applied", say!(language, "applied"), *language) }
-                                    </th>
-                                    <th class="stored" scope="col">
-                                        { named("store", say!(language, "store"), *language) }
-                                    </th>
-                                } else {
-                                    { for variables.iter().zip(&table.pinned).map(pinned_head) }
-                                }
-                            </tr>
-                        </thead>
+                        { self.table_head() }
                         <tbody onclick={can_ask.then(|| asks(dispatch))}>
                             { for logs.rows.iter().enumerate().map(row) }
                         </tbody>
@@ -309,13 +290,9 @@ fn outside([before, after]: [u64; 2], language: Language) -> Html {
 fn snapshot(last: LogPosition, columns: usize, language: Language) -> Html {
     let title = say!(language, "compacted", index = last.index, term = last.term);
     let range = format!("1–{}", last.index);
+    let entry_class = classes!("entry", "is-snapshot", term_class(last.term));
     html! {
-        <td
-            key="snapshot"
-            colspan={columns.to_string()}
-            title={title.clone()}
-            class={classes!("entry", "is-snapshot", term_class(last.term))}
-        >
+        <td key="snapshot" colspan={columns.to_string()} title={title.clone()} class={entry_class}>
             <span class="command" aria-hidden="true">{ range }</span>
             <span class="of-term" aria-hidden="true">{ last.term.0 }</span>
             <span class="unseen">{ title }</span>
@@ -417,5 +394,36 @@ fn marks(row: &LogRow, index: Index, leader: Term, language: Language) -> Html {
                 { mark("is-match", "◆", say!(language, "legend-match")) }
             }
         </>
+    }
+}
+
+impl Logs {
+    /// The indexes, and the names of the columns beside the logs.
+    fn table_head(&self) -> Html {
+        let Self { logs, table, language, .. } = self;
+        let variables = self.pinned.as_ref().map_or(&[][..], |it| &it.variables);
+        let indexes = (logs.first.0..).take(logs.columns);
+        let heads = indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> });
+        html! {
+            <thead>
+                <tr>
+                    <td><span class="unseen">{ say!(language, "server") }</span></td>
+                    { for heads }
+                    if variables.is_empty() {
+                        <th class="number" scope="col">
+                            { named("committed", say!(language, "commit"), *language) }
+                        </th>
+                        <th class="number applied" scope="col">
+                            { named("applied", say!(language, "applied"), *language) }
+                        </th>
+                        <th class="stored" scope="col">
+                            { named("store", say!(language, "store"), *language) }
+                        </th>
+                    } else {
+                        { for variables.iter().zip(&table.pinned).map(pinned_head) }
+                    }
+                </tr>
+            </thead>
+        }
     }
 }

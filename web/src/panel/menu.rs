@@ -83,11 +83,9 @@ fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
     let refusal = if is_single { first.refusal.as_ref() } else { None };
     let buttons = row.items.iter().map(|it| item(it, is_single, dispatch));
     let keys = row.items.iter().filter(|item| !item.key.is_empty());
+    let item_class = classes!(refusal.map(|_| "is-refused"), (!is_single).then_some("is-choice"));
     html! {
-        <li
-            key={name.clone()}
-            class={classes!(refusal.map(|_| "is-refused"), (!is_single).then_some("is-choice"))}
-        >
+        <li key={name.clone()} class={item_class}>
             if !is_single { <span class="of">{ &row.name }</span> }
             { for buttons }
             if !row.hint.is_empty() {

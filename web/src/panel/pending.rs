@@ -98,9 +98,10 @@ impl PendingList {
         let act =
             |class, says, act: MessageAct| button(class, says, Msg::Act(act.into()), dispatch);
         let is_pinned = self.pins.contains(&Pin::Message(id));
+        let on_select = on_click(dispatch, Intent::Preview(id));
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
-                <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={on_click(dispatch, Intent::Preview(id))}>
+                <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={on_select}>
                     <svg class={term_class(message.term)} viewBox="-13 -10 26 20" aria-hidden="true">
                         <use href={format!("#{}", shape_id(message.kind))} />
                     </svg>

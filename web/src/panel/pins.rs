@@ -48,6 +48,9 @@ pub(crate) fn value((now, next): &(String, Option<String>)) -> Html {
 /// The pinned messages and requests. With `dispatch`, each has a button that unpins it.
 pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispatch>) -> Html {
     let card = |card: &PinnedCard| {
+        let unpin = dispatch.map(|it| {
+            sign_button("plain icon small", say!(language, "unpin"), "×", Intent::Pin(card.pin), it)
+        });
         html! {
             <li key={format!("{} {} {}", card.pin, card.text, card.state)}>
                 if card.request.is_some() {
@@ -60,7 +63,7 @@ pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispa
                     { " " }
                     <span class={card.request.map_or("hint", outcome_class)}>{ &card.state }</span>
                 </p>
-                { for dispatch.map(|it| sign_button("plain icon small", say!(language, "unpin"), "×", Intent::Pin(card.pin), it)) }
+                { for unpin }
             </li>
         }
     };

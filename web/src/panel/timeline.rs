@@ -102,14 +102,22 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointerup = touch(Touch::Ends);
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
     let send = |msg: Msg| on_click(dispatch, msg);
+    let is_short = !has_overview && !timeline.is_stretched;
+    let panel_class = classes!(
+        "panel",
+        "timeline",
+        is_short.then_some("is-short"),
+        timeline.is_stretched.then_some("is-stretched"),
+        beside.as_ref().map(|_| "has-pair")
+    );
+    let steps = if *is_embedded { None } else { pending.as_deref() };
+    let first_difference = beside.as_ref().and_then(|beside| beside.first);
+    let markers = Markers { markers: markers.clone(), scale, tracks, dispatch: dispatch.clone() };
     html! {
-        <section
-            class={classes!("panel", "timeline", (!has_overview && !timeline.is_stretched).then_some("is-short"), timeline.is_stretched.then_some("is-stretched"), beside.as_ref().map(|_| "has-pair"))}
-            aria-label={say!(language, "panel.timeline")}
-        >
+        <section class={panel_class} aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
-            { transport(timeline, if *is_embedded { None } else { pending.as_deref() }, *language, dispatch) }
+            { transport(timeline, steps, *language, dispatch) }
             <div class="reach">
                 if !*is_embedded && !*is_log {
                     { mode(pending.is_some(), *language, dispatch) }
@@ -164,7 +172,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         width={scale.width.px().to_string()}
                         height={Tracks::AXIS.px().to_string()}
                     />
-                    if let (Some(first), Some(runs)) = (beside.as_ref().and_then(|beside| beside.first), runs) { { parted(first, scale, runs) } }
+                    if let (Some(first), Some(runs)) = (first_difference, runs) {
+                        { parted(first, scale, runs) }
+                    }
                     if let Some(tracks) = others {
                         { drawn("beside", Beside { beside: beside.clone(), scale, tracks }) }
                     }
@@ -177,7 +187,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         height={(tracks.below() - tracks.above()).px().to_string()}
                     />
                     { playhead(timeline, tracks, say!(language, "moment")) }
-                    { drawn("markers", Markers { markers: markers.clone(), scale, tracks, dispatch: dispatch.clone() }) }
+                    { drawn("markers", markers) }
                     { printed(console, scale, tracks, dispatch) }
                     { drawn("steps", Steps { broken: broken.clone(), scale, tracks }) }
                 </svg>

@@ -149,11 +149,9 @@ fn card(
     let is_message = inspector.server.is_none() && !inspector.doings.is_empty();
     let title = &inspector.title;
     let state = &inspector.state;
+    let inspector_class = classes!("inspector", is_message.then_some("of-message"));
     html! {
-        <aside
-            class={classes!("inspector", is_message.then_some("of-message"))}
-            aria-label={title.clone()}
-        >
+        <aside class={inspector_class} aria-label={title.clone()}>
             <header>
                 <h3
                     key={title.clone()}

@@ -88,24 +88,15 @@ impl Drawing for Server {
         // A click leaves the focus where it is, so that the space bar goes on to play and pause.
         let onmousedown = |event: MouseEvent| event.prevent_default();
         let body = radius * 0.86;
-        let class = classes!(
-            "server",
-            term_class(server.term),
-            standing_class(server.standing),
-            server.is_selected.then_some("is-selected"),
-            server.frozen.map(|_| "is-frozen"),
-            server.refuses.then_some("is-stopped"),
-            server.concern.map(|_| "is-concerned"),
-            server.answers.map(|_| "is-answer"),
-            (*composed).filter(|(_, place)| 0 < *place).map(|(composed, _)| match composed {
-                Composed::Partition => "is-other-side",
-                Composed::Members => "is-apart",
-                Composed::Several => "is-chosen",
-            }),
-        );
+        let class = server_class(server, *composed);
         let mut goes_on = self.server.goes_on(language);
         goes_on.extend(self.log_name.as_deref().map(crate::panel::names::shortened));
         let pressed = is_apart.unwrap_or(server.is_selected);
+        let label_class = classes!(
+            "label",
+            (!server.troubles.is_empty()).then_some("trouble"),
+            server.refuses.then_some("is-bad")
+        );
         html! {
             <g
                 data-name={name_of(id)}
@@ -147,7 +138,7 @@ impl Drawing for Server {
                 if *has_labels && !goes_on.is_empty() {
                     <text
                         key={goes_on.join(" ")}
-                        class={classes!("label", (!server.troubles.is_empty()).then_some("trouble"), server.refuses.then_some("is-bad"))}
+                        class={label_class}
                         x={self.label.x.px().to_string()}
                         y={fault_at(self.label.y).px().to_string()}
                         text-anchor={self.anchor.svg()}
@@ -371,4 +362,25 @@ fn name(props: &Server, language: Language) -> String {
 
 fn cross_of(half: f64) -> String {
     format!("M{0} {0}L{1} {1}M{1} {0}L{0} {1}", (-half).px(), half.px())
+}
+
+/// The classes of a server. `composed` is the selection that is being composed, and the server's group in it.
+fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Classes {
+    let group_class = match composed {
+        None | Some((_, 0)) => None,
+        Some((Composed::Partition, _)) => Some("is-other-side"),
+        Some((Composed::Members, _)) => Some("is-apart"),
+        Some((Composed::Several, _)) => Some("is-chosen"),
+    };
+    classes!(
+        "server",
+        term_class(server.term),
+        standing_class(server.standing),
+        server.is_selected.then_some("is-selected"),
+        server.frozen.is_some().then_some("is-frozen"),
+        server.refuses.then_some("is-stopped"),
+        server.concern.is_some().then_some("is-concerned"),
+        server.answers.is_some().then_some("is-answer"),
+        group_class,
+    )
 }

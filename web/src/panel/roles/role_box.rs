@@ -29,11 +29,12 @@ pub(crate) fn role_box(
     let listed: Vec<String> = ids.iter().map(title).collect();
     let chips = servers.iter().zip(chips(stand, &ids)).zip(&listed);
     let chips = chips.map(|(((id, _, term), it), title)| chip(*id, *term, it, title));
+    let members = if listed.is_empty() { "–".into() } else { listed.join(", ") };
     html! {
         <g
             class={classes!("stand", is_down.then_some("is-down"))}
             role="img"
-            aria-label={format!("{name}: {}", if listed.is_empty() { "–".into() } else { listed.join(", ") })}
+            aria-label={format!("{name}: {}", members)}
         >
             <rect
                 x={rect.x.px().to_string()}

@@ -154,10 +154,11 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     };
     let onclick = on_click(dispatch, Msg::Branch(id));
     let can_go = !lane.is_current;
+    let lane_class = classes!("lane", lane.is_current.then_some("is-current"));
     html! {
         <g
             key={id.0}
-            class={classes!("lane", lane.is_current.then_some("is-current"))}
+            class={lane_class}
             role={if can_go { "button" } else { "img" }}
             tabindex={can_go.then_some("0")}
             aria-label={lane.name.clone()}

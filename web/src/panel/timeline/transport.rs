@@ -58,6 +58,18 @@ pub(crate) fn transport(
     let jump = |which: Jump, counts: (usize, usize), words: [&'static str; 3]| {
         jump(which, counts, words, language, dispatch)
     };
+    let election_labels = [
+        say!(language, "elections"),
+        say!(language, "previous-election"),
+        say!(language, "next-election"),
+    ];
+    let commit_labels = [
+        say!(language, "commits"),
+        say!(language, "previous-commit"),
+        say!(language, "next-commit"),
+    ];
+    let fault_labels =
+        [say!(language, "faults"), say!(language, "previous-fault"), say!(language, "next-fault")];
     html! {
         <div class="deck">
             <div class="drive">
@@ -87,9 +99,9 @@ pub(crate) fn transport(
                 </label>
             </div>
             <div class="jumps">
-                { jump(Jump::Election, jumps[0], [say!(language, "elections"), say!(language, "previous-election"), say!(language, "next-election")]) }
-                { jump(Jump::Commit, jumps[1], [say!(language, "commits"), say!(language, "previous-commit"), say!(language, "next-commit")]) }
-                { jump(Jump::Fault, jumps[2], [say!(language, "faults"), say!(language, "previous-fault"), say!(language, "next-fault")]) }
+                { jump(Jump::Election, jumps[0], election_labels) }
+                { jump(Jump::Commit, jumps[1], commit_labels) }
+                { jump(Jump::Fault, jumps[2], fault_labels) }
             </div>
         </div>
     }

@@ -18,9 +18,10 @@ pub(crate) fn differ(
 ) -> Html {
     let says = say!(language, "compare-with");
     let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(change)));
+    let button_class = classes!("plain", "icon", "differ", is_open.then_some("is-open"));
     html! {
         <button
-            class={classes!("plain", "icon", "differ", is_open.then_some("is-open"))}
+            class={button_class}
             aria-expanded={is_open.to_string()}
             aria-label={says}
             title={says}
@@ -37,11 +38,14 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
     let onchange = dispatch.reform(|event: Event| {
         Msg::Drawer(DrawerMsg::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
     });
+    let other_value_class = classes!("other-value", view.is_wrong.then_some("is-wrong"));
+    let from_now = send(DrawerMsg::DifferFromStart(false));
+    let from_start = send(DrawerMsg::DifferFromStart(true));
     html! {
         <div class="choosing" role="group" aria-label={view.title.clone()}>
             <p key={view.title.clone()} class="headline">{ &view.title }</p>
             if let Some((name, value, bounds)) = &view.value {
-                <p class={classes!("other-value", view.is_wrong.then_some("is-wrong"))}>
+                <p class={other_value_class}>
                     <input
                         type="text"
                         aria-label={*name}
@@ -64,9 +68,9 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
                 <span class="seek">
                     <span role="group">
                         if let Some(from) = &view.from {
-                            { choice("", from.clone(), !view.is_from_start, send(DrawerMsg::DifferFromStart(false)), dispatch) }
+                            { choice("", from.clone(), !view.is_from_start, from_now, dispatch) }
                         }
-                        { choice("", say!(language, "compare-start"), view.is_from_start, send(DrawerMsg::DifferFromStart(true)), dispatch) }
+                        { choice("", say!(language, "compare-start"), view.is_from_start, from_start, dispatch) }
                     </span>
                 </span>
                 <button

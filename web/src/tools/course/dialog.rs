@@ -106,11 +106,12 @@ fn chapter(
             </li>
         }
     };
+    let unit_class = classes!("unit", chapter.is_current.then_some("is-current"));
     html! {
         <details
             key={chapter.title}
             open={chapter.is_current || ports::has_room()}
-            class={classes!("unit", chapter.is_current.then_some("is-current"))}
+            class={unit_class}
         >
             <summary>
                 <h3>{ chapter.title }</h3>

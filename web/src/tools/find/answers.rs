@@ -64,9 +64,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             { answer(&answers.election, Claim::Elected) }
             <ul>{ for answers.votes.iter().map(vote) }</ul>
             if let Some(why) = answers.unsupported { <p key={why}>{ why }</p> }
-            <div>
-                { for answers.assumptions.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }
-            </div>
+            <div>{ for answers.assumptions.iter().map(|it| hint(it)) }</div>
             { searches(false) }
         </div>
     }
@@ -90,11 +88,17 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
         };
         button(class, name, intent, dispatch)
     };
+    let is_found = view.offer == Some(Offer::Play);
+    let is_over = view.verdict.is_some() && view.offer != Some(Offer::Stop);
+    let search_class =
+        classes!("search", is_found.then_some("is-found"), is_over.then_some("is-over"));
+    let steps = view
+        .steps
+        .iter()
+        .enumerate()
+        .map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> });
     html! {
-        <div
-            key={view.question.clone()}
-            class={classes!("search", (view.offer == Some(Offer::Play)).then_some("is-found"), (view.verdict.is_some() && view.offer != Some(Offer::Stop)).then_some("is-over"))}
-        >
+        <div key={view.question.clone()} class={search_class}>
             <div class="search-head"><h3>{ &view.question }</h3>{ for view.offer.map(offer) }</div>
             if let Some((word, rest)) = &view.verdict {
                 <p key={format!("{word}{rest}")} class="verdict"><b>{ word }</b>{ " " }{ rest }</p>
@@ -102,7 +106,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
             <ul
                 class="turns"
             >
-                { for view.steps.iter().enumerate().map(|(place, it)| html! { <li key={format!("{place}{it}")}>{ it }</li> }) }
+                { for steps }
             </ul>
             <div>
                 { for view.sentences.iter().map(|it| html! { <p key={it.clone()}>{ it }</p> }) }
@@ -113,11 +117,13 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
             if !view.details.is_empty() {
                 <details>
                     <summary>{ say!(language, "search-assumptions") }</summary>
-                    <div>
-                        { for view.details.iter().map(|it| html! { <p key={it.clone()} class="hint">{ it }</p> }) }
-                    </div>
+                    <div>{ for view.details.iter().map(|it| hint(it)) }</div>
                 </details>
             }
         </div>
     }
+}
+
+fn hint(text: &str) -> Html {
+    html! { <p key={text} class="hint">{ text }</p> }
 }

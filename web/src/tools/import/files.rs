@@ -122,7 +122,10 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
             shared.set(Some(files));
             let is_news =
                 |chunks: &[Chunk]| chunks.iter().any(|it| !it.bytes.is_empty() || it.is_restart);
-            let is_idle = matches!(&load, Load::Append(chunks, notes) if notes.is_empty() && !is_news(chunks));
+            let is_idle = match &load {
+                Load::Append(chunks, notes) => notes.is_empty() && !is_news(chunks),
+                _ => false,
+            };
             // The bytes have been consumed, so they are delivered even if following was turned off meanwhile.
             if (core::mem::take(&mut is_first) || !is_idle)
                 && FILES.with_borrow(|it| Rc::ptr_eq(it, &shared))

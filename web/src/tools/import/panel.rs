@@ -20,6 +20,7 @@ pub(crate) fn own_log(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
+    let show_first = Msg::Drawer(DrawerMsg::ShowBroken(0));
     html! {
         <>
             <div class="drawer-body trace">
@@ -38,7 +39,7 @@ pub(crate) fn own_log(
                     <p key={file.broken.clone()} role="status"><b>{ &file.broken }</b></p>
                     { button("", say!(language, "log-close"), Msg::Drawer(DrawerMsg::CloseLog), dispatch) }
                     if file.is_broken {
-                        { button("primary", say!(language, "log-show-first"), Msg::Drawer(DrawerMsg::ShowBroken(0)), dispatch) }
+                        { button("primary", say!(language, "log-show-first"), show_first, dispatch) }
                     }
                 </footer>
             }

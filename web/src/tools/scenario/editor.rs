@@ -43,6 +43,13 @@ pub(super) fn Editor(props: &Props) -> Html {
     };
     let problems = problems(view, draft);
     let tool = |label, msg| button("small", label, Msg::Drawer(msg), dispatch);
+    let items =
+        problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch));
+    let hint = if draft.is_outdated {
+        say!(language, "editor-outdated")
+    } else {
+        say!(language, "editor-hint")
+    };
     html! {
         <>
             <div class="drawer-body text" {ondrop}>
@@ -65,9 +72,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                     {input}
                 />
                 if !problems.is_empty() {
-                    <ul class="mistakes" aria-label={say!(language, "mistakes")}>
-                        { for problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch)) }
-                    </ul>
+                    <ul class="mistakes" aria-label={say!(language, "mistakes")}>{ for items }</ul>
                 }
                 if draft.is_current && !view.verdicts.is_empty() {
                     <p key={view.tally.clone()} class="tally">{ &view.tally }</p>
@@ -75,9 +80,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                 }
             </div>
             <footer>
-                <p class="hint" role="status">
-                    { if draft.is_outdated { say!(language, "editor-outdated") } else { say!(language, "editor-hint") } }
-                </p>
+                <p class="hint" role="status">{ hint }</p>
                 if view.is_draft {
                     { button("", say!(language, "reread"), Msg::Drawer(DrawerMsg::Reread), dispatch) }
                 }

@@ -141,8 +141,9 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
         section => say!(language, "see", section = section),
     };
     let is_foreign = language != Language::ENGLISH;
+    let rule_class = classes!("rule", row.is_off.then_some("is-rule-off"));
     html! {
-        <div key={rule.id()} class={classes!("rule", row.is_off.then_some("is-rule-off"))}>
+        <div key={rule.id()} class={rule_class}>
             <div class="rule-head">
                 <p lang="en" translate="no">{ rule.sentence() }</p>
                 if let Some((setting, switched)) = row.switch {

@@ -109,10 +109,6 @@ pub(crate) fn share(
     };
     let shared = *shared;
     let copied = *copied;
-    // Embeds and files have no engine for somebody's code.
-    let is_offered = |it: &Shared| !annex.is_foreign || !matches!(it, Shared::Html | Shared::Page);
-    let form =
-        |one: Shared| choice("", named(one, language), one == shared, Msg::ShareAs(one), dispatch);
     let hint =
         if film.is_some() { say!(language, "film-link") } else { say!(language, "link-hint") };
     let link = html! {
@@ -138,26 +134,10 @@ pub(crate) fn share(
             <p key={hint} class="hint">{ hint }</p>
         </div>
     };
-    let in_lab = if shared == Shared::Html { None } else { sharing.in_lab };
+
     html! {
         <div class="share">
-            <div class="seek">
-                <div role="group" aria-label={say!(language, "share-as")}>
-                    { for Shared::ALL.into_iter().filter(is_offered).map(form) }
-                </div>
-                if let Some(begins) = annex.begins {
-                    <div role="group" aria-label={say!(language, "share-from")}>
-                        { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), dispatch) }
-                        { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), dispatch) }
-                    </div>
-                }
-                if let Some(in_lab) = in_lab {
-                    <div role="group" aria-label={say!(language, "share-view")}>
-                        { choice("", say!(language, "share-lab"), in_lab, Intent::ShareInLab(true), dispatch) }
-                        { choice("", say!(language, "share-stage"), !in_lab, Intent::ShareInLab(false), dispatch) }
-                    </div>
-                }
-            </div>
+            { choices(shared, annex, sharing, language, dispatch) }
             if sharing.has_draft {
                 <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p>
             }
@@ -360,5 +340,39 @@ fn slider(
             />
             <span key={now.clone()}>{ now }</span>
         </label>
+    }
+}
+
+/// The choice of the form, of the first moment and of the view.
+fn choices(
+    shared: Shared,
+    annex: &Annex,
+    sharing: Sharing,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    // Embeds and files have no engine for somebody's code.
+    let is_offered = |it: &Shared| !annex.is_foreign || !matches!(it, Shared::Html | Shared::Page);
+    let form =
+        |one: Shared| choice("", named(one, language), one == shared, Msg::ShareAs(one), dispatch);
+    let in_lab = if shared == Shared::Html { None } else { sharing.in_lab };
+    html! {
+        <div class="seek">
+            <div role="group" aria-label={say!(language, "share-as")}>
+                { for Shared::ALL.into_iter().filter(is_offered).map(form) }
+            </div>
+            if let Some(begins) = annex.begins {
+                <div role="group" aria-label={say!(language, "share-from")}>
+                    { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), dispatch) }
+                    { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), dispatch) }
+                </div>
+            }
+            if let Some(in_lab) = in_lab {
+                <div role="group" aria-label={say!(language, "share-view")}>
+                    { choice("", say!(language, "share-lab"), in_lab, Intent::ShareInLab(true), dispatch) }
+                    { choice("", say!(language, "share-stage"), !in_lab, Intent::ShareInLab(false), dispatch) }
+                </div>
+            }
+        </div>
     }
 }

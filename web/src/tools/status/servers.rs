@@ -15,10 +15,11 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
     let chip = |(id, _, term): &(_, _, _)| {
         let id: raft::NodeId = *id;
         let is_chosen = id == view.chosen;
+        let chip_class = classes!("chip-of", term_class(*term), is_chosen.then_some("is-chosen"));
         html! {
             <button
                 key={id.to_string()}
-                class={classes!("chip-of", term_class(*term), is_chosen.then_some("is-chosen"))}
+                class={chip_class}
                 role="radio"
                 aria-checked={is_chosen.to_string()}
                 onclick={on_click(dispatch, Msg::Select(id))}
@@ -44,6 +45,21 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
         [(*id).to_owned(), (*section).to_owned(), count.to_string()].to_vec()
     });
     let costs = view.costs.iter().map(|(name, each)| [(*name).to_owned(), each.clone()].to_vec());
+    let facts_class = classes!("facts", (!view.is_healthy).then_some("is-ill"));
+    let peer_columns =
+        [say!(language, "status-peer"), "nextIndex", "matchIndex", say!(language, "status-last")];
+    let message_columns = [
+        say!(language, "status-kind"),
+        say!(language, "status-sent"),
+        say!(language, "status-received"),
+    ];
+    let entry_columns = [
+        say!(language, "status-index"),
+        say!(language, "status-term"),
+        say!(language, "status-entry"),
+        say!(language, "status-at"),
+    ];
+    let rule_columns = [say!(language, "status-rare"), "§", say!(language, "status-times")];
     html! {
         <div
             class="drawer-body status"
@@ -56,14 +72,12 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
                 <span class="spring" />
                 <button onclick={copy}>{ say!(language, "copy") }</button>
             </div>
-            <dl class={classes!("facts", (!view.is_healthy).then_some("is-ill"))} translate="no">
-                { for view.facts.iter().map(fact) }
-            </dl>
-            { table(&[say!(language, "status-peer"), "nextIndex", "matchIndex", say!(language, "status-last")], peers.collect()) }
-            { table(&[say!(language, "status-kind"), say!(language, "status-sent"), say!(language, "status-received")], messages.collect()) }
-            { table(&[say!(language, "status-index"), say!(language, "status-term"), say!(language, "status-entry"), say!(language, "status-at")], entries.collect()) }
+            <dl class={facts_class} translate="no">{ for view.facts.iter().map(fact) }</dl>
+            { table(&peer_columns, peers.collect()) }
+            { table(&message_columns, messages.collect()) }
+            { table(&entry_columns, entries.collect()) }
             { table(&[say!(language, "status-cost"), say!(language, "status-each")], costs.collect()) }
-            { table(&[say!(language, "status-rare"), "§", say!(language, "status-times")], rare.collect()) }
+            { table(&rule_columns, rare.collect()) }
             { metrics(&view.metrics, language, dispatch) }
         </div>
     }

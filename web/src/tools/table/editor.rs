@@ -49,6 +49,9 @@ impl Drawing for LogEditor {
         });
         let count = view.rows.len() as u8;
         let max = InitialLogs::MAX_SERVERS as u8;
+        let toggle_paste = Edit::Type(view.text.is_none().then(String::new));
+        let has_entries = view.rows.iter().any(|it| !it.stated.entries.is_empty());
+        let show_how = Intent::Edit(Edit::Show(Claim::Occurs));
         html! {
             <main class="log-editor">
                 <section class="panel sheet" aria-label={say!(language, "table-edit")}>
@@ -60,7 +63,7 @@ impl Drawing for LogEditor {
                             </option>
                             { for PRESETS.iter().enumerate().map(name) }
                         </select>
-                        { self.button(say!(language, "table-paste").to_owned(), true, Edit::Type(view.text.is_none().then(String::new))) }
+                        { self.button(say!(language, "table-paste").to_owned(), true, toggle_paste) }
                         { self.button(say!(language, "table-clear").to_owned(), true, Edit::Clear) }
                         { self.button(format!("− S{count}"), 1 < count, Edit::Servers(count - 1)) }
                         { self.button(format!("+ S{}", count + 1), count < max, Edit::Servers(count + 1)) }
@@ -82,8 +85,8 @@ impl Drawing for LogEditor {
                                 { sign }
                                 { &view.verdict }
                                 { " " }
-                                if view.is_possible == Some(true) && view.rows.iter().any(|it| !it.stated.entries.is_empty()) {
-                                    { button("small", say!(language, "table-show-how"), Intent::Edit(Edit::Show(Claim::Occurs)), dispatch) }
+                                if view.is_possible == Some(true) && has_entries {
+                                    { button("small", say!(language, "table-show-how"), show_how, dispatch) }
                                 }
                             </p>
                             <ul>
@@ -135,6 +138,8 @@ impl LogEditor {
         let language = self.language;
         let (has_votes, has_line) =
             view.rows.first().map_or((false, false), |it| (it.voters.is_some(), it.safe.is_some()));
+        let indexes =
+            (1..=view.columns).map(|index| html! { <th key={index} scope="col">{ index }</th> });
         html! {
             <div
                 data-name={LOG_GRID}
@@ -148,7 +153,7 @@ impl LogEditor {
                         <tr>
                             <td />
                             <th scope="col" class="current" translate="no">{ "currentTerm" }</th>
-                            { for (1..=view.columns).map(|index| html! { <th key={index} scope="col">{ index }</th> }) }
+                            { for indexes }
                             if has_votes {
                                 <th scope="col" class="elected">
                                     { say!(language, "table-electable") }
@@ -211,8 +216,14 @@ impl LogEditor {
         };
         let votes = row.voters.map(|voters| {
             let can_win = row.can_be_elected == Some(true);
-            let word = row.can_be_elected.map_or("?", |it| if it { say!(language, "table-yes") } else { say!(language, "table-no") });
-            let names = view.rows.iter().map(|it| if voters.contains(it.id) { it.id.to_string() } else { "··".to_owned() });
+            let word = match row.can_be_elected {
+                Some(true) => say!(language, "table-yes"),
+                Some(false) => say!(language, "table-no"),
+                None => "?",
+            };
+            let names = view.rows.iter().map(|it| {
+                if voters.contains(it.id) { it.id.to_string() } else { "··".to_owned() }
+            });
             html! {
                 <>
                     <td class={classes!("elected", can_win.then_some("is-granted"))}>
@@ -226,12 +237,12 @@ impl LogEditor {
                 </>
             }
         });
+        let row_class = classes!(
+            (view.cursor.0 == id).then_some("is-selected"),
+            stated.is_down.then_some("is-down")
+        );
         html! {
-            <tr
-                key={id.number()}
-                class={classes!((view.cursor.0 == id).then_some("is-selected"), stated.is_down.then_some("is-down"))}
-                translate="no"
-            >
+            <tr key={id.number()} class={row_class} translate="no">
                 <th
                     scope="row"
                     onclick={on_click(&self.dispatch, Intent::Edit(Edit::Select(id, usize::MAX)))}
