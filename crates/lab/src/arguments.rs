@@ -256,7 +256,8 @@ pub(crate) struct Find {
     #[arg(long, value_name = "KIND=N", value_delimiter = ',', requires = "exhaustive", value_parser = bound)]
     pub(crate) bounds: Vec<(Bound, u8)>,
     /// Memory limit of --exhaustive in megabytes, up to 4095.
-    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = crate::exhaustive::DEFAULT_MB, value_parser = clap::value_parser!(u16).range(1..4096))]
+    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = crate::exhaustive::DEFAULT_MB)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..4096))]
     pub(crate) memory: u16,
     /// Print JSON Lines: each failing run, then a summary.
     #[arg(long)]
@@ -331,7 +332,8 @@ pub(crate) struct Show {
     #[arg(long, value_name = "FILE")]
     pub(crate) patterns: Vec<PathBuf>,
     /// Confirm an assumption that a warning names, so that the warning becomes a violation.
-    #[arg(long, value_name = "NAME", value_delimiter = ',', ignore_case = true, value_parser = Assumption::ALL.map(Assumption::id))]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', ignore_case = true)]
+    #[arg(value_parser = Assumption::ALL.map(Assumption::id))]
     pub(crate) assume: Vec<String>,
     /// The unit of timestamps that are plain numbers [default: guessed].
     #[arg(long, ignore_case = true, value_parser = Unit::ALL.map(Unit::id))]

@@ -31,7 +31,12 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, motion: &Motion, width: f64) {
     links(pen, cluster, &ring);
     if let Some(border) = ring.border(&cluster.groups) {
         for line in &border.lines {
-            pen.raw(&format!("<path d=\"{}\" fill=\"none\" stroke=\"{}\" stroke-width=\"2\" stroke-dasharray=\"7 5\"/>", path(line), palette.danger));
+            pen.raw(&format!(
+                "<path d=\"{}\" fill=\"none\" stroke=\"{}\" stroke-width=\"2\" \
+                 stroke-dasharray=\"7 5\"/>",
+                path(line),
+                palette.danger
+            ));
         }
     }
     for view in &cluster.servers {
@@ -82,7 +87,11 @@ fn links(pen: &mut Pen, cluster: &Cluster, ring: &Ring) {
                     path(&[a, b])
                 ));
             } else {
-                pen.raw(&format!("<path d=\"{}\" stroke=\"{strong}\" stroke-width=\"1.2\" stroke-dasharray=\"1.5 6\"/>", path(&[a, b])));
+                pen.raw(&format!(
+                    "<path d=\"{}\" stroke=\"{strong}\" stroke-width=\"1.2\" \
+                     stroke-dasharray=\"1.5 6\"/>",
+                    path(&[a, b])
+                ));
             }
         }
     }
@@ -98,7 +107,10 @@ fn marked(pen: &mut Pen, view: &LinkView, from: Point, to: Point, ring: &Ring) {
             "way is-narrow" => (muted, "0.8", ""),
             _ => (muted, "1.3", ""),
         };
-        pen.raw(&format!("<path d=\"{data}\" fill=\"none\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\"/>"));
+        pen.raw(&format!(
+            "<path d=\"{data}\" fill=\"none\" stroke=\"{stroke}\" stroke-width=\"{width}\" \
+             stroke-dasharray=\"{dashes}\"/>"
+        ));
     }
     let heading = (to.y - from.y).atan2(to.x - from.x).to_degrees();
     let turned = match view.cut {
@@ -166,14 +178,23 @@ fn circle(pen: &mut Pen, view: &ServerView, radius: f64, motion: &Motion) {
         }
     };
     if let Some((stroke, width, dashes)) = track {
-        pen.raw(&format!("<circle r=\"{r}\" fill=\"{}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\"/>", palette.panel));
+        pen.raw(&format!(
+            "<circle r=\"{r}\" fill=\"{}\" stroke=\"{stroke}\" stroke-width=\"{width}\" \
+             stroke-dasharray=\"{dashes}\"/>",
+            palette.panel
+        ));
     }
     let timer = motion.timers.iter().find(|(id, _)| *id == view.id);
     let runs = track.is_some() && view.standing != RoleKind::Leader;
     if let Some((_, over)) = timer.filter(|(_, over)| runs && 0.0 < *over) {
         let length = std::f64::consts::TAU * radius;
         let done = (length * f64::from(*over)).px();
-        pen.raw(&format!("<circle r=\"{r}\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" stroke-dasharray=\"{done} {}\" transform=\"rotate(-90)\"/>", colours.line, length.px()));
+        pen.raw(&format!(
+            "<circle r=\"{r}\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" \
+             stroke-dasharray=\"{done} {}\" transform=\"rotate(-90)\"/>",
+            colours.line,
+            length.px()
+        ));
     }
     let (fill, stroke, width, dashes) = match view.standing {
         _ if is_frozen => (palette.panel, colours.line, "1.8", ""),
@@ -214,7 +235,14 @@ fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
         palette.ink
     };
     if !has_labels {
-        pen.element("text", &format!("y=\"4\" text-anchor=\"middle\" font-size=\"10.500\" font-weight=\"700\" fill=\"{ink}\""), &view.id.to_string());
+        pen.element(
+            "text",
+            &format!(
+                "y=\"4\" text-anchor=\"middle\" font-size=\"10.500\" font-weight=\"700\" \
+             fill=\"{ink}\""
+            ),
+            &view.id.to_string(),
+        );
         return;
     }
     pen.raw(&format!("<g transform=\"scale({})\">", (radius / DRAWN_FOR).fine()));
@@ -252,7 +280,12 @@ fn inside(pen: &mut Pen, view: &ServerView, radius: f64, has_labels: bool) {
         let fill = if place < view.votes.len() { line } else { "none" };
         // A vote that counts is a square, one that was only asked for a diamond.
         let turn = if view.standing == RoleKind::PreCandidate { 45 } else { 0 };
-        pen.raw(&format!("<rect x=\"{}\" y=\"14\" width=\"6\" height=\"6\" rx=\"1.500\" fill=\"{fill}\" stroke=\"{line}\" transform=\"rotate({turn} {} 17)\"/>", (x - 3.0).px(), x.px()));
+        pen.raw(&format!(
+            "<rect x=\"{}\" y=\"14\" width=\"6\" height=\"6\" rx=\"1.500\" fill=\"{fill}\" \
+             stroke=\"{line}\" transform=\"rotate({turn} {} 17)\"/>",
+            (x - 3.0).px(),
+            x.px()
+        ));
     }
     pen.raw("</g>");
 }

@@ -160,7 +160,10 @@ fn draw_cell(
         Cell { .. } => (palette.panel, colours.line, "3 2"),
     };
     let dashes = if cell.is_durable { dashes } else { "1.500 2.500" };
-    pen.raw(&format!("<rect {place} fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"1.4\" stroke-dasharray=\"{dashes}\"/>"));
+    pen.raw(&format!(
+        "<rect {place} fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"1.4\" \
+         stroke-dasharray=\"{dashes}\"/>"
+    ));
     if width < NARROWEST_COMMAND || cell.label.is_empty() {
         let x = (x + width / 2.0).px();
         let y = (y + 17.0).px();
@@ -173,7 +176,17 @@ fn draw_cell(
     let line = if cell.conflicts { "line-through" } else { "none" };
     let weight = if cell.is_configuration { 700 } else { 400 };
     let label = cut(&cell.label, width - 16.0, 12.5);
-    pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"12\" font-weight=\"{weight}\" text-decoration=\"{line}\" fill=\"{}\"", (x + width / 2.0 - 3.0).px(), (y + 18.0).px(), palette.ink), &label);
+    pen.element(
+        "text",
+        &format!(
+            "x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"12\" font-weight=\"{weight}\" \
+         text-decoration=\"{line}\" fill=\"{}\"",
+            (x + width / 2.0 - 3.0).px(),
+            (y + 18.0).px(),
+            palette.ink
+        ),
+        &label,
+    );
     pen.element(
         "text",
         &format!(

@@ -24,7 +24,8 @@ use view::store::Store;
 const MAX: usize = 1_500;
 
 /// The style of a picture for readers who want nothing to move, and for paper.
-const STILL: &str = "@media print,(prefers-reduced-motion:reduce){.raft-moves{display:none}.raft-stands{display:inline}}";
+const STILL: &str = "@media \
+     print,(prefers-reduced-motion:reduce){.raft-moves{display:none}.raft-stands{display:inline}}";
 
 /// The part of a run that a moving picture shows.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -83,7 +83,16 @@ fn edge(pen: &mut Pen, line: &EdgeLine, taken: &EdgeView) {
     ));
     for (place, text) in lines.iter().enumerate() {
         let y = (line.label.y + LINE * place as f64).px();
-        pen.element("text", &format!("x=\"{}\" y=\"{y}\" text-anchor=\"{}\" font-size=\"11.500\" font-weight=\"{weight}\" fill=\"{ink}\"", line.label.x.px(), line.anchor.svg()), text);
+        pen.element(
+            "text",
+            &format!(
+                "x=\"{}\" y=\"{y}\" text-anchor=\"{}\" font-size=\"11.500\" \
+             font-weight=\"{weight}\" fill=\"{ink}\"",
+                line.label.x.px(),
+                line.anchor.svg()
+            ),
+            text,
+        );
     }
 }
 
@@ -125,14 +134,33 @@ fn role_box(pen: &mut Pen, stand: Stand, frame: &Frame) {
     let rect = stand.rect;
     let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
     let dashes = if stand.standing == RoleKind::Down { "4 4" } else { "" };
-    pen.raw(&format!("<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-dasharray=\"{dashes}\"/>", rect.x.px(), rect.y.px(), rect.width.px(), rect.height.px(), palette.empty, palette.strong));
+    pen.raw(&format!(
+        "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\" fill=\"{}\" stroke=\"{}\" \
+         stroke-dasharray=\"{dashes}\"/>",
+        rect.x.px(),
+        rect.y.px(),
+        rect.width.px(),
+        rect.height.px(),
+        palette.empty,
+        palette.strong
+    ));
     let (x, y, anchor) = if is_low {
         (rect.x + 7.0, rect.y + 17.5, "start")
     } else {
         (rect.x + rect.width / 2.0, rect.y + 17.0, "middle")
     };
     let name = pen.language().part("standing", stand.standing.id(), 0);
-    pen.element("text", &format!("x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" font-size=\"13\" font-weight=\"600\" fill=\"{}\"", x.px(), y.px(), palette.ink), name);
+    pen.element(
+        "text",
+        &format!(
+            "x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" font-size=\"13\" font-weight=\"600\" \
+         fill=\"{}\"",
+            x.px(),
+            y.px(),
+            palette.ink
+        ),
+        name,
+    );
     let here: Vec<_> =
         frame.roles.servers.iter().filter(|(_, role, _)| *role == stand.standing).collect();
     let ids: Vec<_> = here.iter().map(|(id, ..)| *id).collect();

@@ -25,7 +25,15 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, now: Time, width: f64) {
     flights(pen, timeline, scale, tracks);
     let x = scale.x(now).px();
     let palette = pen.palette();
-    pen.raw(&format!("<path d=\"M{x} {}V{}\" stroke=\"{}\" stroke-width=\"1.800\"/><circle cx=\"{x}\" cy=\"{}\" r=\"4\" fill=\"{}\"/>", tracks.above().px(), tracks.below().px(), palette.ink, tracks.below().px(), palette.ink));
+    pen.raw(&format!(
+        "<path d=\"M{x} {}V{}\" stroke=\"{}\" stroke-width=\"1.800\"/><circle cx=\"{x}\" \
+         cy=\"{}\" r=\"4\" fill=\"{}\"/>",
+        tracks.above().px(),
+        tracks.below().px(),
+        palette.ink,
+        tracks.below().px(),
+        palette.ink
+    ));
     markers(pen, timeline, scale, tracks);
     pen.raw("</g>");
     pen.down(height + 8.0);
@@ -84,7 +92,15 @@ fn bands(pen: &mut Pen, timeline: &TimelineView, scale: Scale, tracks: Tracks) {
                 RoleKind::Down => "1 4",
             };
             let width = tracks.thickness(piece.standing);
-            pen.raw(&format!("<path d=\"M{} {}H{}\" stroke=\"{}\" stroke-width=\"{}\" stroke-dasharray=\"{dashes}\"/>", scale.x(piece.from).px(), y.px(), scale.x(piece.to).px(), palette.term(piece.term).line, width.px()));
+            pen.raw(&format!(
+                "<path d=\"M{} {}H{}\" stroke=\"{}\" stroke-width=\"{}\" \
+                 stroke-dasharray=\"{dashes}\"/>",
+                scale.x(piece.from).px(),
+                y.px(),
+                scale.x(piece.to).px(),
+                palette.term(piece.term).line,
+                width.px()
+            ));
         }
     }
 }

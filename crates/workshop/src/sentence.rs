@@ -91,7 +91,10 @@ fn outcome(workshop: &Workshop, report: &Report, unparsed: Line, language: Langu
     let blame = &report.blame;
     let replay = workshop.replay.as_ref();
     let leader = replay.and_then(|replay| replay.result.0);
-    let chose_leader = matches!(report.answers[..], [(_, first, _, true), (.., false)] if leader == raft::NodeId::new(first));
+    let chose_leader = match report.answers[..] {
+        [(_, first, _, true), (.., false)] => leader == raft::NodeId::new(first),
+        _ => false,
+    };
     let say = |line| language.say(line).to_owned();
     match &report.outcome {
         Outcome::Holds

@@ -361,10 +361,18 @@ fn doubt(timeline: &Timeline) -> Option<Unsupported> {
     let scripted =
         timeline.branch().script().acts.iter().take(acts_done(timeline)).map(|it| &it.act);
     let mut doubts = acts.chain(scripted).filter_map(|act| {
-            let is_off = matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty());
-            let is_damage = matches!(ActKind::of(act), ActKind::Server(ServerAct::Wipe(_)) | ActKind::Disk(DiskAct::Corrupt(..)));
-            is_off.then_some(Unsupported::RuleOff).or(is_damage.then_some(Unsupported::DamagedDisk))
-        });
+        let kind = ActKind::of(act);
+        if let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = kind
+            && !off.is_empty()
+        {
+            return Some(Unsupported::RuleOff);
+        }
+        let is_damage = matches!(
+            kind,
+            ActKind::Server(ServerAct::Wipe(_)) | ActKind::Disk(DiskAct::Corrupt(..))
+        );
+        if is_damage { Some(Unsupported::DamagedDisk) } else { None }
+    });
     let start = if needs_unknown_logs(settings) {
         Some(Unsupported::UnknownLogs)
     } else {

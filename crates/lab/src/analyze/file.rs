@@ -31,7 +31,13 @@ pub(super) fn read(
             };
             let list = || (1..).zip(&all).map(show).collect::<Vec<_>>().join("\n");
             let chosen = reading.and_then(|it| all.get(it.checked_sub(1)?));
-            let chosen = chosen.ok_or_else(|| format!("{name}: this table needs a confirmation; add the option of the correct reading, or change the text\n{}", list()))?;
+            let chosen = chosen.ok_or_else(|| {
+                format!(
+                    "{name}: this table needs a confirmation; add the option of the correct \
+                 reading, or change the text\n{}",
+                    list()
+                )
+            })?;
             for it in &paste::doubts(chosen, language) {
                 note!("{name}: {it}");
             }

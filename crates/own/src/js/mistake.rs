@@ -34,7 +34,8 @@ impl Mistake {
             *message += &format!(". Did you mean `this.{name}`?");
             correction = Some((name.clone(), format!("this.{name}")));
         } else if message.ends_with("is read-only") || message.ends_with("is not extensible") {
-            *message += ". Log entries, `id`, `others`, `servers` and `globalThis` cannot be modified: replace the entry, or use a field in `memory`.";
+            *message += ". Log entries, `id`, `others`, `servers` and `globalThis` cannot be modified: \
+                 replace the entry, or use a field in `memory`.";
         }
         Self { correction, subject: thrown.near.clone(), error: located(thrown, code, handler) }
     }

@@ -32,7 +32,8 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
             _ if !is_top => continue,
             ["import", ..] => {
                 let line = pieces[..places[at]].concat().matches('\n').count() as u32 + 1;
-                let text = "`import` is not available. Put all code into one file; `server`, `send`, `restartElectionTimer` and `each` are globals.";
+                let text = "`import` is not available. Put all code into one file; `server`, `send`, \
+                     `restartElectionTimer` and `each` are globals.";
                 return Err(Refused { kind: "error", line, says: text.into() });
             }
             ["export", "default", "class" | "function", name, ..]

@@ -205,7 +205,11 @@ fn throne(pen: &mut Pen, stage: &Stage, text: &str, is_hint: bool, room: Room) {
     let palette = pen.palette();
     if stage.leader().is_none() {
         let place = translate(Point::new(at.x, at.y - 10.0));
-        pen.raw(&format!("<path d=\"{CROWN}\" transform=\"{place} scale(1.6)\" fill=\"none\" stroke=\"{}\" stroke-width=\".8\" stroke-dasharray=\"2 1.4\"/>", palette.muted));
+        pen.raw(&format!(
+            "<path d=\"{CROWN}\" transform=\"{place} scale(1.6)\" fill=\"none\" stroke=\"{}\" \
+             stroke-width=\".8\" stroke-dasharray=\"2 1.4\"/>",
+            palette.muted
+        ));
     }
     let ink = if is_hint { palette.accent } else { palette.muted };
     write(pen, Point::new(at.x, at.y + 16.0), ink, "text-anchor=\"middle\"", text);

@@ -40,7 +40,11 @@ pub(super) fn column(
         match part {
             ServerMark::Timer(share) => {
                 let length = (f64::from(*share) * core::f64::consts::TAU * 24.0).px();
-                pen.raw(&format!("<circle r=\"24\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" stroke-dasharray=\"{length} 151\" transform=\"rotate(-90)\"/>", colours.line));
+                pen.raw(&format!(
+                    "<circle r=\"24\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" \
+                     stroke-dasharray=\"{length} 151\" transform=\"rotate(-90)\"/>",
+                    colours.line
+                ));
             }
             ServerMark::Body(role) => body(pen, actor, *role),
             ServerMark::Crown => pen.raw(&format!(
@@ -68,7 +72,11 @@ pub(super) fn column(
                 for place in 0..*boxes {
                     let x = (place as f64 * 6.5 - *boxes as f64 * 3.25 + 1.0).px();
                     let fill = if place < *votes { colours.solid } else { "none" };
-                    pen.raw(&format!("<rect x=\"{x}\" y=\"7\" width=\"4.5\" height=\"4.5\" rx=\"1\" fill=\"{fill}\" stroke=\"{}\"/>", colours.solid));
+                    pen.raw(&format!(
+                        "<rect x=\"{x}\" y=\"7\" width=\"4.5\" height=\"4.5\" rx=\"1\" \
+                         fill=\"{fill}\" stroke=\"{}\"/>",
+                        colours.solid
+                    ));
                 }
             }
             ServerMark::Ring(it) => ring(pen, *it, if is_leader { 33 } else { 29 }),

@@ -100,9 +100,11 @@ impl Disk {
             }
             Some((_, Write::Vote { .. } | Write::Snapshot { .. })) | None => None,
         };
-        let has_some = |write: &Write| matches!(write, Write::Entries { entries, .. } | Write::Places { entries, .. } if !entries.is_empty());
-        if let Some(write) = torn.filter(has_some) {
-            self.make_durable(&write);
+        if let Some(write @ (Write::Entries { entries, .. } | Write::Places { entries, .. })) =
+            &torn
+            && !entries.is_empty()
+        {
+            self.make_durable(write);
         }
         self.torn = true;
     }
