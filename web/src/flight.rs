@@ -1,4 +1,4 @@
-//! The flight of the servers from the stage to their seats in the laboratory's ring.
+//! The flight of the servers from the stage to their seats in the lab's ring.
 
 use crate::ports;
 use gloo_timers::callback::Timeout;

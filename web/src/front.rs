@@ -15,27 +15,27 @@ use yew::prelude::*;
 /// The outline of a pencil.
 const PENCIL: &str = "M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z";
 
-/// The place to which the laboratory is called.
+/// The place to which the lab is called.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    /// Called when the address of the laboratory is there.
+    /// Called when the address of the lab is there.
     pub(crate) leave: Callback<()>,
 }
 
 /// A message to the screen.
 pub(crate) enum FrontMsg {
-    /// A person.
+    /// The user.
     Input(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
-    /// To the laboratory, with the run that is shown.
+    /// To the lab, with the run that is shown.
     Lab,
     /// The address has changed.
     Address,
 }
 
 thread_local! {
-    /// The screen as it was left for the laboratory.
+    /// The screen as it was left for the lab.
     static KEPT: RefCell<Option<Start>> = const { RefCell::new(None) };
 }
 

@@ -174,7 +174,7 @@ fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
     }
 }
 
-/// The words in the Leader lane: that nobody leads, or that a server is to be pressed.
+/// The words in the Leader lane: that nobody leads, or that a server is to be clicked.
 fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
     let side = match view.stage.leader() {
         Some(leader) if 2 * leader.place() < view.stage.plan.columns => Some("at-right"),

@@ -62,7 +62,7 @@ impl Share {
         }
     }
 
-    /// The weight of an act whose usual weight is this.
+    /// The weight of an action whose usual weight is this.
     pub(crate) fn of(self, usual: u8) -> usize {
         let usual = usize::from(usual);
         match self {

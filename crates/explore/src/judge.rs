@@ -63,10 +63,10 @@ pub const MAX_RECORDS: u64 = 20_000;
 /// same entries again at once, for ever.
 pub(crate) const MAX_WAITING: u64 = 100_000;
 
-/// Runs with other seeds in which the same acts must be harmless while all rules are on.
+/// Runs with other seeds in which the same actions must be harmless while all rules are on.
 const SEEDS: u64 = 20;
 
-/// The number of election timeouts after the last act within which all servers must agree.
+/// The number of election timeouts after the last action within which all servers must agree.
 const TIMEOUTS: u64 = 25;
 
 /// The work done so far. A search is cut into slices by its records.
@@ -288,7 +288,7 @@ fn keeps_all_rules(script: &Script) -> bool {
     is_ours && script.settings.raft.off.is_empty() && switched.all(RuleSet::is_empty)
 }
 
-/// The rules that are off after this act, if it switches any.
+/// The rules that are off after this action, if it switches any.
 const fn switched(act: &Act) -> Option<RuleSet> {
     let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(act) else {
         return None;

@@ -25,7 +25,7 @@ fn shortest(wanted: Wanted, slices: u64, records: u64) -> Option<Found> {
     search.shortest().cloned()
 }
 
-/// Five rules of different kinds, each with the most acts that its run may have.
+/// Five rules of different kinds, each with the most actions that its run may have.
 #[test]
 fn a_rule_that_is_off_breaks_what_it_is_there_for() {
     for (id, most) in [
@@ -146,7 +146,7 @@ fn every_rule_decides_in_some_cluster_of_a_search() {
     assert_eq!(missing(&search), [""; 0]);
 }
 
-/// A run goes on from a moment: what was before it stays, and the found acts are after it.
+/// A run goes on from a moment: what was before it stays, and the found actions are after it.
 #[test]
 fn a_search_goes_on_from_a_moment_of_a_run() {
     let write = ClientAct::Put("x".into(), "1".into(), Target::Leader);

@@ -18,7 +18,7 @@ pub(crate) fn install() -> Outcome {
     }
 }
 
-/// True if a person or a system asked for the end.
+/// True if the user or a system asked for the end.
 pub(crate) fn is_asked() -> bool {
     IS_ASKED.load(Ordering::Relaxed)
 }

@@ -77,7 +77,7 @@ pub(crate) struct Checked {
     /// The number of its expectations.
     pub(crate) expectations: usize,
     pub(crate) took: Duration,
-    /// The acts that did nothing, and what is known of a failure.
+    /// The actions that did nothing, and what is known of a failure.
     pub(crate) remarks: Vec<String>,
     /// The implementation that ran; empty if none did.
     pub(crate) tested: String,

@@ -45,7 +45,7 @@ use clap::Parser;
 use std::borrow::Cow;
 use std::process::ExitCode;
 
-/// The result of a command. An error is a sentence for the person who started it.
+/// The result of a command. An error is a sentence for the user who started it.
 type Outcome<T = ()> = Result<T, String>;
 
 /// The exit code if a scenario fails, or a text is not formatted.

@@ -21,7 +21,7 @@ pub(crate) fn log(scenario: &Scenario) -> String {
         };
         let clock = clocks.entry(server.clone()).or_default();
         if let Action::Event(Event::Deliver(message)) = &record.action {
-            // A copy that a person made has no sender's event.
+            // A copy that the user made has no sender's event.
             for (other, count) in sent.get(message).into_iter().flatten() {
                 let ours = clock.entry(other.clone()).or_default();
                 *ours = (*ours).max(*count);

@@ -1,4 +1,4 @@
-//! Somebody's own Raft server, written in JavaScript, in the simulated cluster.
+//! A user's Raft server, written in JavaScript, in the simulated cluster.
 //!
 //! [`OwnServer::load`] reads the file, and [`OwnServer::on`] makes it the program of some servers. After
 //! each event the server's state is shown in its [`raft::Node`], so all checks, panels and expectations work

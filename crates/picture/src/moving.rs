@@ -246,7 +246,7 @@ impl Scenes {
         let notes = notes[early..].iter().filter(|note| note.moment.at <= self.until);
         let text = |text: &Text| text.read(self.store.language()).to_owned();
         let notes: Vec<_> = notes.map(|note| (note.moment.at, text(&note.text))).collect();
-        // A note holds until the next act. From there to the next note, the events tell what happens.
+        // A note holds until the next action. From there to the next note, the events tell what happens.
         let acts = &self.store.timeline().branch().script().acts;
         let holds =
             |noted: Time, at: Time| !acts.iter().any(|timed| noted < timed.at && timed.at <= at);

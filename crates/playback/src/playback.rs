@@ -31,7 +31,7 @@ pub struct Playback {
     pub(crate) home: BranchId,
     /// The notes that other branches show; none for a branch that shows no notes.
     pub(crate) shelved: Sorted<BranchId, Option<Lesson>>,
-    /// The pins that a person chose, with the moment of the `pin` line that they replace.
+    /// The pins that the user chose, with the moment of the `pin` line that they replace.
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
     pub(crate) names: Sorted<BranchId, String>,
@@ -98,7 +98,7 @@ impl Playback {
         if self.log.is_some() { None } else { self.explanation.account.as_ref() }
     }
 
-    /// The name that a person gave to a branch.
+    /// The name that the user gave to a branch.
     #[must_use]
     pub fn name_of(&self, branch: BranchId) -> Option<&String> {
         self.names.get(&branch)
@@ -134,7 +134,7 @@ impl Playback {
         }
     }
 
-    /// The time up to which it is known: it was played, or has acts there.
+    /// The time up to which it is known: it was played, or has actions there.
     #[must_use]
     pub fn known_end(&self) -> Time {
         if let Some(log) = &self.log {
@@ -207,7 +207,7 @@ impl Playback {
         }
     }
 
-    /// The same acts once more, with every rule on.
+    /// The same actions once more, with every rule on.
     #[must_use]
     pub fn with_all_rules(&self) -> Self {
         let mut script = self.timeline.branch().script().clone();
@@ -222,7 +222,7 @@ impl Playback {
         Self { lesson, ..Self::new(script) }
     }
 
-    /// The same run with every rule on, shown beside this one. None if an act switches the rules off: then the
+    /// The same run with every rule on, shown beside this one. None if an action switches the rules off: then the
     /// two have no common beginning.
     #[must_use]
     pub fn with_rules_beside(&self) -> Option<Self> {
@@ -251,7 +251,7 @@ impl Playback {
     }
 }
 
-/// True if the act switches a rule off.
+/// True if the action switches a rule off.
 fn switches_off(act: &Act) -> bool {
     matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty())
 }

@@ -1,10 +1,10 @@
-//! Remarks to a person who asked for something.
+//! Remarks to the user who asked for something.
 
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, say};
 use sim::{ENGINE_VERSION, NotActed, Refusal, Timeline};
 
-/// Something that a person should know about what they asked for.
+/// Something that the user should know about what they asked for.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Remark {
     /// The run that the link names looks different in this engine.
@@ -20,7 +20,7 @@ pub enum Remark {
     Nowhere,
     /// The servers of the scenario run a program of their own, which only `raft-lab` plays.
     HoldsProgram,
-    /// The act was not possible.
+    /// The action was not possible.
     NotActed(NotActed),
 }
 

@@ -180,9 +180,9 @@ impl Door {
         Ok(Self { playground, listeners, numbered: Cell::new(0) })
     }
 
-    /// Performs an act as a scenario writes it after the time, such as `crash S1` or `put x 1`. In
+    /// Performs an action as a scenario writes it after the time, such as `crash S1` or `put x 1`. In
     /// the past this starts a branch. Throws an `Error`, without a change, if the text is invalid
-    /// or the act is not possible now.
+    /// or the action is not possible now.
     #[wasm_bindgen(unchecked_return_type = "RunRecord")]
     pub fn act(&self, text: &str) -> Result<JsValue, JsValue> {
         let branch = self.branch();
@@ -237,7 +237,7 @@ impl Door {
         }
     }
 
-    /// Goes to a time in milliseconds, forward or back. An act there starts a branch.
+    /// Goes to a time in milliseconds, forward or back. An action there starts a branch.
     pub fn seek(&self, time: f64) -> Result<(), JsError> {
         self.playground.borrow_mut().seek(time).map_err(wrong)
     }

@@ -106,7 +106,7 @@ impl Playground {
         self.differs
     }
 
-    /// Performs an act as a scenario writes it after the time: `crash S1`. In the past this starts
+    /// Performs an action as a scenario writes it after the time: `crash S1`. In the past this starts
     /// a branch.
     ///
     /// # Errors

@@ -37,7 +37,7 @@ pub struct RunRecord {
     pub number: u64,
     /// The time in milliseconds.
     pub time: f64,
-    /// The act as a scenario writes it, if a person did something.
+    /// The action as a scenario writes it, if the user did something.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub act: Option<String>,
@@ -56,7 +56,7 @@ pub struct RunRecord {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<String>,
-    /// The state of that server after its step, or of the server that the act was about.
+    /// The state of that server after its step, or of the server that the action was about.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<ServerSummary>,

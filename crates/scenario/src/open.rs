@@ -226,7 +226,7 @@ fn plain(fragment: &str) -> String {
     fragment.trim_end_matches(is_around).trim_start().to_owned()
 }
 
-/// The address of the laboratory with the cluster that greets.
+/// The address of the lab with the cluster that greets.
 const LAB: &str = "lab";
 
 fn named(run: &str) -> Result<Run, OpenError> {

@@ -14,7 +14,7 @@ pub enum Purpose {
     Loss,
     /// The duration of a server's n-th disk sync.
     DiskSync,
-    /// The acts of a random user.
+    /// The actions of a random user.
     Act,
     /// The extra latency of the n-th message on a link.
     Tail,

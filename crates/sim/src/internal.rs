@@ -134,7 +134,7 @@ pub const fn manual_since(world: &World) -> Option<Time> {
     if world.settings().manual { Some(world.cluster.manual.since) } else { None }
 }
 
-/// The acts in manual mode, each with its time and its record.
+/// The actions in manual mode, each with its time and its record.
 #[must_use]
 pub fn steps(history: &History) -> &[(Time, u64)] {
     &history.steps
@@ -150,7 +150,7 @@ pub fn sent(timeline: &Timeline, record: u64, id: MessageId) -> Option<raft::Mes
     run.world().cluster.queue.find(id).map(|it| it.message.clone())
 }
 
-/// The mode that an act switches to, if it does: true for manual.
+/// The mode that an action switches to, if it does: true for manual.
 #[must_use]
 pub fn switches_manual(act: &Act) -> Option<bool> {
     let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(act) else {
@@ -159,7 +159,7 @@ pub fn switches_manual(act: &Act) -> Option<bool> {
     (setting.name == "manual").then_some(*amount == Amount::Switch(true))
 }
 
-/// The act that switches manual mode on or off.
+/// The action that switches manual mode on or off.
 #[must_use]
 pub fn set_manual(is_on: bool) -> Option<Act> {
     set("manual", Amount::Switch(is_on))

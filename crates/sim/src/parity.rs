@@ -1,7 +1,7 @@
-//! Runs that reach every act and every setting, for comparing builds: natively and in wasm, in debug
+//! Runs that reach every action and every setting, for comparing builds: natively and in wasm, in debug
 //! and release, today and in next year's build they have the digests of `tests/digests.txt`.
 //!
-//! The first twenty were written down act by act, and stay as they are. The others are drawn from the
+//! The first twenty were written down action by action, and stay as they are. The others are drawn from the
 //! rows, so that no new verb or setting is left out; a new row draws them anew.
 
 use crate::act::{Act, ClientAct, Kind, LinkAct, MessageAct, ServerAct, Several, Value, Which};
@@ -56,7 +56,7 @@ fn play(script: &Script) -> Run {
     run
 }
 
-/// A script of random possible acts. Some fall between two events, some on the same microsecond as
+/// A script of random possible actions. Some fall between two events, some on the same microsecond as
 /// one.
 fn script(seed: u64) -> Script {
     let settings = if seed <= WRITTEN { settings(seed) } else { any_settings(seed) };
@@ -212,7 +212,7 @@ fn any_amount(bounds: Bounds, draw: u64) -> Amount {
     }
 }
 
-/// A random act of any verb, with random operands.
+/// A random action of any verb, with random operands.
 fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> {
     let servers = world.all();
     let server = servers.iter().nth(place(draw(2), servers.len()))?;

@@ -73,7 +73,7 @@ impl Add<Span> for Time {
     }
 }
 
-/// As a person writes it: `400ms`, `1.5s`, `250us`.
+/// As the user writes it: `400ms`, `1.5s`, `250us`.
 impl fmt::Display for Span {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, name) = match self.0 {

@@ -27,7 +27,7 @@ fn settings(dice: &mut Dice) -> Settings {
     settings
 }
 
-/// True if this act belongs to these storms: its harm does not last, and it changes no setting.
+/// True if this action belongs to these storms: its harm does not last, and it changes no setting.
 fn belongs(act: &Act) -> bool {
     !matches!(
         act,

@@ -1,4 +1,4 @@
-//! The changes of the code, by keys and by buttons. No button loses what a person wrote.
+//! The changes of the code, by keys and by buttons. No button loses what the user wrote.
 
 use crate::dots::Dots;
 use crate::state::{Phase, Request, Workshop};
@@ -116,7 +116,7 @@ impl Workshop {
     }
 
     pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
-        // A text that a button wrote never takes the place of one that a person wrote.
+        // A text that a button wrote never takes the place of one that the user wrote.
         if code != self.code && self.code != self.written {
             archive(self, &self.code.clone());
         }
@@ -125,7 +125,7 @@ impl Workshop {
         self.edition += 1;
     }
 
-    /// Brings the last earlier version back. This one becomes the oldest if a person wrote it, so that
+    /// Brings the last earlier version back. This one becomes the oldest if the user wrote it, so that
     /// repeating the step visits all of them.
     pub(crate) fn swap(&mut self, out: &mut Vec<Request>) {
         self.earlier.retain(|it| *it != self.code);

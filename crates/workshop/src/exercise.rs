@@ -110,7 +110,7 @@ impl Step {
         self.before.replacen(self.old, self.choices.get(choice).unwrap_or(&self.old), 1)
     }
 
-    /// Somebody's code with the right lines; where they have no place in it, the code of the exercise.
+    /// The user code with the right lines; where they have no place in it, the code of the exercise.
     pub(crate) fn written_into(&self, code: &str) -> String {
         match self.choices.first() {
             Some(right)

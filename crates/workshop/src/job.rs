@@ -24,7 +24,7 @@ pub enum Work {
     Read,
     /// Play this scenario.
     Play(String),
-    /// Play it to its end without a verdict: the laboratory shows any moment of it.
+    /// Play it to its end without a verdict: the lab shows any moment of it.
     PlayAll(String),
     /// Play the prepared runs, then random clusters from this seed on.
     Search(u32),
@@ -90,7 +90,7 @@ fn repeated(report: Report) -> Report {
     }
 }
 
-/// The first run that fails, shortened, and the number of acts in each run on the way there.
+/// The first run that fails, shortened, and the number of actions in each run on the way there.
 fn search(
     session: &Session,
     seed: u32,

@@ -20,7 +20,7 @@ pub struct Proof {
     pub correction: Option<[String; 2]>,
     /// The heading of the faults of a run that the search found, and those faults.
     pub faults: Option<(String, Vec<String>)>,
-    /// The number of acts in some of the longer runs that failed, the longest first.
+    /// The number of actions in some of the longer runs that failed, the longest first.
     pub longer: Vec<u32>,
     /// The rule with its section, and its sentence in English.
     pub rule: Option<(String, &'static str)>,

@@ -15,7 +15,7 @@ pub(crate) struct Replay {
     pub(crate) code: String,
     /// The time up to which it was judged.
     pub(crate) end: Time,
-    /// The engine, until the laboratory takes it over.
+    /// The engine, until the lab takes it over.
     pub(crate) server: Option<&'static OwnServer>,
     /// The moment up to which it hurries.
     from: Time,

@@ -19,7 +19,7 @@ pub struct Report {
     pub(crate) keeps_vote: bool,
     /// The lines that answered two candidates.
     pub(crate) replies: Vec<Reply>,
-    /// The number of acts in each run on the way from the one that failed to this one.
+    /// The number of actions in each run on the way from the one that failed to this one.
     pub(crate) lengths: Vec<u32>,
 }
 

@@ -33,7 +33,7 @@ pub struct Workshop {
     pub(crate) keeps_vote: bool,
     /// True if the code came with a link, and is not the one that this browser keeps.
     pub(crate) is_borrowed: bool,
-    /// The link whose run is being tried, and true if it asks for the laboratory.
+    /// The link whose run is being tried, and true if it asks for the lab.
     pub(crate) link: Option<(Box<ShareLink>, bool)>,
     pub(crate) phase: Phase,
     pub(crate) replay: Option<Replay>,
@@ -143,7 +143,7 @@ pub enum Msg {
     Adopt,
     /// Share code, run and moment.
     Share,
-    /// Show the run in the laboratory.
+    /// Show the run in the lab.
     Lab,
     /// Go to the next exercise.
     Next,
@@ -170,7 +170,7 @@ pub enum Request {
     Go(String),
     /// Offer the link with this fragment.
     Share(String),
-    /// Open the laboratory with this run.
+    /// Open the lab with this run.
     Lab(Box<(Playback, UserCode)>),
 }
 

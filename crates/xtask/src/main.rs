@@ -30,7 +30,7 @@ mod workspace;
 use command::Command;
 use std::process::ExitCode;
 
-/// The result of an operation that can fail. The error is a sentence for the person who started it.
+/// The result of an operation that can fail. The error is a sentence for the user who started it.
 type Outcome<T = ()> = Result<T, String>;
 
 fn main() -> ExitCode {

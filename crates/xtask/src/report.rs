@@ -22,7 +22,7 @@ pub(crate) fn failure(why: &str) {
     eprintln!("error: {why}");
 }
 
-/// A duration for a person: `0.4 s`, `12.0 s`, `3 min 05 s`.
+/// A duration for the user: `0.4 s`, `12.0 s`, `3 min 05 s`.
 pub(crate) fn duration(duration: Duration) -> String {
     let seconds = duration.as_secs();
     if seconds < 60 {

@@ -85,7 +85,7 @@ fn not_started(command: &Command, why: &std::io::Error) -> String {
     format!("`{}` could not be run: {why}", line(command))
 }
 
-/// The command as a person would type it.
+/// The command as the user would type it.
 fn line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")

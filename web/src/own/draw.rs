@@ -178,7 +178,7 @@ fn dots(all: &Dots, language: Language, notify: &Callback<Msg>) -> Html {
     }
 }
 
-/// The message for a press on the dots. A key, which has no place, takes any of them.
+/// The message for a click on the dots. A key, which has no place, takes any of them.
 fn watch(event: &MouseEvent) -> Msg {
     let is_pointer = 0 < event.detail();
     let picture = if is_pointer { ports::find(".own-dots svg") } else { None };

@@ -22,7 +22,7 @@ const REDRAW_MS: f64 = 400.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    /// Called with a run for the laboratory.
+    /// Called with a run for the lab.
     pub(crate) lab: Callback<Box<(Playback, UserCode)>>,
 }
 

@@ -1,4 +1,4 @@
-//! The engine for somebody's code, and the threads that try it (`web/own`).
+//! The engine for user code, and the threads that try it (`web/own`).
 
 use super::editor::Contents;
 use crate::workers::{News, Pool, Sandbox};

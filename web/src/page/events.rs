@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 /// A message to the root component.
 pub(crate) enum AppMsg {
-    /// A person, or a link.
+    /// The user, or a link.
     Intent(Intent),
     /// The browser draws a frame at this time.
     Frame(f64),
@@ -49,7 +49,7 @@ pub(crate) enum AppMsg {
 
 /// The listeners of the document and the handler of its keys. Their events go to `sender`.
 pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
-    // A control that was pressed with a pointer lets the keys go: they are the page's again.
+    // A control that was clicked with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
     let pressed = by_pointer.clone();
@@ -97,7 +97,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
     let leave = sender.clone();
     let popped = sender.clone();
     let on_leave = move |_: Event| leave.emit(AppMsg::Follow);
-    // Back and Forward bring what was kept; an address that a person typed has nothing with it.
+    // Back and Forward bring what was kept; an address that the user typed has nothing with it.
     let on_pop = move |_: Event| {
         // The root shows the first screen or an exercise then.
         if shell::route() != Route::Lab {

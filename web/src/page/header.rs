@@ -25,7 +25,7 @@ pub(crate) struct Header {
     pub(crate) is_editing: bool,
     /// True if that log violates a property.
     pub(crate) is_violated: bool,
-    /// True if the servers run somebody's own code.
+    /// True if the servers run user code.
     pub(crate) is_foreign: bool,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,

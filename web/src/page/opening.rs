@@ -1,4 +1,4 @@
-//! The state with which the laboratory begins.
+//! The state with which the lab begins.
 
 use crate::{downloads, ports, single_file};
 use view::embed::Embed;

@@ -63,7 +63,7 @@ fn badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The other properties that hold: a press lists them.
+/// The other properties that hold: a click lists them.
 fn others(others: &[Property], language: Language) -> Html {
     let names: Vec<&str> =
         others.iter().map(|one| language.part("property", one.id(), 0)).collect();

@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use view::intent::Intent;
 use yew::prelude::*;
 
-/// A handler that sends `msg` at a press.
+/// A handler that sends `msg` at a click.
 pub(crate) fn on_click(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<MouseEvent> {
     sends(dispatch, msg.into())
 }

@@ -161,7 +161,7 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
     }
 }
 
-/// A button that performs an act of the request's client.
+/// A button that performs an action of the request's client.
 fn action(act: &Act, sign: &'static str, says: &'static str, dispatch: &Dispatch) -> Html {
     let onclick = on_click(dispatch, Msg::Act(act.clone()));
     html! {

@@ -1,4 +1,4 @@
-//! The ring of servers, and the acts on it.
+//! The ring of servers, and the actions on it.
 
 mod dock;
 mod drag;
@@ -214,7 +214,7 @@ fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Ht
     }
 }
 
-/// The selection that is being composed, and the possible acts. Impossible ones give their reason.
+/// The selection that is being composed, and the possible actions. Impossible ones give their reason.
 fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) -> Html {
     let name = match composer.of {
         Composed::Partition => language.part("act", "partition", 0),

@@ -1,4 +1,4 @@
-//! The menu of the selection: the possible acts, and the reasons of impossible ones.
+//! The menu of the selection: the possible actions, and the reasons of impossible ones.
 
 use super::button::{on_click, sign_button};
 use super::drawing::Drawing;
@@ -106,7 +106,7 @@ fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A button. An impossible act keeps its place and gives its reason.
+/// A button. An impossible action keeps its place and gives its reason.
 fn item(item: &Item, is_single: bool, dispatch: &Dispatch) -> Html {
     let onclick = on_click(dispatch, item.message.clone());
     let class = classes!(

@@ -210,7 +210,7 @@ fn runs(timeline: &TimelineView, size: Size) -> (Option<[Tracks; 2]>, Tracks, Op
     (Some(runs), runs[shown], Some(runs[1 - shown]))
 }
 
-/// The names of two runs, each beside its bands. The other one is shown by a press.
+/// The names of two runs, each beside its bands. The other one is shown by a click.
 fn names(names: &Names, dispatch: &Dispatch) -> Html {
     let name = |side: usize| {
         let is_on = names.is_changed == (side == 1);
@@ -239,7 +239,7 @@ fn count(language: Language, count: usize) -> String {
     }
 }
 
-/// On a phone: pulled up or pressed, it shows the whole timeline.
+/// On a phone: pulled up or clicked, it shows the whole timeline.
 fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html {
     let onclick = on_click(dispatch, Msg::Stretch(!is_stretched));
     let pulled = dispatch.clone();

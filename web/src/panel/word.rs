@@ -1,4 +1,4 @@
-//! Words that explain themselves: pointed at, or pressed.
+//! Words that explain themselves: pointed at, or clicked.
 
 use scenario::Word;
 use scenario::internal::typography::closing_length;

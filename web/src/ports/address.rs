@@ -76,7 +76,7 @@ fn url_of(visit: &Visit) -> String {
     if visit.fragment.is_empty() { address } else { format!("{address}#{}", visit.fragment) }
 }
 
-/// Goes to an address of the page, as a press on its link does.
+/// Goes to an address of the page, as a click on its link does.
 pub(crate) fn go_to(fragment: &str) {
     let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     if let Some(link) = link {

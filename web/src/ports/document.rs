@@ -115,7 +115,7 @@ pub(crate) fn has_room() -> bool {
     media_matches("(min-width: 760px)")
 }
 
-/// True if the person prefers reduced motion.
+/// True if the user prefers reduced motion.
 pub(crate) fn prefers_stillness() -> bool {
     media_matches("(prefers-reduced-motion: reduce)")
 }

@@ -30,7 +30,7 @@ pub(crate) enum Choosing {
     Goes,
     /// Something was chosen.
     Ended,
-    /// The person left it.
+    /// The user left it.
     Left,
 }
 
@@ -66,7 +66,7 @@ pub(crate) fn close_dropdown(target: Option<&Element>) -> bool {
     outside.is_some_and(|it| it.remove_attribute("open").is_ok())
 }
 
-/// Removes the focus from a pressed control, unless text is typed there or a dialog holds it.
+/// Removes the focus from a clicked control, unless text is typed there or a dialog holds it.
 pub(crate) fn release_focus(choosing: Choosing) {
     let keeps = match choosing {
         Choosing::Goes => "input:not([type=range]), textarea, .scenario-field, dialog, select",

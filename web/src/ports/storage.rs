@@ -41,7 +41,7 @@ pub(crate) fn remember(language: Language, theme: Theme) {
     }
 }
 
-/// Keeps which screen is shown: whoever leaves the page from the laboratory begins there.
+/// Keeps which screen is shown: whoever leaves the page from the lab begins there.
 pub(crate) fn keep_place(is_lab: bool) {
     if !is_embedded()
         && let Some(storage) = storage()

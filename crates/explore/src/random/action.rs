@@ -1,4 +1,4 @@
-//! The acts of a search. Each is drawn so that it is mostly possible in the cluster at that moment.
+//! The actions of a search. Each is drawn so that it is mostly possible in the cluster at that moment.
 
 use crate::faults::Fault;
 use crate::random::rng::Rng;
@@ -12,7 +12,7 @@ use sim::{
     Several, Span, SpanRange, Target, World,
 };
 
-/// A kind of act.
+/// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ActionKind {
     Timeout,
@@ -36,7 +36,7 @@ pub(crate) enum ActionKind {
 }
 
 impl ActionKind {
-    /// The kind of fault that it is; none for the acts of clients and operators.
+    /// The kind of fault that it is; none for the actions of clients and operators.
     pub(crate) const fn fault(self) -> Option<Fault> {
         match self {
             Self::Crash | Self::Restart | Self::Wipe | Self::Disk => Some(Fault::Crashes),
@@ -49,7 +49,7 @@ impl ActionKind {
         }
     }
 
-    /// An act of this kind; none if there is nothing that it could be done to. `count` makes values
+    /// An action of this kind; none if there is nothing that it could be done to. `count` makes values
     /// distinct.
     pub(crate) fn act(self, world: &World, count: usize, rng: &mut Rng) -> Option<Act> {
         let of = |role: fn(RoleKind) -> bool| -> Vec<NodeId> {
@@ -155,7 +155,7 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
     })
 }
 
-/// An act on a message in flight, or on all of a kind.
+/// An action on a message in flight, or on all of a kind.
 fn message(world: &World, rng: &mut Rng) -> Option<Act> {
     let long = Span::ms(rng.of(&[50, 100, 200, 500])?);
     let kind = Several::Kind(rng.of(&MessageKind::ALL)?);

@@ -1,4 +1,4 @@
-//! A run whose acts are decided while it plays.
+//! A run whose actions are decided while it plays.
 
 use crate::judge::{
     Failure, Found, MAX_RECORDS, MAX_WAITING, is_limit, is_stuck, must_agree, quiet_end,
@@ -13,7 +13,7 @@ use sim::{
 /// The length of a random run.
 pub(crate) const LENGTH: Span = Span::ms(1_700);
 
-/// A run whose acts are decided while it plays.
+/// A run whose actions are decided while it plays.
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {
     pub(crate) run: Run,
@@ -126,7 +126,7 @@ impl Attempt {
         while self.step(until).is_some() {}
     }
 
-    /// Adds the act to the script, at this moment, and performs it. False if it is impossible.
+    /// Adds the action to the script, at this moment, and performs it. False if it is impossible.
     pub(crate) fn perform(&mut self, act: impl Into<Act>) -> bool {
         let act = act.into();
         if self.is_over() || self.run.world().allows(&act).is_err() {

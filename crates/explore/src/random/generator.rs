@@ -172,7 +172,7 @@ impl Generator {
         (Attempt::new(script, property), theme, waits)
     }
 
-    /// Performs random acts of the theme, and keeps the moments at which a rule that is off would
+    /// Performs random actions of the theme, and keeps the moments at which a rule that is off would
     /// have decided.
     fn disturb(&mut self, attempt: &mut Attempt, theme: Theme) {
         let max = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
@@ -196,7 +196,7 @@ impl Generator {
         }
     }
 
-    /// An act that is possible now.
+    /// An action that is possible now.
     fn act(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Act> {
         const TRIES: usize = 4;
         let world = attempt.run.world();

@@ -1,4 +1,4 @@
-//! Recipes: beginnings of runs that chance alone seldom comes upon. Random acts follow.
+//! Recipes: beginnings of runs that chance alone seldom comes upon. Random actions follow.
 
 use crate::faults::{Fault, Mix};
 use crate::random::attempt::Attempt;
@@ -45,7 +45,7 @@ impl Recipe<'_> {
             if self.mix.has(Fault::Clocks) && self.rng.once_in(2) {
                 self.attempt.perform(ClockAct::Rate(leader, 550_000));
             } else if self.mix.has(Fault::Messages) {
-                // TimeoutNow bypasses the lease. The act comes when the old leader has given up,
+                // TimeoutNow bypasses the lease. The action comes when the old leader has given up,
                 // and answers clients again.
                 self.attempt.perform(ServerAct::Transfer(self.rng.of(&others)?));
                 let late = Several::Kind(MessageKind::TimeoutNow);

@@ -36,7 +36,7 @@ pub enum Phase {
     Searches,
     /// Shortens a run.
     Shortens {
-        /// The number of its acts.
+        /// The number of its actions.
         acts: usize,
     },
 }

@@ -1,4 +1,4 @@
-//! Themes: settings and acts that matter for a group of rules.
+//! Themes: settings and actions that matter for a group of rules.
 
 use crate::faults::{Mix, Share};
 use crate::random::action::ActionKind;
@@ -79,7 +79,7 @@ impl Theme {
         })
     }
 
-    /// A kind of act that matters here, or that shall happen often.
+    /// A kind of action that matters here, or that shall happen often.
     pub(crate) fn action_kind(self, mix: Mix, rng: &mut Rng) -> Option<ActionKind> {
         let matters = |kind: ActionKind| {
             let mut faults = self.action_kinds().iter().map(|(kind, _)| kind.fault());
@@ -107,7 +107,7 @@ impl Theme {
         matches!(self, Self::Members | Self::Log | Self::Snapshots)
     }
 
-    /// The acts that matter, with their weights.
+    /// The actions that matter, with their weights.
     const fn action_kinds(self) -> &'static [(ActionKind, u8)] {
         match self {
             Self::Elections => &[
@@ -231,7 +231,7 @@ impl Theme {
             Self::Leases => {
                 settings.raft.stickiness = true;
                 settings.raft.lease_reads = true;
-                // As far apart as the clocks of its acts are; where a rule is off, what would fail
+                // As far apart as the clocks of its actions are; where a rule is off, what would fail
                 // with it too is left out anyway.
                 if settings.raft.off.is_empty() || rng.once_in(2) {
                     settings.raft.clock_drift_ppm = 1_000_000;

@@ -1,5 +1,5 @@
-//! The part that each act of a found run has in its failure: the first event leading to it that does
-//! not happen without the act.
+//! The part that each action of a found run has in its failure: the first event leading to it that does
+//! not happen without the action.
 
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use crate::shrink::influence::Influence;
@@ -8,30 +8,30 @@ use alloc::vec::Vec;
 use raft::{Fired, NodeId, NodeSet};
 use sim::{Property, Record, Run, Script, Time, Timeline};
 
-/// The part of an act in a failure.
+/// The part of an action in a failure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Without the act a server does not decide so, which leads to the failure.
+    /// Without the action a server does not decide so, which leads to the failure.
     LeadsTo {
         /// The time.
         at: Time,
         /// The server.
         server: NodeId,
-        /// The rules that decide in that record with the act only.
+        /// The rules that decide in that record with the action only.
         rules: Vec<Fired>,
         /// True if a server acted and this came of it; false if something could no longer happen.
         directly: bool,
     },
-    /// Without the act the same happens before, and it does not fail there.
+    /// Without the action the same happens before, and it does not fail there.
     Decides,
     /// The run fails without it in the same way, or was too long to be tried.
     Nothing,
 }
 
-/// The most records that are played to judge the acts of a run. The last acts come first.
+/// The most records that are played to judge the actions of a run. The last actions come first.
 const MAX_PLAYED: u64 = 600_000;
 
-/// The part of each act in the failure of this run at that time. None as its property means that the
+/// The part of each action in the failure of this run at that time. None as its property means that the
 /// servers never agree.
 #[must_use]
 pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Effect> {
@@ -82,7 +82,7 @@ struct Decision {
 }
 
 impl Decision {
-    /// None for what says no more than the act: what a server does in its very record, and that a
+    /// None for what says no more than the action: what a server does in its very record, and that a
     /// candidate votes for itself.
     fn of(record: &Record, server: Option<NodeId>, fired: Option<Fired>) -> Option<Self> {
         let says_more = |(_, fired): &(NodeId, Fired)| {

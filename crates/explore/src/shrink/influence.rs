@@ -1,4 +1,4 @@
-//! The influence of an act: on its own server from then on, and on every server that a message from there
+//! The influence of an action: on its own server from then on, and on every server that a message from there
 //! has reached.
 
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
@@ -10,11 +10,11 @@ use sim::{Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
 /// Acts as the bits of a number. Those after the 64th are in no set.
 type Acts = u64;
 
-/// The acts that reached each record of a run.
+/// The actions that reached each record of a run.
 pub(crate) struct Influence {
     /// By the number of the record.
     records: Vec<Acts>,
-    /// The acts at which a server decided something at once. Others work by what no longer happens, such
+    /// The actions at which a server decided something at once. Others work by what no longer happens, such
     /// as a crash, and no message carries that.
     decided: Acts,
 }
@@ -35,12 +35,12 @@ impl Influence {
         all
     }
 
-    /// True if a server decided something in that act.
+    /// True if a server decided something in that action.
     pub(crate) fn is_decision(&self, act: usize) -> bool {
         self.decided & bit(act) != 0
     }
 
-    /// False if what happened in this record cannot come from that act.
+    /// False if what happened in this record cannot come from that action.
     pub(crate) fn may_cause(&self, act: usize, record: u64) -> bool {
         let place = usize::try_from(record).ok().and_then(|number| number.checked_sub(1));
         let reached = place.and_then(|place| self.records.get(place)).copied().unwrap_or(0);
@@ -52,7 +52,7 @@ fn bit(act: usize) -> Acts {
     u32::try_from(act).ok().and_then(|act| 1_u64.checked_shl(act)).unwrap_or(0)
 }
 
-/// The acts that have reached each server and each message by now.
+/// The actions that have reached each server and each message by now.
 struct Now {
     acts: usize,
     /// By the number of the server.
@@ -69,13 +69,13 @@ impl Now {
         server.and_then(|id| self.servers.get(usize::from(id.number()))).copied().unwrap_or(0)
     }
 
-    /// The acts that had reached this message, which is no longer in flight.
+    /// The actions that had reached this message, which is no longer in flight.
     fn end(&mut self, message: MessageId) -> Acts {
         let place = self.messages.iter().position(|(known, _)| *known == message);
         place.map_or(0, |place| self.messages.swap_remove(place).1)
     }
 
-    /// Takes in a record, and returns its act.
+    /// Takes in a record, and returns its action.
     fn add_record(&mut self, record: &Record) -> Acts {
         let (act, arrives) = match &record.action {
             Action::Act(act) => {

@@ -10,20 +10,20 @@ use sim::{Amount, Script, Setting, Span, Time, TimedAction};
 /// The passes that simplify a run, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pass {
-    /// Drops a part of the acts: this many at once.
+    /// Drops a part of the actions: this many at once.
     Drop(usize),
     /// Takes away a server.
     Servers,
     /// Sets a setting to its default.
     Settings,
-    /// Rounds the times of acts to multiples of so many microseconds.
+    /// Rounds the times of actions to multiples of so many microseconds.
     Round(u64),
-    /// Drops an act, with another seed.
+    /// Drops an action, with another seed.
     Reseed,
     Over,
 }
 
-/// The part of a run that stays as it is: the number of its acts, and its end.
+/// The part of a run that stays as it is: the number of its actions, and its end.
 pub(crate) type Past = (usize, Time);
 
 /// A run that is being made shorter.
@@ -39,7 +39,7 @@ pub(crate) struct Shrinker {
     past: Option<Past>,
 }
 
-/// The number of other seeds that are tried for each act.
+/// The number of other seeds that are tried for each action.
 const SEEDS: usize = 12;
 
 impl Shrinker {
@@ -78,7 +78,7 @@ impl Shrinker {
         let first = self.past.map_or(0, |(acts, _)| acts);
         match self.pass {
             Pass::Drop(size) => {
-                // From the end on: later acts depend on earlier ones.
+                // From the end on: later actions depend on earlier ones.
                 let end = acts.checked_sub(place * size).filter(|end| first < *end)?;
                 Some(without(script, end.saturating_sub(size).max(first), end))
             }
@@ -96,7 +96,7 @@ impl Shrinker {
             Pass::Settings => {
                 let is_free = |row: &&Setting| {
                     let is_rules = matches!(row.unsaid, Amount::Rules(_));
-                    // Acts on clocks rely on the allowance for them.
+                    // Actions on clocks rely on the allowance for them.
                     let is_needed = ["servers", "raft clock-drift"].contains(&row.name);
                     !is_rules && !is_needed && !row.is_usual(&script.settings)
                 };
@@ -153,7 +153,7 @@ fn first_pass(script: &Script) -> Pass {
     Pass::Drop((script.acts.len() / 2).max(1))
 }
 
-/// The script without the acts from `begin` to `end`.
+/// The script without the actions from `begin` to `end`.
 pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
     let acts = script.acts.iter().enumerate();
     let acts: Vec<TimedAction> = acts
@@ -163,7 +163,7 @@ pub(crate) fn without(script: &Script, begin: usize, end: usize) -> Script {
     Script { acts, ..script.clone() }
 }
 
-/// The script without the acts after the violation.
+/// The script without the actions after the violation.
 fn without_later(mut script: Script, at: Time) -> Script {
     script.acts.retain(|timed| timed.at <= at);
     script

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 /// The number of records after which a thread looks whether it should stop.
 const SLICE: u64 = 1_000;
 
-/// The time after which it looks whether a person wants it to end.
+/// The time after which it looks whether the user wants it to end.
 const GLANCE: Duration = Duration::from_millis(20);
 
 /// A search on several processors, and perhaps on several machines.

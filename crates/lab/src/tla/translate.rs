@@ -36,7 +36,7 @@ impl Behaviour {
             return Err(format!("it has no {} message", kind.id()));
         }
         let mut acted: Vec<Id> = record.followed.server.map(place).into_iter().collect();
-        // An act can stop several servers at once.
+        // An action can stop several servers at once.
         for (i, server) in world.servers().iter().enumerate().take(SERVERS) {
             let is_down = server.standing() == RoleKind::Down;
             if is_down && !self.down[i] && !acted.contains(&i) {

@@ -1,4 +1,4 @@
-//! Somebody's own server, from `new` to the run that breaks it and the server that holds.
+//! A user server, from `new` to the run that breaks it and the server that holds.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 #[path = "../../../own/tests/bugs/mod.rs"]

@@ -1,4 +1,4 @@
-//! The host: it hands events to somebody's server, and shows what became of it.
+//! The host: it hands events to a user server, and shows what became of it.
 
 use super::compare::Comparison;
 use super::difference::Difference;
@@ -15,7 +15,7 @@ use sim::{Deviation, Fault, Own, Program, ProgramOut};
 use std::cell::RefCell;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Somebody's own server.
+/// A user server.
 #[derive(Debug)]
 pub struct OwnServer {
     code: Mutex<String>,

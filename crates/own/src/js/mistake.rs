@@ -41,7 +41,7 @@ impl Mistake {
     }
 }
 
-/// The mistake with its line in somebody's file. A field is looked for in this function first. Kind
+/// The mistake with its line in the user's file. A field is looked for in this function first. Kind
 /// and line are part of the digest, so the judge refines the line separately.
 fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
     let Thrown { message, stack, near, kind, .. } = thrown;
@@ -86,7 +86,7 @@ fn kind_of(kind: &str) -> &'static str {
     KINDS.into_iter().find(|known| *known == kind).unwrap_or("error")
 }
 
-/// The line of the innermost call in somebody's file.
+/// The line of the innermost call in the user's file.
 fn line_of(stack: &str) -> Option<u32> {
     let (_, rest) = stack.split_once(&format!("{OWN}:"))?;
     rest.split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok()

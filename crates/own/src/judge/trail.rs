@@ -5,7 +5,7 @@ use crate::host::session::Session;
 use crate::js::source::normalized;
 use sim::{Run, Script, Time};
 
-/// The course of one event through somebody's file.
+/// The course of one event through the user's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Trail {
     /// The lines at which a statement began, in their order.

@@ -168,7 +168,7 @@ fn lost_leader(outage: &Outage, language: Language) -> Option<String> {
     outage.findings.iter().find(is_start).map(|it| sentence(it, language))
 }
 
-/// The sentence about the previous leader's trouble, if the log ends soon after it was replaced.
+/// The sentence about the previous leader's failure, if the log ends soon after it was replaced.
 fn last_change(trace: &Trace, language: Language) -> Option<String> {
     let outage = trace.outages().last().filter(|it| !it.is_partial)?;
     let (end, place) = outage.end?;

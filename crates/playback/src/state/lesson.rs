@@ -109,7 +109,7 @@ impl Lesson {
         Some(Self::at(Some(lesson.name), lesson.scenario(), place))
     }
 
-    /// A reader's own scenario at its note `place`; none if it is nothing but its acts.
+    /// A reader's own scenario at its note `place`; none if it is nothing but its actions.
     #[must_use]
     pub fn of(scenario: Scenario, place: usize) -> Option<Self> {
         let has_text = !scenario.title.is_empty()
@@ -120,7 +120,7 @@ impl Lesson {
         has_text.then(|| Self::at(None, scenario, place))
     }
 
-    /// The time from which its notes describe another run: that of its first act which this script lacks. None
+    /// The time from which its notes describe another run: that of its first action which this script lacks. None
     /// for a built-in lesson, and for one with goals, whose readers are meant to act differently.
     pub(crate) fn differs_from(&self, script: &Script) -> Option<Time> {
         let mut acts = script.acts.iter();
@@ -150,10 +150,10 @@ impl Lesson {
         Self::of(scenario, self.place).map(Cow::Owned)
     }
 
-    /// The text of its scenario without the acts, for a link, which has those already.
+    /// The text of its scenario without the actions, for a link, which has those already.
     #[must_use]
     pub fn words(&self) -> String {
-        // The texts may name servers that join by an act.
+        // The texts may name servers that join by an action.
         let Script { settings: Settings { servers, .. }, acts, .. } = &self.scenario.script;
         let joined = acts.iter().filter_map(|timed| timed.act.joins()).map(|id| id.number()).max();
         let servers = joined.unwrap_or_default().max(*servers);
@@ -172,7 +172,7 @@ impl Lesson {
         }
     }
 
-    /// A scenario with these texts and the acts of the script.
+    /// A scenario with these texts and the actions of the script.
     pub(crate) fn written(words: &str, script: &Script, place: usize) -> Option<Self> {
         let scenario = scenario::parse(words).ok()?;
         Self::of(Scenario { script: script.clone(), ..scenario }, place)
@@ -203,7 +203,7 @@ impl Lesson {
     }
 }
 
-/// True if a script is in manual mode after its acts up to this time.
+/// True if a script is in manual mode after its actions up to this time.
 pub(crate) fn is_manual_at(script: &Script, time: Time) -> bool {
     let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
     acts.iter().rev().find_map(|it| switches_manual(&it.act)).unwrap_or(script.settings.manual)

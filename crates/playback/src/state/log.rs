@@ -20,7 +20,7 @@ pub struct OpenLog {
     pub now: Time,
     /// The place of the broken property that is explained.
     pub explained: Option<usize>,
-    /// The unit of its times, if a person chose it.
+    /// The unit of its times, if the user chose it.
     pub unit: Option<Unit>,
     /// The patterns for plain prints, as typed.
     pub patterns: String,

@@ -1,4 +1,4 @@
-//! Two runs side by side: one that people made, and the same with one difference.
+//! Two runs side by side: one that the user made, and the same with one difference.
 
 use scenario::Comparison;
 use serde::{Deserialize, Serialize};

@@ -1,20 +1,20 @@
-//! The acts that a person can undo.
+//! The actions that the user can undo.
 
 use raft::NodeSet;
 use serde::{Deserialize, Serialize};
 use sim::{Act, BranchId, Time, Timeline};
 
-/// The acts that a person can undo.
+/// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
 pub struct Deeds {
     count: usize,
-    /// The acts that were done together, each with its record.
+    /// The actions that were done together, each with its record.
     together: Vec<Vec<(u64, Act)>>,
-    /// The moments from which the run of an answer was opened, which counts as an act.
+    /// The moments from which the run of an answer was opened, which counts as an action.
     questions: Vec<Question>,
 }
 
-/// The count of acts with the opening of an answer, and the branch, time and record of its question.
+/// The count of actions with the opening of an answer, and the branch, time and record of its question.
 pub(crate) type Question = (usize, usize, u64, u64);
 
 impl Deeds {
@@ -27,7 +27,7 @@ impl Deeds {
         SavedActions { count: self.count, together, questions: self.questions.clone() }
     }
 
-    /// The acts that a visit kept, for a cluster with these servers.
+    /// The actions that a visit kept, for a cluster with these servers.
     pub(crate) fn kept(kept: &SavedActions, servers: NodeSet) -> Self {
         let read = |acts: &Vec<(u64, String)>| -> Option<Vec<(u64, Act)>> {
             let act = |text: &str| scenario::act(text, servers).ok();
@@ -37,7 +37,7 @@ impl Deeds {
         Self { count: kept.count, together, questions: kept.questions.clone() }
     }
 
-    /// Records acts that were done together, and are undone together.
+    /// Records actions that were done together, and are undone together.
     pub(crate) fn done(&mut self, acts: Vec<(u64, Act)>) {
         self.count += 1;
         if 1 < acts.len() {
@@ -51,7 +51,7 @@ impl Deeds {
         self.questions.push((self.count, branch.0, time.0, record));
     }
 
-    /// The moment of a question, if opening its answer was the last act.
+    /// The moment of a question, if opening its answer was the last action.
     pub(crate) fn question(&self) -> Option<(BranchId, Time, u64)> {
         let &(_, branch, time, record) = self.questions.last().filter(|it| it.0 == self.count)?;
         Some((BranchId(branch), Time(time), record))
@@ -63,7 +63,7 @@ impl Deeds {
         self.count = self.count.saturating_sub(1);
     }
 
-    /// The acts to undo, in order: the last one before this moment, and those done together with
+    /// The actions to undo, in order: the last one before this moment, and those done together with
     /// it. Returned with the record of the first.
     pub(crate) fn last(&self, timeline: &Timeline) -> Option<(u64, Vec<Act>)> {
         if self.count == 0 || self.question().is_some() {
@@ -82,7 +82,7 @@ impl Deeds {
     }
 }
 
-/// The acts of a person: their number, and those done together, each with its record and as
+/// The actions of the user: their number, and those done together, each with its record and as
 /// scenario text. They do not affect what a visit shows, so any two values are equal.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct SavedActions {

@@ -1,26 +1,26 @@
-//! Acts on the cluster, and undoing them.
+//! Actions on the cluster, and undoing them.
 
 use crate::playback::Playback;
 use sim::internal::{ActKind, switches_manual};
 use sim::{Act, NotActed};
 
-/// The result of the acts that a person wished.
+/// The result of the actions that the user chose.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Done {
-    /// The number of acts that were possible.
+    /// The number of actions that were possible.
     pub count: usize,
     /// The last reason why one was not.
     pub refused: Option<NotActed>,
 }
 
 impl Playback {
-    /// Performs acts at this moment, which can be undone together. In the past this starts a branch.
+    /// Performs actions at this moment, which can be undone together. In the past this starts a branch.
     pub fn act(&mut self, acts: impl IntoIterator<Item = Act>) -> Done {
         self.leave_passage();
         let mut done = Vec::new();
         let mut refused = None;
         for act in acts {
-            // Later acts of people stay, as a branch with this setting.
+            // Later actions of the user stay, as a branch with this setting.
             let is_step = self.is_manual() || switches_manual(&act).is_some();
             let acted = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
@@ -43,13 +43,13 @@ impl Playback {
         Done { count, refused }
     }
 
-    /// The acts that [`Playback::take_back`] would undo.
+    /// The actions that [`Playback::take_back`] would undo.
     #[must_use]
     pub fn last_acts(&self) -> Option<Vec<Act>> {
         self.own.last(&self.timeline).map(|(_, acts)| acts)
     }
 
-    /// Undoes the last acts of a person. True if there were any.
+    /// Undoes the last actions of the user. True if there were any.
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.

@@ -7,7 +7,7 @@ use crate::update::open::Opening;
 use scenario::{Choice, Goal, Language, Moment, Question, Scenario, progress};
 use sim::{Act, MarkKind, Time};
 
-/// The effect of a press on Next.
+/// The effect of a click on Next.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
     /// The run is at the next note.
@@ -16,7 +16,7 @@ pub enum Next {
     Plays,
 }
 
-/// The acts among the marks of faults that do no harm.
+/// The actions among the marks of faults that do no harm.
 const HARMLESS: [&str; 9] =
     ["restart", "resume", "heal", "mend", "calm", "snapshot", "transfer", "deliver", "deliver-all"];
 
@@ -174,7 +174,7 @@ impl Playback {
         (!fragment.is_empty()).then_some(fragment)
     }
 
-    /// The lesson's scenario with the acts that its author has added since it was opened.
+    /// The lesson's scenario with the actions that its author has added since it was opened.
     fn with_home_acts(&self, lesson: &Lesson) -> Scenario {
         let mut scenario = lesson.scenario.clone();
         let home = self.timeline.branches().get(self.home.0);
@@ -239,7 +239,7 @@ impl Playback {
         acts.filter(|timed| does_harm(&timed.act)).count()
     }
 
-    /// The run at the moment of the goal, without the acts that came after it.
+    /// The run at the moment of the goal, without the actions that came after it.
     #[must_use]
     pub fn before_goal(&self) -> Option<Opening> {
         let mut lesson = self.lesson.clone()?;
@@ -247,7 +247,7 @@ impl Playback {
         let place = lesson.place;
         let script = &mut lesson.scenario.script;
         if lesson.name.is_none() {
-            // A link to a run in the middle of the task has the reader's acts too.
+            // A link to a run in the middle of the task has the reader's actions too.
             script.acts.retain(|timed| Moment::from(timed) <= moment);
         }
         lesson.reached = None;

@@ -1,6 +1,6 @@
 //! Moving step by step in manual mode.
 //!
-//! A step is an act and the disk writes that follow it at the same time. Nothing happens between two steps, so
+//! A step is an action and the disk writes that follow it at the same time. Nothing happens between two steps, so
 //! the run rests only at steps and notes.
 
 use crate::playback::Playback;

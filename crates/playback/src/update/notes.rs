@@ -1,4 +1,4 @@
-//! Pins, and notes that a person adds to a run.
+//! Pins, and notes that the user adds to a run.
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
@@ -15,7 +15,7 @@ impl Playback {
         self.lesson().filter(|it| !it.is_closed)?.scenario.teaching.pins_at(now)
     }
 
-    /// The pins that a person chose, if they still hold: they do until another `pin` line applies.
+    /// The pins that the user chose, if they still hold: they do until another `pin` line applies.
     #[doc(hidden)]
     #[must_use]
     pub fn chosen_pins(&self) -> Option<&[Pin]> {

@@ -39,7 +39,7 @@ pub struct Opened {
     pub playback: Playback,
     /// True if it is meant to play from there.
     pub plays: bool,
-    /// Something that a person should know about it.
+    /// Something that the user should know about it.
     pub remark: Option<Remark>,
 }
 

@@ -1,4 +1,4 @@
-//! The run that people made: of two runs side by side, the one without the difference.
+//! The run that the user made: of two runs side by side, the one without the difference.
 
 use crate::playback::Playback;
 use crate::state::lesson::Lesson;
@@ -7,13 +7,13 @@ use sim::{Branch, BranchId, World};
 use std::borrow::Cow;
 
 impl Playback {
-    /// The branch that people made.
+    /// The branch that the user made.
     pub(crate) fn own_branch(&self) -> BranchId {
         let pair = self.pair.as_ref().and_then(|pair| pair.branches(&self.timeline));
         pair.map_or(self.timeline.current(), |[own, _]| own)
     }
 
-    /// The branch that people made, and its world.
+    /// The branch that the user made, and its world.
     pub(crate) fn own_run(&self) -> (&Branch, &World) {
         let beside = self.timeline.beside().filter(|(id, _)| *id == self.own_branch());
         let own = beside.and_then(|(id, world)| Some((self.timeline.branches().get(id.0)?, world)));

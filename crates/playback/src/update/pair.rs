@@ -131,7 +131,7 @@ impl Playback {
         search.found().map(|it| it.at)
     }
 
-    /// After an act: does it in the other run too. Before the moment from which both differ, they
+    /// After an action: does it in the other run too. Before the moment from which both differ, they
     /// differ from now on.
     pub(crate) fn act_in_both(&mut self) -> Result<(), NotActed> {
         let Some(pair) = &self.pair else { return Ok(()) };
@@ -159,7 +159,7 @@ impl Playback {
         done
     }
 
-    /// After `count` acts were undone: undoes them in the other run too, unless it was not there yet.
+    /// After `count` actions were undone: undoes them in the other run too, unless it was not there yet.
     pub(crate) fn undo_in_both(&mut self, count: usize) {
         let Some(pair) = &self.pair else { return };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);

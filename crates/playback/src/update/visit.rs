@@ -26,10 +26,10 @@ pub struct Visit {
     pub(crate) written: Option<(String, usize)>,
     /// The number of the selected server.
     pub selected: Option<u8>,
-    /// True if its lesson is shown on the stage. Older visits are in the laboratory.
+    /// True if its lesson is shown on the stage. Older visits are in the lab.
     #[serde(default)]
     pub is_on_stage: bool,
-    /// The acts that can be undone. Older visits have none.
+    /// The actions that can be undone. Older visits have none.
     #[serde(default)]
     pub(crate) own: SavedActions,
     /// The run beside the current one. Older visits have none.
@@ -41,7 +41,7 @@ pub struct Visit {
     /// The branch that the notes are about.
     #[serde(default)]
     pub(crate) home: usize,
-    /// The pins that a person chose, as options of an address.
+    /// The pins that the user chose, as options of an address.
     #[serde(default)]
     pub(crate) pins: Option<Vec<String>>,
     /// The text in the scenario editor, if it has not been run.
@@ -279,7 +279,7 @@ impl Playback {
         Some(playback)
     }
 
-    /// The same for a reloaded page, with the acts that can be undone.
+    /// The same for a reloaded page, with the actions that can be undone.
     #[must_use]
     pub fn reloaded(visit: &Visit) -> Option<Self> {
         let mut playback = Self::returned(visit)?;

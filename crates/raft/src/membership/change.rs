@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    /// Acts on a committed configuration: removes peers that are no members, and lets a removed
+    /// Actions on a committed configuration: removes peers that are no members, and lets a removed
     /// leader step down.
     pub(crate) fn on_configuration_committed(&mut self, out: &mut impl Out) {
         let index = self.configurations.index;

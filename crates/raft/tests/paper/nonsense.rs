@@ -153,7 +153,7 @@ impl Dice {
     }
 }
 
-/// One act, sensible or not.
+/// One action, sensible or not.
 fn any_act(s1: &mut Server, dice: &mut Dice) {
     match dice.below(25) {
         0 => drop(s1.act(Input::Timeout(Timer::Election))),
@@ -192,7 +192,7 @@ fn any_act(s1: &mut Server, dice: &mut Dice) {
     }
 }
 
-/// True if the last act deleted an entry that this server knew to be committed.
+/// True if the last action deleted an entry that this server knew to be committed.
 fn overwrote_committed(s1: &Server, commit: Index) -> bool {
     s1.rules
         .iter()

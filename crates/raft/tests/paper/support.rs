@@ -22,9 +22,9 @@ pub(crate) struct Server {
     pub(crate) pending: VecDeque<(WriteId, Write)>,
     /// All that was applied since the last start, in that order.
     pub(crate) applied: Vec<Entry>,
-    /// The effects of the last act.
+    /// The effects of the last action.
     pub(crate) effects: Vec<Effect>,
-    /// The rules that fired in the last act.
+    /// The rules that fired in the last action.
     pub(crate) rules: Vec<Fired>,
     /// True if writes wait for [`Server::sync`].
     pub(crate) slow_disk: bool,
@@ -344,7 +344,7 @@ impl Server {
         self.effects.iter().filter_map(message).collect()
     }
 
-    /// The writes requested in the last act.
+    /// The writes requested in the last action.
     pub(crate) fn written(&self) -> Vec<Write> {
         let write = |effect: &Effect| match effect {
             Effect::Persist(_, write) => Some(write.clone()),

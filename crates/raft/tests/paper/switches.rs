@@ -1,4 +1,4 @@
-//! Rules that are switched off: what each forbids is done, and only then. Each was somebody's bug.
+//! Rules that are switched off: what each forbids is done, and only then. Each was the user's bug.
 
 use crate::support::*;
 use raft::{

@@ -3,7 +3,7 @@
 use crate::support::*;
 use raft::{Answer, Effect, MemberChange, ReadMode, RequestId, Rule};
 
-/// The number of answers to this request in the last act.
+/// The number of answers to this request in the last action.
 fn answers(server: &Server, id: u64) -> usize {
     let is_it = |effect: &&Effect| matches!(effect, Effect::Reply(RequestId(of), _) if *of == id);
     server.effects.iter().filter(is_it).count()

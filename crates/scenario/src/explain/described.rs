@@ -37,7 +37,7 @@ pub fn state(world: &World, language: Language) -> ClusterState {
     }
 }
 
-/// The last record of this world, with the server after its step or after the act on it.
+/// The last record of this world, with the server after its step or after the action on it.
 #[must_use]
 pub fn last_record(world: &World, language: Language) -> RunRecord {
     let about = world.record().followed.server.or(world.record().action.server());

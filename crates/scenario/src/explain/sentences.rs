@@ -163,20 +163,20 @@ fn named(message: &Message, language: Language) -> &'static str {
     language.part("message", MessageKind::from(&message.body).id(), 2)
 }
 
-/// The text of a button that performs this act.
+/// The text of a button that performs this action.
 #[must_use]
 pub fn verb(act: &Act, language: Language) -> String {
     describe_act(act, language, 0, None)
 }
 
-/// An act in a word or two, for a mark on the timeline.
+/// An action in a word or two, for a mark on the timeline.
 #[must_use]
 pub fn mark(act: &Act, language: Language) -> String {
     let mark = describe_act(act, language, 1, None);
     if act.names_role() { crate::syntax::value::with_roles(mark) } else { mark }
 }
 
-/// The effect of an act as a sentence; empty if the rules that fired say more.
+/// The effect of an action as a sentence; empty if the rules that fired say more.
 fn done(act: &Act, message: Option<&Message>, language: Language) -> String {
     describe_act(act, language, 2, message)
 }

@@ -18,7 +18,7 @@ use sim::{Script, Setting, Time};
 /// A fresh cluster, and the moment that is shown of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fresh {
-    /// The settings and the seed, without acts.
+    /// The settings and the seed, without actions.
     pub script: Script,
     /// The moment.
     pub at: Time,

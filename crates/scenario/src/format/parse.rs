@@ -233,7 +233,7 @@ struct Reader {
     lesson: LessonReader,
     initial: InitialReader,
     requirements: Vec<Requirement>,
-    /// The servers that acts have made join.
+    /// The servers that actions have made join.
     joined: NodeSet,
     /// The mode that the last `set manual` chose.
     switched: Option<bool>,
@@ -448,7 +448,7 @@ impl Reader {
         add_text(&mut self.scenario.title, language, &words)
     }
 
-    /// The servers at the beginning, and those that have joined by acts.
+    /// The servers at the beginning, and those that have joined by actions.
     fn servers(&self) -> NodeSet {
         if self.progress.servers_unknown {
             return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all();
@@ -472,7 +472,7 @@ impl Reader {
         if words.peek().is_none() { Ok(()) } else { self.act(words, moment) }
     }
 
-    /// An act without a time, as the next step in manual mode.
+    /// An action without a time, as the next step in manual mode.
     fn step(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         let moment = Moment::new(self.progress.moment.unwrap_or_default().at + STEP);
         if !self.is_manual() {
@@ -613,7 +613,7 @@ fn in_order(error: ParseError, last: Time) -> ParseError {
     }
 }
 
-/// True if the act is on the oldest message of a link.
+/// True if the action is on the oldest message of a link.
 fn names_no_message(act: &Act) -> bool {
     matches!(ActKind::of(act), ActKind::Message(_))
         && act.apart().1.iter().any(|it| matches!(it, Value::Message(id) if id.number == 0))

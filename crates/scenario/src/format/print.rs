@@ -82,7 +82,7 @@ fn head(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     Ok(())
 }
 
-/// Acts and notes, ordered by moment. A note follows the acts of its moment.
+/// Actions and notes, ordered by moment. A note follows the actions of its moment.
 fn course(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut acts = scenario.script.acts.iter().peekable();
     let mut notes = scenario.notes.iter().peekable();

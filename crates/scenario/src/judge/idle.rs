@@ -1,4 +1,4 @@
-//! Acts of a scenario that did nothing, with the reason and what helps.
+//! Actions of a scenario that did nothing, with the reason and what helps.
 
 use super::warnings::warnings;
 use crate::language::Language;
@@ -8,18 +8,18 @@ use crate::syntax::verb::written;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// An act without effect.
+/// An action without effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Idle {
     /// The moment.
     pub moment: Moment,
-    /// The act, as a scenario writes it.
+    /// The action, as a scenario writes it.
     pub act: String,
     /// The reason, without a full stop.
     pub why: String,
 }
 
-/// The acts of a scenario that did nothing, in their order.
+/// The actions of a scenario that did nothing, in their order.
 #[must_use]
 pub fn idle(scenario: &Scenario, language: Language) -> Vec<Idle> {
     let idle = warnings(scenario, language).into_iter().filter(|it| it.is_idle);

@@ -90,7 +90,7 @@ fn write_skipped(text: &mut String, quiet: &mut u64) {
     *quiet = 0;
 }
 
-/// True if the record says nothing new. A refused act is always printed, because a person wrote it.
+/// True if the record says nothing new. A refused action is always printed, because the user wrote it.
 fn is_quiet(record: &Record) -> bool {
     record.refused.is_none() && !record.is_notable()
 }

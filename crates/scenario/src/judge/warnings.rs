@@ -54,7 +54,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
     all
 }
 
-/// The reason why an act will come to nothing, though it was done: a server with a new disk has lost its
+/// The reason why an action will come to nothing, though it was done: a server with a new disk has lost its
 /// promises, and stays silent under its old name.
 #[must_use]
 pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {

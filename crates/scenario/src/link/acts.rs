@@ -1,4 +1,4 @@
-//! The acts of a link. Writer and reader share one walk: `known` holds the value to write, and is
+//! The actions of a link. Writer and reader share one walk: `known` holds the value to write, and is
 //! empty for a reader. The result is checked in both directions, so every written link can be read.
 
 use super::amount::amount;
@@ -19,7 +19,7 @@ use sim::{
 /// The number of bits of a verb's number.
 const VERB_BITS: u32 = 6;
 
-/// The longest time that an act may name, an hour.
+/// The longest time that an action may name, an hour.
 const LONGEST: Span = Span(3_600_000_000);
 
 /// A value that is a number below this, without a leading zero, is written as one.
@@ -32,21 +32,21 @@ macro_rules! known {
     };
 }
 
-/// The coder of acts, with the state that it learns from them.
+/// The coder of actions, with the state that it learns from them.
 pub(super) struct Acts<'a> {
     coder: &'a mut dyn Coder,
     /// The unit of time in microseconds.
     unit: u64,
     servers: NodeSet,
-    /// The servers that are down, as far as the acts say.
+    /// The servers that are down, as far as the actions say.
     down: NodeSet,
-    /// True if the network is partitioned, as far as the acts tell.
+    /// True if the network is partitioned, as far as the actions tell.
     divided: bool,
     /// By whether a server is down, then by whether the network is divided.
     verb: [[Tree<64>; 2]; 2],
     delta: Number,
     after: Number,
-    /// The probability that an act addresses a server for which it makes sense.
+    /// The probability that an action addresses a server for which it makes sense.
     sensible: Bit,
     group_count: Number,
     message: Number,
@@ -105,7 +105,7 @@ impl<'a> Acts<'a> {
         }
     }
 
-    /// The next act; `last` is the moment of the one before.
+    /// The next action; `last` is the moment of the one before.
     pub(super) fn act(
         &mut self,
         last: (Time, u32),
@@ -147,7 +147,7 @@ impl<'a> Acts<'a> {
         Ok(act)
     }
 
-    /// Remembers how the cluster is then, as far as the acts say.
+    /// Remembers how the cluster is then, as far as the actions say.
     fn note(&mut self, leaves: Leaves, values: &[Value]) {
         match (leaves, values.first()) {
             (Leaves::Divided, _) => self.divided = true,
@@ -234,7 +234,7 @@ impl<'a> Acts<'a> {
         Some(number).filter(|it| 0 < *it).map(RequestId).ok_or(bad("request 0"))
     }
 
-    /// A client's request as an act of its own.
+    /// A client's request as an action of its own.
     fn asks(&mut self, known: Option<&Value>) -> Result<Value, LinkError> {
         let known = match known {
             Some(Value::Asks(number, given)) => {

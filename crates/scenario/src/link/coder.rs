@@ -1,6 +1,6 @@
 //! An adaptive binary range coder: likely bits cost little, and each bit updates the estimates.
 //!
-//! A session's acts differ in kind and rhythm from another's, so no fixed bit widths suit both;
+//! A session's actions differ in kind and rhythm from another's, so no fixed bit widths suit both;
 //! this learns them from the link itself. Integers only: the same on every machine.
 //!
 //! Writing and reading are the same walk: a [`Writer`] is told each bit, a [`Reader`] finds it.
@@ -258,7 +258,7 @@ impl Number {
         Self::of_lengths(|length| (1 << 12_u64.saturating_sub(length)).max(8))
     }
 
-    /// Times between a person's acts: whole milliseconds, or a second in microseconds.
+    /// Times between the user's actions: whole milliseconds, or a second in microseconds.
     pub(super) fn of_spans() -> Self {
         Self::of_lengths(|length| match length {
             17..=22 => 64,

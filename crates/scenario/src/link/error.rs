@@ -11,7 +11,7 @@ pub const LINK_VERSION: u8 = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {
     /// The run has more than [`MAX_RECORDS`] records, or the link more than [`LONGEST_LINK`]
-    /// characters, [`MAX_ACTS`] acts or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
+    /// characters, [`MAX_ACTS`] actions or [`limits::MAX_LETTERS`](crate::limits::MAX_LETTERS)
     /// bytes of keys and values.
     TooLong,
     /// A character is not one of base64url, or cannot be the last one.
@@ -40,7 +40,7 @@ pub enum LinkError {
     Bad {
         /// The value.
         what: &'static str,
-        /// The number of the act, from 1; 0 if it is about none.
+        /// The number of the action, from 1; 0 if it is about none.
         act: usize,
     },
 }
@@ -95,13 +95,13 @@ impl LinkError {
         }
     }
 
-    /// The same error with the number of its act.
+    /// The same error with the number of its action.
     pub(super) fn in_act(self, act: usize) -> Self {
         if let Self::Bad { what, .. } = self { Self::Bad { what, act } } else { self }
     }
 }
 
-/// An error in the current act. The caller adds its number.
+/// An error in the current action. The caller adds its number.
 pub(super) const fn bad(what: &'static str) -> LinkError {
     LinkError::Bad { what, act: 0 }
 }

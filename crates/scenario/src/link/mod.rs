@@ -180,7 +180,7 @@ fn walk(
     let servers = if version == LINK_VERSION { servers.or(roles()) } else { servers };
     let acts = self::acts(coder, &mut number, servers, acts)?;
     let moment = known.map(|link| link.moment).unwrap_or_default();
-    // A person who sends a link has mostly just done something.
+    // The user who sends a link has mostly just done something.
     let last = acts.last().map_or(0, |act| act.at.0 as i64);
     let since = number.code(coder, fold((moment.time.0 as i64).wrapping_sub(last)))?;
     let time = last.checked_add(unfold(since)).and_then(|time| u64::try_from(time).ok());
@@ -294,7 +294,7 @@ fn settings(
 /// The number of bits of the exponent of the unit of time.
 const UNIT_BITS: u32 = 3;
 
-/// The number of acts, the greatest power of ten that divides all their times, and the acts.
+/// The number of actions, the greatest power of ten that divides all their times, and the actions.
 fn acts(
     coder: &mut dyn Coder,
     number: &mut Number,

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 use core::fmt;
 use sim::{Amount, Baseline, Difference, Mutability, NotActed, Setting, Settings, Time, Timeline};
 
-/// A second run with the same seed and acts, and one difference.
+/// A second run with the same seed and actions, and one difference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comparison {
     /// The time after which the runs differ; none for the beginning.

@@ -3,7 +3,7 @@
 use core::fmt;
 use sim::{Time, TimedAction};
 
-/// A point in a run that a person can act at: a time, and after how many of the things that happen
+/// A point in a run that the user can act at: a time, and after how many of the things that happen
 /// by themselves at that very microsecond (see [`TimedAction::after`]).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {

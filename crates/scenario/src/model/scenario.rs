@@ -14,7 +14,7 @@ use sim::{Script, Span, Time};
 pub struct Scenario {
     /// The title.
     pub title: Text,
-    /// The script; its acts are ordered by moment.
+    /// The script; its actions are ordered by moment.
     pub script: Script,
     /// The notes, ordered by moment, at most one for each.
     pub notes: Vec<Note>,
@@ -47,7 +47,7 @@ impl Scenario {
         self.last_named() + Self::AFTERMATH
     }
 
-    /// The last time that an act, a note or an expectation names.
+    /// The last time that an action, a note or an expectation names.
     #[must_use]
     pub fn last_named(&self) -> Time {
         let acts = self.script.acts.iter().map(|act| act.at);

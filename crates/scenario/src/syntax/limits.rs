@@ -6,7 +6,7 @@ use sim::Time;
 pub const MAX_BYTES: usize = 1 << 20;
 /// The most lines of a scenario.
 pub const MAX_LINES: u32 = 20_000;
-/// The most acts of a scenario or a link.
+/// The most actions of a scenario or a link.
 pub const MAX_ACTS: usize = 10_000;
 /// The most notes of a scenario.
 pub const MAX_NOTES: usize = 1_000;

@@ -1,4 +1,4 @@
-//! The verbs of a scenario: an act as a line of text. Written once for each kind of value; the verbs
+//! The verbs of a scenario: an action as a line of text. Written once for each kind of value; the verbs
 //! themselves are rows.
 
 use crate::language::phrase::{Phrase, phrase};
@@ -17,7 +17,7 @@ use sim::{
 };
 use sim::{LEADER, LinkSelector, Target, Value, Verb, Which, roles};
 
-/// Reads an act as in a scenario after the time: `crash S1`.
+/// Reads an action as in a scenario after the time: `crash S1`.
 ///
 /// # Errors
 /// What is wrong with it; it is line 1.
@@ -45,7 +45,7 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, Pars
     }
 }
 
-/// Reads an act.
+/// Reads an action.
 fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
     let verbs = Act::verbs().filter(|verb| verb.ending.is_none());
     let names: Vec<(&str, &Verb)> = verbs.map(|verb| (verb.name, verb)).collect();
@@ -56,7 +56,7 @@ fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
     }
     let mut same = Act::verbs().filter(|other| other.name == verb.name);
     let ended = same.find(|other| other.ending.is_some_and(|ending| words.take(ending)));
-    // The kinds of a verb's arguments make up its act.
+    // The kinds of a verb's arguments make up its action.
     Act::of(ended.unwrap_or(verb), &values)
         .ok_or_else(|| words.error(None, phrase!("found-word", word = verb.name)))
 }
@@ -289,13 +289,13 @@ fn groups(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, Parse
     Ok(groups)
 }
 
-/// An act as a line of a scenario says it, after its moment.
+/// An action as a line of a scenario says it, after its moment.
 #[must_use]
 pub fn written(act: &Act) -> String {
     Written(act).to_string()
 }
 
-/// An act as a person writes it.
+/// An action as the user writes it.
 pub(crate) struct Written<'a>(pub(crate) &'a Act);
 
 impl fmt::Display for Written<'_> {

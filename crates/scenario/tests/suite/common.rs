@@ -117,7 +117,7 @@ fn groups(chance: &mut Chance, servers: u8) -> Vec<NodeSet> {
     groups
 }
 
-/// An act of any verb; what it takes is drawn by its kinds, so that no new verb goes untried.
+/// An action of any verb; what it takes is drawn by its kinds, so that no new verb goes untried.
 pub(crate) fn act(chance: &mut Chance, servers: u8) -> Act {
     let verb = chance.of(&Act::verbs().collect::<Vec<_>>());
     let server = chance.server(servers);
@@ -334,7 +334,7 @@ fn comparison(chance: &mut Chance) -> Option<Comparison> {
     Some(Comparison { from, change })
 }
 
-/// The acts of a person in a session: `count` acts, about one per second, at multiples of `grain`
+/// The actions of the user in a session: `count` actions, about one per second, at multiples of `grain`
 /// microseconds. Four of ten are puts of short keys and values.
 pub(crate) fn session(seed: u64, count: usize, grain: u64) -> Script {
     let mut chance = Chance(seed);

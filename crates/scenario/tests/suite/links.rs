@@ -324,7 +324,7 @@ fn a_link_shows_the_run_that_was_shared_or_says_that_it_cannot() {
     }
 }
 
-/// A line: a link, the digest at its moment, how many acts it has. Lines are only ever added; a
+/// A line: a link, the digest at its moment, how many actions it has. Lines are only ever added; a
 /// link of an engine that is gone must still be read. `UPDATE=1` makes those of this engine anew,
 /// which nobody may do once an engine of this version is out.
 #[test]

@@ -1,4 +1,4 @@
-//! An action in the world: an event, or an act of a person.
+//! An action in the world: an event, or an action of the user.
 
 use crate::act::Act;
 use crate::act::event::Event;
@@ -9,7 +9,7 @@ use raft::{NodeId, StableHash};
 pub enum Action {
     /// An event that happens by itself.
     Event(Event),
-    /// A person does it. A script holds only this.
+    /// The user does it. A script holds only this.
     Act(Act),
 }
 

@@ -1,4 +1,4 @@
-//! Acts on clocks, and on the timers that run by them.
+//! Actions on clocks, and on the timers that run by them.
 
 use super::message::sensible;
 use super::server::{TIMERS, server};
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 use raft::{NodeId, StableHash, Timer};
 
 verbs! {
-    /// Acts on clocks, and on the timers that run by them.
+    /// Actions on clocks, and on the timers that run by them.
     ClockAct {
         /// From now on a server's clock goes so fast, and its timers with it.
         Rate(server: NodeId as Kind::Server(Which::Up), rate: u32 as Kind::Share(Clock::RATES.0, Clock::RATES.1))

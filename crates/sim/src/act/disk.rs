@@ -1,4 +1,4 @@
-//! Acts on a server's disk.
+//! Actions on a server's disk.
 
 use super::server::server;
 use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use raft::{Index, NodeId, StableHash};
 
 verbs! {
-    /// Acts on a server's disk.
+    /// Actions on a server's disk.
     DiskAct {
         /// From now on it works so.
         Becomes(server: NodeId as Kind::Server(Which::Up), state: DiskState as Kind::Choice(DiskState::IDS))

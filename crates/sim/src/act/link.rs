@@ -1,4 +1,4 @@
-//! Acts on the links between servers.
+//! Actions on the links between servers.
 
 use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::Consequences;
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, StableHash};
 
 verbs! {
-    /// Acts on the links between servers.
+    /// Actions on the links between servers.
     LinkAct {
         /// Partitions the network into these groups. Servers in none of them form one more.
         /// Messages between two groups are lost.

@@ -1,4 +1,4 @@
-//! The events that happen in manual mode without an act.
+//! The events that happen in manual mode without an action.
 
 use crate::act::event::Event;
 use crate::cluster::queue::Alarm;
@@ -7,7 +7,7 @@ use crate::network::message::Fate;
 use crate::server::state::Server;
 
 impl Cluster {
-    /// The event that follows the last step without an act, if there is one.
+    /// The event that follows the last step without an action, if there is one.
     #[inline(never)]
     pub(crate) fn next_in_manual(&self) -> Option<Event> {
         let local = self.all().iter().find_map(|id| {

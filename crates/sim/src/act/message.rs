@@ -1,4 +1,4 @@
-//! Acts on messages in flight.
+//! Actions on messages in flight.
 
 use super::verb::{Kind, Operand, Prior, Several, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::{Consequences, Rerouted};
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use raft::StableHash;
 
 verbs! {
-    /// Acts on messages in flight.
+    /// Actions on messages in flight.
     MessageAct {
         /// Drops the message.
         Drop(message: MessageId as Kind::Message) = 6 "drop", Prior::weighing(48);
@@ -37,14 +37,14 @@ verbs! {
 /// The longest time by which something can be put off.
 const LONGEST: Span = Span(3_600_000_000);
 
-/// A time that an act may name.
+/// A time that an action may name.
 pub(super) fn sensible(span: Span) -> Result<(), Refusal> {
     let is_sensible = Span::ZERO < span && span <= LONGEST;
     if is_sensible { Ok(()) } else { Err(Refusal::NoSuchSpan) }
 }
 
 impl MessageAct {
-    /// The same act on the oldest message of its link, if it names none by number. Only manual mode has this.
+    /// The same action on the oldest message of its link, if it names none by number. Only manual mode has this.
     pub(crate) fn on_oldest(&self, cluster: &Cluster) -> Option<Self> {
         let oldest = |id: &MessageId| cluster.oldest(*id);
         match self {

@@ -74,7 +74,7 @@ macro_rules! subjects {
                 [$($act::VERBS,)+ &[Recovery::VERB]].into_iter().flatten()
             }
 
-            /// The act of this verb with these operands; none if they do not fit.
+            /// The action of this verb with these operands; none if they do not fit.
             #[must_use]
             pub fn of(verb: &Verb, values: &[Value]) -> Option<Self> {
                 let number = verb.number;
@@ -96,7 +96,7 @@ macro_rules! subjects {
                 }
             }
 
-            /// An error if the act cannot be done now.
+            /// An error if the action cannot be done now.
             pub(crate) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
                 match ActKind::of(self) {
                     $(ActKind::$name(act) => act.allows(cluster),)+
@@ -191,7 +191,7 @@ impl Act {
         }
     }
 
-    /// The client and its request, if the act sends one for the first time.
+    /// The client and its request, if the action sends one for the first time.
     #[must_use]
     pub const fn asks(&self) -> Option<(ClientId, &ClientAct)> {
         match ActKind::of(self) {

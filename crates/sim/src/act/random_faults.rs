@@ -100,7 +100,7 @@ struct Picker<'a> {
 }
 
 impl Picker<'_> {
-    /// A candidate for the next random act. A fault and its repair are equally likely.
+    /// A candidate for the next random action. A fault and its repair are equally likely.
     fn act(&self, attempt: u64) -> Option<Act> {
         let draw = |what: u64| {
             self.cluster.draws.word(

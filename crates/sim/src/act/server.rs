@@ -1,4 +1,4 @@
-//! Acts on a server.
+//! Actions on a server.
 
 use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::consequences::Consequences;
@@ -15,7 +15,7 @@ const UP: Kind = Kind::Server(Which::Up);
 const DOWN: Kind = Kind::Server(Which::Down);
 
 verbs! {
-    /// Acts on a server.
+    /// Actions on a server.
     ServerAct {
         /// Stops the server; only the contents of its disk survive.
         Crash(server: NodeId as UP) = 0 "crash", Prior::weighing(48).then(Leaves::Down);

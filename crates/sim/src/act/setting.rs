@@ -52,7 +52,7 @@ impl SettingAct {
     }
 }
 
-/// The act that changes the setting of this name.
+/// The action that changes the setting of this name.
 #[must_use]
 pub fn set<A: From<SettingAct>>(name: &str, amount: Amount) -> Option<A> {
     Some(SettingAct::Set((Setting::ALL.iter().find(|it| it.name == name)?, amount)).into())

@@ -11,7 +11,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId, StableHash};
 
-/// A verb: an act as text, links and pages write it.
+/// A verb: an action as text, links and pages write it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verb {
     /// The number in links, below 64. It never changes.
@@ -213,10 +213,10 @@ impl StableHash for Value {
     }
 }
 
-/// The number that a digest begins an act with that says itself by its row.
+/// The number that a digest begins an action with that says itself by its row.
 const BY_ITS_ROW: u64 = 64;
 
-/// Passes an act's verb and operands to a digest.
+/// Passes an action's verb and operands to a digest.
 pub(super) fn words_of((number, values): (u8, Vec<Value>), sink: &mut impl FnMut(u64)) {
     sink(BY_ITS_ROW + u64::from(number));
     for value in &values {
@@ -234,11 +234,11 @@ pub struct Prior {
     pub while_down: Option<u32>,
     /// The weight while the network is partitioned, if it differs.
     pub while_divided: Option<u32>,
-    /// The state of the cluster after the act, as far as the acts of a link determine it.
+    /// The state of the cluster after the action, as far as the actions of a link determine it.
     pub leaves: Leaves,
 }
 
-/// The state of the cluster after an act, as far as the acts of a link determine it.
+/// The state of the cluster after an action, as far as the actions of a link determine it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leaves {
     /// As before.
@@ -332,7 +332,7 @@ macro_rules! verbs {
                 usual: $usual,
             },)+];
 
-            /// The act of this verb; none if the verb is another subject's or does not take these.
+            /// The action of this verb; none if the verb is another subject's or does not take these.
             #[allow(unused_variables, unused_mut, reason = "a verb may take nothing")]
             pub(super) fn of(number: u8, values: &[Value]) -> Option<Self> {
                 let mut values = values.iter();

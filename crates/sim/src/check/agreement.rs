@@ -8,14 +8,14 @@ use crate::time::{Span, Time};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Role};
 
-/// The number of election timeouts without an act before the watch begins, and for which a member may
+/// The number of election timeouts without an action before the watch begins, and for which a member may
 /// then make no progress. How long it takes to catch up depends on what it lacks, so only a stall counts.
 const TIMEOUTS: u64 = 10;
 
 /// The members that lack committed entries.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AgreementWatch {
-    /// The time since which no act happened and the leader is the same.
+    /// The time since which no action happened and the leader is the same.
     began: Time,
     behind: Vec<Lagging>,
 }

@@ -14,7 +14,7 @@ use raft::{NodeId, NodeSet, VoteResult};
 /// Since when there is nothing to wait for.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LeaderWatch {
-    /// The time since which no act happened and the leader, or its absence, is the same.
+    /// The time since which no action happened and the leader, or its absence, is the same.
     pub(crate) since: Time,
     /// True if the missing leader was reported.
     is_said: bool,
@@ -30,7 +30,7 @@ impl Default for LeaderWatch {
 const TIMEOUTS: u64 = 20;
 
 impl LeaderWatch {
-    /// Restarts the check after an act, or after a change of leader.
+    /// Restarts the check after an action, or after a change of leader.
     pub(crate) fn restart(&mut self, now: Time) {
         *self = Self { since: now, is_said: false };
     }

@@ -35,9 +35,9 @@ pub struct Consequences {
     pub passed_over: RuleSet,
     /// The sent messages, with their fates if nobody interferes.
     pub sent: Vec<Flight>,
-    /// The messages that an act dropped.
+    /// The messages that an action dropped.
     pub cut_off: Vec<MessageId>,
-    /// The messages that an act delayed or hastened.
+    /// The messages that an action delayed or hastened.
     pub rerouted: Vec<Rerouted>,
     /// The server that found a corrupt entry on its disk when it started.
     pub corrupt: Option<(NodeId, Index)>,

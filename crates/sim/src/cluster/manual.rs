@@ -1,4 +1,4 @@
-//! Manual mode: messages and timers wait for an act.
+//! Manual mode: messages and timers wait for an action.
 //!
 //! The queue is left as it is. Only disk writes, batches and lost messages still happen, at once. When the mode
 //! ends, every message and timer gets back the time that it had left.

@@ -74,7 +74,7 @@ pub enum Refusal {
     SameTrouble,
     /// Random faults are off.
     NoTrouble,
-    /// The duration is zero, or longer than an act may name.
+    /// The duration is zero, or longer than an action may name.
     NoSuchSpan,
     /// No server that is up believes that it leads.
     NoLeader,

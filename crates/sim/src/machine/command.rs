@@ -167,7 +167,7 @@ impl Command {
     }
 }
 
-/// As a person writes it: `put x 1`.
+/// As the user writes it: `put x 1`.
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

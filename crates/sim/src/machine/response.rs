@@ -70,7 +70,7 @@ impl Response {
         Self::Found { pairs: listed, more: pairs.next().is_some() }
     }
 
-    /// The value or the found pairs, as a person writes them; none without a value.
+    /// The value or the found pairs, as the user writes them; none without a value.
     #[must_use]
     pub fn said(&self) -> Option<String> {
         match self {
@@ -85,7 +85,7 @@ impl Response {
         }
     }
 
-    /// The found pairs as a person writes them: `a=1 b=2 …`.
+    /// The found pairs as the user writes them: `a=1 b=2 …`.
     #[must_use]
     pub fn listed(&self) -> String {
         let Self::Found { pairs, more } = self else { return String::new() };

@@ -108,7 +108,7 @@ pub(crate) struct Partition {
 }
 
 impl Partition {
-    /// The groups that a person named, and the rest as one more. Nothing if they are no partition.
+    /// The groups that the user named, and the rest as one more. Nothing if they are no partition.
     pub(crate) fn of(all: NodeSet, named: &[NodeSet]) -> Option<Self> {
         let mut seen = NodeSet::EMPTY;
         for group in named {

@@ -18,7 +18,7 @@ pub struct BranchId(pub usize);
 pub struct Branch {
     /// From which branch it left, and where: the time, and after which record.
     pub(super) parent: Option<(BranchId, Time, u64)>,
-    /// The number of acts that it shares with its parent.
+    /// The number of actions that it shares with its parent.
     pub(super) shared: usize,
     pub(super) script: Script,
     pub(super) keyframes: Vec<Arc<Keyframe>>,
@@ -41,9 +41,9 @@ pub(super) struct Keyframe {
 /// The part of a branch from which it can be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// The acts on this branch.
+    /// The actions on this branch.
     pub script: Script,
-    /// From which branch it left, and with how many of its acts done.
+    /// From which branch it left, and with how many of its actions done.
     pub parent: Option<(BranchId, usize)>,
     /// The farthest moment that was reached, and its record.
     pub end: (Time, u64),
@@ -103,13 +103,13 @@ impl Branch {
         self.parent
     }
 
-    /// The acts on this branch.
+    /// The actions on this branch.
     #[must_use]
     pub const fn script(&self) -> &Script {
         &self.script
     }
 
-    /// The act with which it left its parent.
+    /// The action with which it left its parent.
     #[must_use]
     pub fn first_act(&self) -> Option<&Act> {
         self.parent.and_then(|_| self.script.acts.get(self.shared)).map(|timed| &timed.act)

@@ -44,7 +44,7 @@ pub struct Step {
 }
 
 impl Step {
-    /// True if a person or a random fault did it, not the cluster.
+    /// True if the user or a random fault did it, not the cluster.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         done(&self.record).is_some()
@@ -55,7 +55,7 @@ impl Step {
     }
 }
 
-/// The fault in this record, made by a person or at random.
+/// The fault in this record, made by the user or at random.
 const fn done(record: &Record) -> Option<&Act> {
     match record.act() {
         Some(act) if matches!(MarkKind::of(act), MarkKind::Fault) => Some(act),

@@ -1,6 +1,6 @@
 //! Two runs at one moment: the branch that is played, and another one beside it.
 //!
-//! Both have the same seed and the same acts, and differ in settings. [`Timeline::turn`] plays the
+//! Both have the same seed and the same actions, and differ in settings. [`Timeline::turn`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
 use crate::act::{Act, ActKind, CallerAct, SettingAct};
@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 
 impl Timeline {
     /// Plays a second run beside this one, with other settings from the beginning of this
-    /// microsecond, or from that of the run. It keeps the seed and all acts, those to come too. It
+    /// microsecond, or from that of the run. It keeps the seed and all actions, those to come too. It
     /// replaces a run that is beside this one.
     ///
     /// # Errors
@@ -98,7 +98,7 @@ impl Timeline {
         is_there
     }
 
-    /// Repeats this run's last act in the run beside it, at the same moment. An act that is impossible
+    /// Repeats this run's last action in the run beside it, at the same moment. An action that is impossible
     /// there is left out, and [`History::left_out`](crate::History::left_out) lists it.
     ///
     /// # Errors
@@ -117,7 +117,7 @@ impl Timeline {
         done
     }
 
-    /// Undoes the last `count` acts before this moment in the run beside this one, whether they were
+    /// Undoes the last `count` actions before this moment in the run beside this one, whether they were
     /// possible there or not.
     ///
     /// # Errors

@@ -132,7 +132,7 @@ impl DivergenceSearch {
     }
 
     /// Searches what happens up to `until`, over at most `max` records. True if there is nothing more
-    /// to search. Acts that are added later, at the same microsecond, need a new search.
+    /// to search. Actions that are added later, at the same microsecond, need a new search.
     pub fn go_on(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
         let all = timeline.branches();
         let [here, there] = self.branches.map(|id| all.get(id.0).map(|branch| branch.script()));

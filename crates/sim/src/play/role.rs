@@ -1,4 +1,4 @@
-//! `leader` and `follower` in the place of a server: whichever server has that role when the act is
+//! `leader` and `follower` in the place of a server: whichever server has that role when the action is
 //! done. So a scenario survives another seed.
 //!
 //! They are two identities that no server has, so every verb, link and text takes them as servers.
@@ -62,7 +62,7 @@ impl Act {
         values.iter().any(names_role)
     }
 
-    /// The same act on the servers that have the roles now; nothing if it names none.
+    /// The same action on the servers that have the roles now; nothing if it names none.
     pub(crate) fn by_role(&self, world: &World) -> Option<Self> {
         let (number, values) = self.apart();
         if !values.iter().any(names_role) {

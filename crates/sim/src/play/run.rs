@@ -7,26 +7,26 @@ use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec::Vec;
 
-/// All that a person decided. The rest follows from the seed.
+/// All that the user decided. The rest follows from the seed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     /// The cluster's settings.
     pub settings: Settings,
     /// Every draw follows from it.
     pub seed: u64,
-    /// The acts, ordered by time.
+    /// The actions, ordered by time.
     pub acts: Vec<TimedAction>,
 }
 
-/// An act with its time.
+/// An action with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimedAction {
     /// The time.
     pub at: Time,
-    /// The number of events at exactly that microsecond that come first; usually 0. A person who
+    /// The number of events at exactly that microsecond that come first; usually 0. The user who
     /// steps through them can act between two.
     pub after: u32,
-    /// The act.
+    /// The action.
     pub act: Act,
 }
 
@@ -43,7 +43,7 @@ impl Script {
 #[derive(Clone, Debug)]
 pub struct Run {
     world: World,
-    /// The number of acts done so far.
+    /// The number of actions done so far.
     done: usize,
     /// The number of events that happened at exactly this microsecond.
     ties: u32,
@@ -82,7 +82,7 @@ impl Run {
         }
     }
 
-    /// Moves the clock to `time`, at most to the next event or act.
+    /// Moves the clock to `time`, at most to the next event or action.
     pub(crate) fn wait(&mut self, script: &Script, time: Time) {
         let own = self.world.next_at().unwrap_or(Time::NEVER);
         let act = script.acts.get(self.done).map_or(Time::NEVER, |timed| timed.at);
@@ -104,7 +104,7 @@ impl Run {
         None
     }
 
-    /// The moment at which an act done now takes place.
+    /// The moment at which an action done now takes place.
     #[must_use]
     pub fn moment(&self) -> (Time, u32) {
         (self.world.now(), self.ties)
@@ -116,7 +116,7 @@ impl Run {
         &self.world
     }
 
-    /// The number of acts done so far.
+    /// The number of actions done so far.
     #[must_use]
     pub const fn acts_done(&self) -> usize {
         self.done

@@ -1,4 +1,4 @@
-//! A script being played: seek, act, branch.
+//! A script being played: seek, action, branch.
 
 use crate::act::{Act, ActKind};
 use crate::cluster::manual::STEP;
@@ -25,7 +25,7 @@ pub struct Timeline {
     pub(super) beside: Option<Box<ComparedPosition>>,
 }
 
-/// The reason why an act was not accepted.
+/// The reason why an action was not accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotActed {
     /// The world does not allow it now.
@@ -261,7 +261,7 @@ impl Timeline {
         self.seek_record(self.record().saturating_sub(1));
     }
 
-    /// A person does something now, or in manual mode as the next step. In the past it starts a branch, and
+    /// The user does something now, or in manual mode as the next step. In the past it starts a branch, and
     /// the old one stays.
     ///
     /// # Errors
@@ -272,13 +272,13 @@ impl Timeline {
         self.act_unchecked(act)
     }
 
-    /// An impossible act changes nothing, but stays in the script.
+    /// An impossible action changes nothing, but stays in the script.
     pub(super) fn act_unchecked(&mut self, act: Act) -> Result<(), NotActed> {
         let step = self.world().settings().manual.then(|| self.now() + STEP);
         self.act_before(act, step, Vec::new())
     }
 
-    /// A person changes something now, and the acts to come stay. In the past it starts a branch, and
+    /// The user changes something now, and the actions to come stay. In the past it starts a branch, and
     /// the old one stays.
     ///
     /// # Errors
@@ -289,12 +289,12 @@ impl Timeline {
         self.act_before(act, None, self.future_acts().to_vec())
     }
 
-    /// The acts to come.
+    /// The actions to come.
     pub(super) fn future_acts(&self) -> &[TimedAction] {
         self.branch().script.acts.get(self.run.acts_done()..).unwrap_or_default()
     }
 
-    /// Performs an act now or at the time of a step, before these acts.
+    /// Performs an action now or at the time of a step, before these actions.
     pub(super) fn act_before(
         &mut self,
         act: Act,
@@ -304,7 +304,7 @@ impl Timeline {
         let (at, after) = step.map_or(self.run.moment(), |at| (at, 0));
         let branch = self.branch();
         let is_played = self.record() < branch.last_record || self.now() < branch.end;
-        // Before anything was played, the acts to come can stay on this branch.
+        // Before anything was played, the actions to come can stay on this branch.
         if is_played || later.is_empty() && !self.future_acts().is_empty() {
             self.branch_off()?;
         }
@@ -319,7 +319,7 @@ impl Timeline {
     }
 
     /// Goes back to `moment`, if the run is later. At the end of a branch what came after it is
-    /// forgotten, so that an act there needs no new branch.
+    /// forgotten, so that an action there needs no new branch.
     pub(super) fn rewind_to(&mut self, moment: (Time, u32)) {
         if self.run.moment() <= moment {
             return;
@@ -344,7 +344,7 @@ impl Timeline {
         }
     }
 
-    /// The record of the act at this place of the script, if it was done.
+    /// The record of the action at this place of the script, if it was done.
     pub(super) fn record_of_act(&self, position: usize) -> Option<u64> {
         let script = &self.branch().script;
         let mut run = self.run_at(script.acts.get(position)?.at);
@@ -354,13 +354,13 @@ impl Timeline {
         Some(run.world().record().number)
     }
 
-    /// The last act up to this moment, with its record and its time.
+    /// The last action up to this moment, with its record and its time.
     #[must_use]
     pub fn last_act(&self) -> Option<(&Act, u64, Time)> {
         self.acts_back().next()
     }
 
-    /// The acts up to this moment, from the last one back.
+    /// The actions up to this moment, from the last one back.
     fn acts_back(&self) -> impl Iterator<Item = (&Act, u64, Time)> {
         let markers = self.branch().history().markers();
         let past = markers.partition_point(|marker| marker.record <= self.record());
@@ -370,8 +370,8 @@ impl Timeline {
         })
     }
 
-    /// Undoes the acts from this record on: goes to the moment before them, on the branch that it
-    /// left, or on a new one. The old branch stays. After a changed setting, the acts to come stay too.
+    /// Undoes the actions from this record on: goes to the moment before them, on the branch that it
+    /// left, or on a new one. The old branch stays. After a changed setting, the actions to come stay too.
     ///
     /// # Errors
     /// There are too many branches already; then nothing changed.
@@ -397,14 +397,14 @@ impl Timeline {
         if left.is_some() { Ok(()) } else { self.branch_off_before(later) }
     }
 
-    /// Starts a branch now, on which these acts are to come.
+    /// Starts a branch now, on which these actions are to come.
     pub(super) fn branch_off_before(&mut self, later: Vec<TimedAction>) -> Result<(), NotActed> {
         self.branch_off()?;
         self.branches[self.current.0].script.acts.extend(later);
         Ok(())
     }
 
-    /// True if more has happened after this moment, or the script has more acts.
+    /// True if more has happened after this moment, or the script has more actions.
     fn is_past(&self) -> bool {
         let branch = self.branch();
         self.run.acts_done() < branch.script.acts.len()
@@ -427,7 +427,7 @@ impl Timeline {
         Ok(())
     }
 
-    /// A branch that leaves this one now. Its script has the same acts up to now.
+    /// A branch that leaves this one now. Its script has the same actions up to now.
     pub(super) fn branch_from_here(&self, script: Script) -> Branch {
         let now = self.now();
         let record = self.record();
@@ -484,14 +484,14 @@ impl Timeline {
         self.run.world().record().number
     }
 
-    /// The moment at which an act done now takes place: the time, and the number of events before
+    /// The moment at which an action done now takes place: the time, and the number of events before
     /// it at that time.
     #[must_use]
     pub fn moment(&self) -> (Time, u32) {
         self.run.moment()
     }
 
-    /// The number of the script's acts that are done.
+    /// The number of the script's actions that are done.
     pub(crate) const fn acts_done(&self) -> usize {
         self.run.acts_done()
     }

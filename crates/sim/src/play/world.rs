@@ -141,7 +141,7 @@ impl World {
         }
     }
 
-    /// The act with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
+    /// The action with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
     fn resolve(&self, act: &Act) -> Option<Act> {
         let named = act.by_role(self);
         if self.settings().manual
@@ -190,7 +190,7 @@ impl World {
         self.cluster.now = self.cluster.now.max(time);
     }
 
-    /// Checks whether an act can be done now.
+    /// Checks whether an action can be done now.
     ///
     /// # Errors
     /// The reason, if not.

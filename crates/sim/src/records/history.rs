@@ -26,14 +26,14 @@ pub struct Lead {
     pub leader: Option<(NodeId, Term)>,
 }
 
-/// An act of the script that was impossible when its time came.
+/// An action of the script that was impossible when its time came.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftOut {
     /// The record.
     pub record: u64,
     /// The time.
     pub time: Time,
-    /// The act.
+    /// The action.
     pub act: Act,
     /// The reason.
     pub refusal: Refusal,
@@ -60,7 +60,7 @@ pub struct History {
     /// The completed disk syncs, with their records.
     syncs: VecDeque<(Time, u64)>,
     left_out: Vec<LeftOut>,
-    /// The acts in manual mode, each with its time and its record.
+    /// The actions in manual mode, each with its time and its record.
     pub(crate) steps: Vec<(Time, u64)>,
     /// The last record that was taken in.
     through: u64,
@@ -389,7 +389,7 @@ impl History {
         &self.changes
     }
 
-    /// The acts of the script that were impossible when their time came, in order.
+    /// The actions of the script that were impossible when their time came, in order.
     #[must_use]
     pub fn left_out(&self) -> &[LeftOut] {
         &self.left_out

@@ -20,7 +20,7 @@ pub struct Marker {
 /// The subject of a marker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// A person did this.
+    /// The user did this.
     Act(Act),
     /// A random fault.
     Trouble(Act),
@@ -35,7 +35,7 @@ pub enum Mark {
 /// The kind of a marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MarkKind {
-    /// A person did something to the cluster.
+    /// The user did something to the cluster.
     Fault,
     /// A request of a client, or of an operator.
     Request,
@@ -51,7 +51,7 @@ impl MarkKind {
     /// The number of kinds.
     pub(crate) const COUNT: usize = Self::Violation as usize + 1;
 
-    /// The kind of mark that an act leaves.
+    /// The kind of mark that an action leaves.
     #[must_use]
     pub const fn of(act: &Act) -> Self {
         match ActKind::of(act) {
@@ -90,7 +90,7 @@ impl Mark {
     }
 }
 
-/// True if the act is a delivery or a timeout, which in manual mode is no fault.
+/// True if the action is a delivery or a timeout, which in manual mode is no fault.
 #[must_use]
 pub const fn is_routine(act: &Act) -> bool {
     matches!(

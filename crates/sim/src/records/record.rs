@@ -49,7 +49,7 @@ impl Record {
         self.followed.clear();
     }
 
-    /// The act of a person, if it could be done.
+    /// The action of the user, if it could be done.
     #[must_use]
     pub const fn act(&self) -> Option<&Act> {
         match (&self.action, &self.refused) {

@@ -55,7 +55,7 @@ impl Link {
     }
 }
 
-/// Several links, as a person names them.
+/// Several links, as the user names them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinkSelector {
     /// From this server, or from any.

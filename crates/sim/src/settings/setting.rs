@@ -69,7 +69,7 @@ impl Section {
 /// The time at which a setting can be changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutability {
-    /// Also while the cluster runs, as an act.
+    /// Also while the cluster runs, as an action.
     Live,
     /// Only for a new run.
     NewRun,

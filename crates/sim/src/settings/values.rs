@@ -35,7 +35,7 @@ pub struct Settings {
     /// later one, and a second vote in a term is sent whichever server it is for. From 2 on, an initial leader
     /// sends entries to a follower whose `nextIndex` starts at 1.
     pub revision: u32,
-    /// True if messages and timers wait for an act. Disk writes then complete at once.
+    /// True if messages and timers wait for an action. Disk writes then complete at once.
     pub manual: bool,
     /// True if a new leader appends a no-op (§8).
     pub leader_noop: bool,

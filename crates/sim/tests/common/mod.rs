@@ -53,7 +53,7 @@ pub(crate) fn ask(target: Target, command: Command) -> Act {
     ClientAct::ask(target, command).into()
 }
 
-/// A person does this now, and can.
+/// The user does this now, and can.
 pub(crate) fn does(timeline: &mut Timeline, act: impl Into<Act>) {
     let act = act.into();
     timeline.act(act.clone()).unwrap_or_else(|why| panic!("{act:?}: {why:?}"));
@@ -94,7 +94,7 @@ pub(crate) fn play(script: &Script, end: Time) -> Run {
     run
 }
 
-/// Something that a person might try, whether the world allows it or not.
+/// Something that the user might try, whether the world allows it or not.
 pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Act {
     let servers = world.servers().len() as u8;
     let one = server(1 + dice.below(u64::from(servers)) as u8);
@@ -119,7 +119,7 @@ pub(crate) fn try_something(world: &World, dice: &mut Dice, value: u64) -> Act {
     }
 }
 
-/// An act of this verb; what it takes is drawn by its kinds, so that no new verb goes untried.
+/// An action of this verb; what it takes is drawn by its kinds, so that no new verb goes untried.
 fn any(verb: &Verb, world: &World, dice: &mut Dice, number: u64) -> Act {
     let servers = world.servers().len() as u8;
     let one = server(1 + dice.below(u64::from(servers)) as u8);
@@ -210,7 +210,7 @@ fn random_groups(servers: u8, dice: &mut Dice) -> Vec<NodeSet> {
     groups
 }
 
-/// A timeline in which somebody did something now and then up to `end`, at any moment or right
+/// A timeline in which the user did something now and then up to `end`, at any moment or right
 /// after a record, while other things of the same microsecond had yet to happen.
 pub(crate) fn lived(settings: Settings, seed: u64, end: Time, acts: u64) -> Timeline {
     let dice = &mut Dice(seed);
@@ -245,7 +245,7 @@ pub(crate) fn view(world: &World) -> String {
     )
 }
 
-/// The seed, settings and acts that reproduce a failure.
+/// The seed, settings and actions that reproduce a failure.
 pub(crate) fn report(script: &Script) -> String {
     let mut text = format!("seed {}, {:?}", script.seed, script.settings);
     for TimedAction { at, after, act } in &script.acts {

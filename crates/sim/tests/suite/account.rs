@@ -162,7 +162,7 @@ fn of_servers_that_a_property_does_not_name_what_they_said_and_committed_is_told
     assert_eq!(concerned, [1, 2, 3], "all that said they have it");
 }
 
-/// A read is not current because somebody else committed.
+/// A read is not current because the user else committed.
 #[test]
 fn of_a_stale_read_the_commit_elsewhere_is_told() {
     let mut settings = Settings { servers: 3, ..Settings::default() };

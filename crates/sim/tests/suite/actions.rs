@@ -1,4 +1,4 @@
-//! Every act, in every state of its subject.
+//! Every action, in every state of its subject.
 
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
@@ -303,7 +303,7 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
         }
     }
     assert!(1_000 < done, "{done}");
-    // The table of acts reaches the others.
+    // The table of actions reaches the others.
     assert!(20 < refusals.len(), "of many reasons: {refusals:?}");
 }
 

@@ -56,7 +56,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     assert_is_its_script(&timeline);
     timeline.turn();
     assert!(timeline.world().settings().raft.pre_vote);
-    // Acts that were to come when the setting changed have come here too.
+    // Actions that were to come when the setting changed have come here too.
     assert_eq!(timeline.branch().script().acts.len(), script().acts.len() + 1);
     assert_is_its_script(&timeline);
     timeline.seek(Time::ms(100));
@@ -119,7 +119,7 @@ fn what_takes_a_new_run_is_compared_from_the_beginning_only() {
     assert_eq!((timeline.branches().len(), timeline.beside().is_none()), (2, true));
 }
 
-/// The same acts in both, from a moment between two events too, so that a link brings both back.
+/// The same actions in both, from a moment between two events too, so that a link brings both back.
 #[test]
 fn an_act_between_two_events_happens_between_them_in_both_runs() {
     let pre_vote = [(setting("raft pre-vote"), Amount::Switch(true))];

@@ -57,7 +57,7 @@ fn an_added_act_changes_nothing_before_it() {
     }
 }
 
-/// An added act leaves the latency of the n-th message on a link and the n-th timeout of a server
+/// An added action leaves the latency of the n-th message on a link and the n-th timeout of a server
 /// unchanged.
 #[test]
 fn an_added_act_draws_nothing_anew() {

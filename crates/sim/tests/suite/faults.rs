@@ -46,7 +46,7 @@ fn flight(timeline: &Timeline, id: MessageId) -> Flight {
     found.expect("it was sent")
 }
 
-/// The name of the refusal of an act.
+/// The name of the refusal of an action.
 fn refused(timeline: &Timeline, act: impl Into<Act>) -> &'static str {
     timeline.world().allows(&act.into()).expect_err("it cannot be done").id()
 }
@@ -78,7 +78,7 @@ fn states() -> Vec<(&'static str, Timeline, NodeId)> {
     ]
 }
 
-/// An act of this verb to that server; of a message or a way, to one from the leader to it.
+/// An action of this verb to that server; of a message or a way, to one from the leader to it.
 fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Act> {
     let world = timeline.world();
     let others = world.all().iter().filter(|other| *other != id);
@@ -111,7 +111,7 @@ fn act(verb: &Verb, timeline: &Timeline, id: NodeId) -> Option<Act> {
     Act::of(verb, &values.filter(|values| !values.is_empty())?)
 }
 
-/// For every act and every state of a server: can it be done, and if not, why.
+/// For every action and every state of a server: can it be done, and if not, why.
 #[test]
 fn each_act_has_one_effect_in_every_state_of_its_target() {
     let states = states();
@@ -125,7 +125,7 @@ fn each_act_has_one_effect_in_every_state_of_its_target() {
                 Err(refusal) => refusal.id(),
             };
             write!(line, " {name}: {said:18}").expect("a string takes all");
-            // Impossible acts change nothing; possible ones keep the run alive.
+            // Impossible actions change nothing; possible ones keep the run alive.
             let mut copy = timeline.clone();
             let before = crate::common::view(copy.world());
             match copy.act(act.clone()) {

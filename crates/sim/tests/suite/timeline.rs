@@ -102,8 +102,8 @@ fn seeking_a_record_shows_what_playing_to_it_shows() {
     }
 }
 
-/// An act's place counts what happened by itself at its own microsecond, and begins anew with the
-/// next: in most moments a person acts before everything.
+/// An action's place counts what happened by itself at its own microsecond, and begins anew with the
+/// next: in most moments the user actions before everything.
 #[test]
 fn a_moment_counts_what_happened_at_its_own_microsecond() {
     for settings in settings() {
@@ -176,7 +176,7 @@ fn a_step_back_undoes_a_step_forward() {
     }
 }
 
-/// While somebody lives through a tree of branches, every digest seen is one that the branch's
+/// While the user lives through a tree of branches, every digest seen is one that the branch's
 /// script gives when it is played from zero.
 #[test]
 fn a_branch_is_what_its_script_says() {
@@ -604,7 +604,7 @@ fn what_was_done_last_can_be_taken_back_and_its_branch_stays() {
         assert_eq!((timeline.moment(), timeline.record()), (before.1, before.2));
         assert_eq!(timeline.world().digest(), digest);
         assert_ne!(timeline.current(), with_it);
-        // Later records are as if the act had not been done, and the act can be done again.
+        // Later records are as if the action had not been done, and the action can be done again.
         let acts = timeline.branch().script().acts.clone();
         assert!(
             timeline.branches()[with_it.0].script().acts.len() > if past { 0 } else { acts.len() }

@@ -158,7 +158,7 @@ const BECOMES: [&str; 26] = [
 /// The words that may stand between such a verb and the role.
 const BETWEEN: [&str; 9] = ["to", "into", "as", "the", "a", "an", "new", "state", "role"];
 
-/// The words that say that it did not happen, or to somebody else.
+/// The words that say that it did not happen, or to another server.
 const NOT: [&str; 15] = [
     "not", "no", "failed", "fails", "fail", "cannot", "lost", "try", "trying", "tries", "wants",
     "from", "rejects", "rejected", "if",

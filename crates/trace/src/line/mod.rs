@@ -46,7 +46,7 @@ pub enum Unread {
 pub(crate) struct Reader {
     pub(crate) names: Names,
     pub(crate) parts: Parts,
-    /// The patterns of a person, which come before all others.
+    /// The patterns of the user, which come before all others.
     own: Formats,
     /// The patterns of the prints that were read without one.
     pub(crate) guessed: Vec<Pattern>,
@@ -236,7 +236,7 @@ impl Reader {
         !text.is_empty() && (prose::may_have_event(text) || self.way(text, text).sentence.is_some())
     }
 
-    /// Takes a line with its fields. `print` is its text for people, if it has one; `is_prose` says that
+    /// Takes a line with its fields. `print` is its message text, if it has one; `is_prose` says that
     /// the fields were found among other words.
     fn take_line<'a>(
         &mut self,

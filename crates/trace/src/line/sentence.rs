@@ -24,7 +24,7 @@ const MAX_ADDRESSES: usize = 256;
 const OF_SENTENCES: [Field; 4] = [Field::Role, Field::Vote, Field::Commit, Field::Stop];
 
 impl Reader {
-    /// Takes a line by its text for people; none if that tells nothing.
+    /// Takes a line by its message text; none if that tells nothing.
     pub(super) fn take_print<'a>(
         &mut self,
         line: Line<'a>,
@@ -148,7 +148,7 @@ impl Reader {
         let is_duration = |it: &Value<'_>| all.symptom.is_some() && it.text().ends_with('s');
         let time = values.get(Field::Time).filter(|it| !is_duration(it));
         all.set(Field::Time, time);
-        // Beside a text for people, the fields say what it does not.
+        // Beside a message text, the fields say what it does not.
         let own_term = if values.is_structured && all.symptom.is_none() {
             values.get(Field::Term)
         } else {
@@ -240,7 +240,7 @@ impl Reader {
         }
     }
 
-    /// Sets the server that the fields of a line name, if its sentence names none. Beside a text for people
+    /// Sets the server that the fields of a line name, if its sentence names none. Beside a message text
     /// they name the program that wrote it, which is returned.
     fn complete<'a>(&self, all: &mut Values<'a>, fields: &Values<'a>) -> Option<&'a str> {
         let named = fields.get(Field::Server);

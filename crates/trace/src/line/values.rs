@@ -12,7 +12,7 @@ const OTHER_OBJECTS: [&str; 19] = [
     "send", "sends", "received", "receives", "recv", "config", "settings", "leader",
 ];
 
-/// The names of a text for people.
+/// The names of a message text.
 const PRINTS: [&str; 5] = ["msg", "message", "@message", "event", "fields.message"];
 
 /// The names of fields that name a server if they differ within a file.
@@ -35,9 +35,9 @@ pub(crate) struct Values<'a> {
     pub(crate) perhaps: Option<Value<'a>>,
     /// True if the sentence has unknown words that may change its meaning.
     pub(crate) is_loose: bool,
-    /// True if the fields are told apart from the text for people.
+    /// True if the fields are told apart from the message text.
     pub(crate) is_structured: bool,
-    /// A text for people.
+    /// A message text.
     pub(crate) print: Option<&'a str>,
     /// The descriptions of several servers.
     pub(crate) servers: Option<Value<'a>>,

@@ -3,7 +3,7 @@
 /// A heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Heading<'a> {
-    /// The lines behind it are of this file, or of the server that somebody named there.
+    /// The lines behind it are of this file, or of the server that is named there.
     File(&'a str),
     /// A test begins, and with it a new cluster.
     Test(&'a str),

@@ -18,7 +18,7 @@ pub struct Annex {
     pub words: Vec<Word>,
     /// True if the stage can show the open lesson.
     pub fits_stage: bool,
-    /// True if the servers run somebody's own code.
+    /// True if the servers run user code.
     pub is_foreign: bool,
     /// The address of the exercise that comes after the open lesson.
     pub exercise: Option<String>,

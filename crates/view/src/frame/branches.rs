@@ -12,7 +12,7 @@ pub struct BranchView {
     pub id: BranchId,
     /// `Branch 2, from 1.2s: crash S1`, or its name.
     pub label: String,
-    /// The name that a person gave it; empty without one.
+    /// The name that the user gave it; empty without one.
     pub name: String,
     /// The depth in the tree.
     pub depth: usize,

@@ -47,9 +47,9 @@ pub struct RequestView {
     pub took: String,
     /// The entry and the cost, if the request is open in the list.
     pub detail: Option<String>,
-    /// The act by which its client retries at the current leader, if that is possible.
+    /// The action by which its client retries at the current leader, if that is possible.
     pub retry: Option<Act>,
-    /// The act by which its client stops watching, if it watches.
+    /// The action by which its client stops watching, if it watches.
     pub unwatch: Option<Act>,
 }
 

@@ -1,4 +1,4 @@
-//! The selection of several servers, and the acts that are possible with it.
+//! The selection of several servers, and the actions that are possible with it.
 
 use super::menu_items::Item;
 use crate::state::choice::Composed;
@@ -18,13 +18,13 @@ pub struct Composer {
     pub parts: Vec<NodeSet>,
     /// The instruction for the reader.
     pub hint: &'static str,
-    /// The possible acts.
+    /// The possible actions.
     pub makes: Vec<Item>,
 }
 
 type OfServer = fn(NodeId) -> ServerAct;
 
-/// The acts on several servers at once: the key, the verb, the act, and whether it does harm.
+/// The actions on several servers at once: the key, the verb, the action, and whether it does harm.
 const TO_SEVERAL: [(&str, &str, OfServer, bool); 5] = [
     ("c", "crash", ServerAct::Crash, true),
     ("r", "restart", ServerAct::Restart, false),
@@ -63,7 +63,7 @@ impl Composer {
     }
 }
 
-/// The acts that are possible on at least one of the selected servers. Others are omitted, because
+/// The actions that are possible on at least one of the selected servers. Others are omitted, because
 /// five reasons have no room.
 fn to_several(store: &Store, chosen: NodeSet) -> Vec<Item> {
     let world = store.timeline().world();

@@ -14,7 +14,7 @@ use trace::internal::Details;
 pub struct Header {
     /// The title of the scenario.
     pub title: String,
-    /// The last act, which can be undone, or the run that this one replaced.
+    /// The last action, which can be undone, or the run that this one replaced.
     pub undo: Option<String>,
     /// True if Raft runs as published, with every rule on.
     pub is_standard: bool,

@@ -28,7 +28,7 @@ pub struct Inspector {
     pub fields: Vec<(&'static str, String)>,
     /// A leader's knowledge of each other server.
     pub peers: Vec<PeerView>,
-    /// The acts on the selection, with the reason for each that is not possible.
+    /// The actions on the selection, with the reason for each that is not possible.
     pub doings: Vec<Doing>,
 }
 
@@ -43,7 +43,7 @@ pub struct PeerView {
     pub match_index: Index,
 }
 
-/// An act on the selection.
+/// An action on the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Doing {
     /// `Crash`, `Restart`, `Time out now`, `Drop`.
@@ -210,7 +210,7 @@ fn list(ids: impl IntoIterator<Item = NodeId>) -> String {
     if names.is_empty() { NONE.to_owned() } else { names.join(" ") }
 }
 
-/// The most frequent acts on a server; the menu has the others.
+/// The most frequent actions on a server; the menu has the others.
 fn first(store: &Store, server: &Server) -> Vec<Doing> {
     let id = server.node().id();
     let is_down = server.standing() == RoleKind::Down;
@@ -227,7 +227,7 @@ fn first(store: &Store, server: &Server) -> Vec<Doing> {
     acts.into_iter().filter_map(|act| doing(store, act)).collect()
 }
 
-/// Something to be pressed, if it can be done now.
+/// Something to be clicked, if it can be done now.
 fn doing(store: &Store, act: Act) -> Option<Doing> {
     store.timeline().world().allows(&act).ok()?;
     let of_menu = |id: &str| store.language.part("menu", id, 0).to_owned();

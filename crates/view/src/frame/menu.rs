@@ -1,4 +1,4 @@
-//! The menu of a server, message or link: the possible acts, and the reason for each that is not
+//! The menu of a server, message or link: the possible actions, and the reason for each that is not
 //! possible.
 
 use super::clock::clock;
@@ -74,7 +74,7 @@ impl Offer<'_> {
         Item { label, key, message, refusal, is_harm: false, is_on: false }
     }
 
-    /// A row with one act and its consequence.
+    /// A row with one action and its consequence.
     fn row(&self, key: &'static str, act: impl Into<Act>) -> Row {
         let act = act.into();
         let id = act.said().map(|(verb, _)| verb.id()).unwrap_or_default();
@@ -445,7 +445,7 @@ impl Offer<'_> {
         }
     }
 
-    /// The values that a press can give to both directions of a link.
+    /// The values that a click can give to both directions of a link.
     fn dials(&self, one: NodeId, other: NodeId) -> Vec<Row> {
         let both = LinkSelector::between(one, other);
         let world = self.store.timeline().world();

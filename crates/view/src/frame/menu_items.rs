@@ -14,16 +14,16 @@ pub struct MenuView {
     pub term: Option<Term>,
     /// The fields of a message, by the paper's names.
     pub fields: Vec<(&'static str, String)>,
-    /// The acts, by subject.
+    /// The actions, by subject.
     pub sections: Vec<Section>,
 }
 
-/// The acts on one part of the selection.
+/// The actions on one part of the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Section {
     /// The part; empty without one.
     pub name: String,
-    /// The acts.
+    /// The actions.
     pub rows: Vec<Row>,
 }
 
@@ -38,7 +38,7 @@ pub struct Row {
     pub items: Vec<Item>,
 }
 
-/// Something to be pressed.
+/// Something to be clicked.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     /// The text.

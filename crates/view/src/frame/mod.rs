@@ -86,7 +86,7 @@ pub struct Frame {
     pub theme: Theme,
     /// The controls around the panels of an embedded playground.
     pub embed: Option<EmbedView>,
-    /// True if the log of another cluster is shown: acts need an engine.
+    /// True if the log of another cluster is shown: actions need an engine.
     pub is_log: bool,
     /// The bar on top.
     pub header: Header,

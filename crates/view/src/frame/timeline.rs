@@ -114,7 +114,7 @@ pub struct FlightView {
 pub struct MarkerView {
     /// The time.
     pub time: Time,
-    /// Clicking goes there; an act that is still to come has none.
+    /// Clicking goes there; an action that is still to come has none.
     pub record: Option<u64>,
     /// True if it lies after the current moment.
     pub is_to_come: bool,
@@ -363,7 +363,7 @@ pub(super) fn markers(store: &Store, window: Window) -> Vec<MarkerView> {
     let record = store.timeline().record();
     let past = Past { history, record, language: store.language };
     let mut markers = past.markers(window);
-    // Acts of the script are decided, though the run has not come so far.
+    // Actions of the script are decided, though the run has not come so far.
     let coming = branch.script().acts.iter();
     let coming = coming.filter(|it| branch.end() < it.at && it.at <= window.to());
     let coming = coming.filter(|it| !store.play.is_manual() || !is_routine(&it.act));

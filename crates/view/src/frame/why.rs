@@ -80,7 +80,7 @@ fn of_steps(store: &Store) -> Vec<Why> {
 /// The most records of one step that are explained.
 const MAX_IN_STEP: usize = 2_000;
 
-/// An act and the records that follow it at once, as one explanation.
+/// An action and the records that follow it at once, as one explanation.
 pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
     let server = |it: &Record| it.followed.server.or(it.action.server());
     let deciding = || records.iter().filter(|it| !it.followed.rules.is_empty()).filter_map(server);

@@ -26,7 +26,7 @@ pub enum Told {
         /// True if the run is playing.
         playing: bool,
     },
-    /// The link changed, because of an act or another moment.
+    /// The link changed, because of an action or another moment.
     Link {
         /// Behind the `#` of an address.
         link: String,

@@ -20,7 +20,7 @@ pub struct Asked {
     pub id: u32,
     /// The query.
     pub ask: Question,
-    /// The argument: a time in milliseconds, an act, a link.
+    /// The argument: a time in milliseconds, an action, a link.
     #[serde(default)]
     pub with: String,
 }

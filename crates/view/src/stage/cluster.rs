@@ -58,7 +58,7 @@ pub struct Actor {
 /// The meaning of a ring around a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ring {
-    /// A press on it answers the question.
+    /// A click on it answers the question.
     Asked,
     /// The server is a right answer.
     Right,

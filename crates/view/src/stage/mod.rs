@@ -1,7 +1,7 @@
 //! The stage: cluster, roles and logs as one picture. The roles are the room in which the servers stand;
 //! each keeps its column, and its log stands below.
 //!
-//! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be pressed, and a [`Narration`] the
+//! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be clicked, and a [`Narration`] the
 //! text of a lesson. All places are shares of the picture, so that it fits every size without being
 //! measured.
 

@@ -30,13 +30,13 @@ pub struct Narration {
     pub rest: String,
     /// The word that is explained in the place of the rest.
     pub word: Option<Word>,
-    /// The last act while a step plays; else the last request of a client with its outcome, if the note
+    /// The last action while a step plays; else the last request of a client with its outcome, if the note
     /// speaks of clients. May be empty.
     pub status: String,
 }
 
 impl Narration {
-    /// The stage of this store with its frame; none while the laboratory's panels are shown.
+    /// The stage of this store with its frame; none while the lab's panels are shown.
     #[must_use]
     pub fn of(store: &Store, frame: &Frame) -> Option<Self> {
         let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;

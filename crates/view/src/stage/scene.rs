@@ -1,4 +1,4 @@
-//! The stage with its words, and with what can be pressed on it.
+//! The stage with its words, and with what can be clicked on it.
 
 use super::cluster::{Actor, Ring, Stage};
 use super::lane::Lane;
@@ -28,7 +28,7 @@ pub struct Scene {
     pub answers: Vec<(Index, usize)>,
     /// True if the size of a majority is not shown, because it may answer the open question.
     pub hides_majority: bool,
-    /// True if a press on a server crashes it or brings it back.
+    /// True if a click on a server crashes it or brings it back.
     pub is_free: bool,
     /// True if the network can be cut between two servers.
     pub can_cut: bool,
@@ -43,7 +43,7 @@ pub struct Button {
     pub kind: Kind,
     /// The place.
     pub place: Place,
-    /// The address to which it leads, if that is in the laboratory.
+    /// The address to which it leads, if that is in the lab.
     pub address: Option<String>,
 }
 
@@ -70,7 +70,7 @@ pub enum Place {
 }
 
 impl Scene {
-    /// A stage on which nothing can be pressed.
+    /// A stage on which nothing can be clicked.
     #[must_use]
     pub const fn plain(stage: Stage, language: Language) -> Self {
         Self {
@@ -130,7 +130,7 @@ impl Scene {
         self.button = Some(Button { text, kind, place, address: None });
     }
 
-    /// True if a press on this server does something.
+    /// True if a click on this server does something.
     #[must_use]
     pub fn takes_press(&self, actor: &Actor) -> bool {
         self.is_free || actor.ring == Some(Ring::Asked)

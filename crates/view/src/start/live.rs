@@ -111,7 +111,7 @@ impl Live {
         }
     }
 
-    /// True if somebody has changed something.
+    /// True if the user has changed something.
     pub(super) fn is_touched(&self) -> bool {
         0 < self.faults || self.value != 1 || !self.entries.is_empty()
     }
@@ -170,7 +170,7 @@ impl Live {
         }
     }
 
-    /// Cuts the network right of this many columns, or mends it.
+    /// Cuts the network right of this many columns, or heals it.
     pub(super) fn cut(&mut self, columns: usize, language: Language) {
         let all = self.play.timeline().world().servers().len() as u8;
         let is_cut = !self.play.timeline().world().groups().is_empty();
@@ -238,7 +238,7 @@ impl Live {
         self.entries.iter().any(|it| is_committed(play.timeline().world(), *it))
     }
 
-    /// Asks the leader for the value, unless that one has it. True if somebody leads.
+    /// Asks the leader for the value, unless that one has it. True if there is a leader.
     fn ask(&mut self) -> bool {
         let world = self.play.timeline().world();
         let Some(leader) = leader(&self.play.shown()).and_then(|id| world.server(id)) else {

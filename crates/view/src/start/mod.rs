@@ -22,18 +22,18 @@ pub const ADDRESS: &str = "start";
 /// The milliseconds for which the first paint moves before the program is there.
 pub const PAINTED_MS: f64 = 4_400.0;
 
-/// Something that a person did, or the time that passed.
+/// Something that the user did, or the time that passed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Msg {
     /// Milliseconds of real time.
     Tick(f64),
     /// The one button.
     Act,
-    /// A server was pressed.
+    /// A server was clicked.
     Server(NodeId),
-    /// The place right of so many columns was pressed.
+    /// The place right of so many columns was clicked.
     Between(usize),
-    /// The value in the headline was pressed.
+    /// The value in the headline was clicked.
     Write,
     /// Pause or Play.
     Pause,
@@ -79,7 +79,7 @@ fn greeting(seed: u64) -> Live {
     let command = Command::Put { key: "x".into(), value: "1".into() };
     let act = Act::from(ClientAct::ask(Target::Leader, command));
     let acts = vec![TimedAction { at: Time::ms(400), after: 0, act }];
-    // With this seed a press within the first 600 ms of the run elects a leader at the first try.
+    // With this seed a click within the first 600 ms of the run elects a leader at the first try.
     Live::new(Script { seed, acts, ..Script::default() }, Time::ms(500))
 }
 
@@ -233,7 +233,7 @@ impl Start {
         }
     }
 
-    /// The same run for the laboratory, as it is kept beside its address.
+    /// The same run for the lab, as it is kept beside its address.
     #[must_use]
     pub fn visit(&self) -> Visit {
         self.playback().visit()

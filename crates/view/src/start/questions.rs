@@ -1,13 +1,13 @@
-//! The questions of the first screen. Three are runs that play to the next sentence at a press; the last
+//! The questions of the first screen. Three are runs that play to the next sentence at a click; the last
 //! one is a cluster that anybody may break.
 
 use playback::Playback;
 use scenario::{Line, Scenario, line};
 use sim::{Script, Time};
 
-/// A passage of a run: it stands at its beginning until the press.
+/// A passage of a run: it stands at its beginning until the click.
 pub(super) struct Passage {
-    /// The sentence before the press.
+    /// The sentence before the click.
     pub(super) before: Line,
     /// The sentence while the passage plays.
     pub(super) during: Line,

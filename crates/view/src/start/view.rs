@@ -25,11 +25,11 @@ pub struct View {
     pub stage: Stage,
     /// The one thing to do.
     pub button: Option<Button>,
-    /// True if servers can be pressed.
+    /// True if servers can be clicked.
     pub is_free: bool,
     /// True if the network can be cut between two servers.
     pub can_cut: bool,
-    /// True if it stands until somebody plays on.
+    /// True if it stands until the user plays on.
     pub is_paused: bool,
     /// True if it moves by itself, so that it can be paused.
     pub can_pause: bool,
@@ -44,7 +44,7 @@ pub struct View {
 pub struct Door {
     /// The question.
     pub question: String,
-    /// The act that answers it.
+    /// The action that answers it.
     pub does: String,
     /// The answer, and the lesson that shows why: its address and a text.
     pub answer: Option<(String, String, String)>,
@@ -123,7 +123,7 @@ impl View {
         }
     }
 
-    /// The picture with what can be pressed on it.
+    /// The picture with what can be clicked on it.
     #[must_use]
     pub fn scene(&self) -> Scene {
         let Self { is_free, can_cut, .. } = *self;
@@ -163,7 +163,7 @@ const fn is_playing(open: &Open) -> bool {
     }
 }
 
-/// True if the press mends the network.
+/// True if the click heals the network.
 const fn mends(open: &Open) -> bool {
     match &open.room {
         Room::Played(played) => open.number == 1 && played.done == 1,

@@ -40,7 +40,7 @@ impl Console {
         self.error = None;
     }
 
-    /// The typed command as an act. If it is wrong, the console says so.
+    /// The typed command as an action. If it is wrong, the console says so.
     pub(crate) fn act(&mut self) -> Option<Act> {
         let target = self.target.map_or(Target::Leader, Target::Server);
         match parse(&self.input, target, self.reads) {

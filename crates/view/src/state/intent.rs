@@ -35,7 +35,7 @@ pub enum Intent {
     ShowCluster(usize),
     /// Show the lesson there, at the same step and the same moment.
     Screen(Screen),
-    /// Something on the stage was pressed.
+    /// Something on the stage was clicked.
     Press(Press),
     /// Play the step that led to this note once more.
     Replay,
@@ -94,7 +94,7 @@ impl From<Msg> for Intent {
     }
 }
 
-/// A thing on the stage that can be pressed.
+/// A thing on the stage that can be clicked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press {
     /// The one button.

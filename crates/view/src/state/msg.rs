@@ -14,7 +14,7 @@ use sim::{
 };
 pub use trace::Unit;
 
-/// A message from a person, the clock or the browser.
+/// A message from the user, the clock or the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
     /// Real time that has passed, in milliseconds.
@@ -61,7 +61,7 @@ pub enum Msg {
     SelectMessage(MessageId),
     /// Show neither.
     Deselect,
-    /// Performs several acts now, as composed.
+    /// Performs several actions now, as composed.
     ActAll(Vec<Act>),
     /// Begin to compose this.
     Compose(Composed),

@@ -33,7 +33,7 @@ pub(crate) enum Notice {
     NothingFound(Jump, bool),
     /// The meaning of a word.
     Word(Word),
-    /// The reason why an act would come to nothing, without a full stop.
+    /// The reason why an action would come to nothing, without a full stop.
     Refused(String),
 }
 
@@ -48,7 +48,7 @@ pub(crate) struct Notices {
 }
 
 impl Notices {
-    /// The playing time after which a notice about an impossible act disappears, in milliseconds.
+    /// The playing time after which a notice about an impossible action disappears, in milliseconds.
     const LONGEST_MS: f64 = 5_000.0;
 
     pub(crate) fn show(&mut self, notice: Notice) {
@@ -67,7 +67,7 @@ impl Notices {
         self.shown = None;
     }
 
-    /// The run has played on: an act that was impossible may be possible by now.
+    /// The run has played on: an action that was impossible may be possible by now.
     pub(crate) fn tick(&mut self, ms: f64) {
         self.for_ms += ms;
         if Self::LONGEST_MS < self.for_ms

@@ -40,7 +40,7 @@ impl Plan {
         Self::look_ahead(scenario).map(|(plan, _)| plan)
     }
 
-    /// The stage for this lesson; none if it is about something that only the laboratory shows.
+    /// The stage for this lesson; none if it is about something that only the lab shows.
     #[must_use]
     pub fn of_lesson(lesson: &Scenario) -> Option<Self> {
         let teaching = &lesson.teaching;
@@ -52,7 +52,7 @@ impl Plan {
         Self::look_ahead(lesson).and_then(|(plan, shows_all)| shows_all.then_some(plan))
     }
 
-    /// The plan, and true if the stage shows everything that the run's acts do.
+    /// The plan, and true if the stage shows everything that the run's actions do.
     fn look_ahead(scenario: &Scenario) -> Option<(Self, bool)> {
         let script = &scenario.script;
         let has_indexes = speaks_of_indexes(scenario);

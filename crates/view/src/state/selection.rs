@@ -1,4 +1,4 @@
-//! The server, message or link that a person selected.
+//! The server, message or link that the user selected.
 
 use raft::NodeId;
 use sim::{MessageId, World};
@@ -29,7 +29,7 @@ impl Selected {
         *self = Self { what: Some(selection), is_looking: true, ..Self::default() };
     }
 
-    /// Selects this. A second press opens its menu.
+    /// Selects this. A second click opens its menu.
     pub(crate) fn select_again(&mut self, selection: Selection) {
         let again = self.what == Some(selection);
         self.select(selection);

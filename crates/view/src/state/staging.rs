@@ -1,4 +1,4 @@
-//! The choice between the stage and the laboratory.
+//! The choice between the stage and the lab.
 
 use crate::state::plan::Plan;
 use scenario::Word;

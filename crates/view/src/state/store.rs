@@ -84,7 +84,7 @@ pub struct Store {
     /// The state of an embedded playground, if this is one.
     pub(crate) embedded: Option<Embedded>,
     pub(crate) staging: Staging,
-    /// Somebody's code with which the laboratory was opened.
+    /// The user code with which the lab was opened.
     pub(crate) foreign: Option<UserCode>,
 }
 
@@ -315,10 +315,10 @@ impl Store {
         self.act_all([act.into()]);
     }
 
-    /// Performs several acts at this moment, which can be undone together. True if any was possible.
+    /// Performs several actions at this moment, which can be undone together. True if any was possible.
     pub(crate) fn act_all(&mut self, acts: impl IntoIterator<Item = Act>) -> bool {
         let acts: Vec<Act> = acts.into_iter().collect();
-        // Refused here and not by the engine, so that old links with such an act keep their run.
+        // Refused here and not by the engine, so that old links with such an action keep their run.
         if let Some(why) = acts.iter().find_map(|act| self.objection(act)) {
             self.notices.show(Notice::Refused(why));
             return false;

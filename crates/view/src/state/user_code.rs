@@ -1,4 +1,4 @@
-//! A run whose servers run somebody's own code, in the laboratory.
+//! A run whose servers run user code, in the lab.
 
 use crate::state::choice::Tool;
 use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
@@ -66,7 +66,7 @@ pub fn is_ours(setting: &Setting) -> bool {
     setting.name.starts_with("raft ") || setting.name.starts_with("rules ")
 }
 
-/// True if the act needs something that only our algorithm has.
+/// True if the action needs something that only our algorithm has.
 pub(crate) fn lacks(act: &Act) -> bool {
     matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((setting, _))) if is_ours(setting))
         || matches!(

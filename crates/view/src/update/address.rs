@@ -15,7 +15,7 @@ use scenario::link::LinkError;
 
 /// Between the link and each word.
 const BETWEEN: char = ';';
-/// The word that opens a lesson in the laboratory, with nothing else.
+/// The word that opens a lesson in the lab, with nothing else.
 const LAB: &str = "lab";
 /// The start of a word that pins a value.
 const PIN: &str = "pin.";

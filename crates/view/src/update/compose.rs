@@ -65,7 +65,7 @@ impl Store {
         }
     }
 
-    /// Performs the composed acts. The selection stays open if none was possible.
+    /// Performs the composed actions. The selection stays open if none was possible.
     pub(crate) fn make_composed(&mut self, acts: Vec<Act>) {
         if self.act_all(acts) {
             self.end_composing();

@@ -63,7 +63,7 @@ impl Store {
         }
     }
 
-    /// Returns to the moment of the goal, without the acts that came after it.
+    /// Returns to the moment of the goal, without the actions that came after it.
     pub(crate) fn start_again(&mut self) {
         if let Some(before) = self.play.before_goal() {
             self.open_chosen(before);

@@ -22,7 +22,7 @@ impl Store {
                 self.selected.select(Selection::Link(one.min(other), one.max(other)));
             }
         }
-        // A log offers no acts.
+        // A log offers no actions.
         let has_menu = self.play.log().is_none() && self.selected.what.is_some();
         self.selected.is_menu_open = of != MenuOf::Nothing && has_menu;
         self.selected.is_recovery_open = false;

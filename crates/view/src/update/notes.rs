@@ -40,7 +40,7 @@ impl Store {
         }
         self.note = None;
         self.past.revision += 1;
-        // The scenario's text has changed, although its acts have not.
+        // The scenario's text has changed, although its actions have not.
         self.scenario.judged = None;
         self.plan_stage();
         let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());

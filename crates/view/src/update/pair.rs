@@ -27,7 +27,7 @@ impl Store {
         }
     }
 
-    /// The branch with the difference is named after it, until a person names it.
+    /// The branch with the difference is named after it, until the user names it.
     pub(crate) fn name_pair(&mut self) {
         if let Some(id) = self.play.take_unnamed()
             && let Some(names) = Names::of(&self.play, self.language)

@@ -29,7 +29,7 @@ impl Store {
             let remark = self.play.go_on();
             return self.notices.remark(remark);
         }
-        // An act that was impossible before may be possible by now.
+        // An action that was impossible before may be possible by now.
         self.notices.tick(ms);
         let passage = self.play.passage().map(|passage| self.paced(passage));
         // A step of manual mode is short, and would pass too quickly to be seen.
@@ -50,7 +50,7 @@ impl Store {
         self.end_of_embed();
     }
 
-    /// The passage as the player takes it: one with several acts gets nearly twice the time, so that
+    /// The passage as the player takes it: one with several actions gets nearly twice the time, so that
     /// they are seen one after the other.
     fn paced(&self, passage: Passage) -> Passage {
         const SEVERAL: usize = 3;

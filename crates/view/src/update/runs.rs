@@ -124,7 +124,7 @@ impl Store {
         }
     }
 
-    /// The same acts once more, and no rule is off: beside the run that broke, from shortly before that moment
+    /// The same actions once more, and no rule is off: beside the run that broke, from shortly before that moment
     /// to shortly after it. If they cannot stand side by side, from the beginning.
     pub(crate) fn play_again(&mut self) {
         let steps = self.play.account().map(|account| account.steps.as_slice());

@@ -38,7 +38,7 @@ impl Store {
             && shows(self.timeline().world())
     }
 
-    /// The screen for the next lesson: the stage, unless the reader left it for the laboratory.
+    /// The screen for the next lesson: the stage, unless the reader left it for the lab.
     pub(crate) fn next_screen(&self) -> Screen {
         if self.fits_stage() { self.staging.screen } else { Screen::Stage }
     }
@@ -54,7 +54,7 @@ impl Store {
         }
     }
 
-    /// Goes to the laboratory when something is open that only that has.
+    /// Goes to the lab when something is open that only that has.
     pub(crate) fn follow_stage(&mut self) {
         let needs_lab = self.drawer.tool.is_some()
             || self.composing.is_some()
@@ -88,7 +88,7 @@ impl Store {
         }
     }
 
-    /// The message that a press stands for.
+    /// The message that a click stands for.
     pub(crate) fn press(&mut self, press: Press) -> Option<Msg> {
         match press {
             Press::Button if self.embedded.is_some() => Some(Msg::PlayOrPause),
@@ -122,7 +122,7 @@ impl Store {
         ))
     }
 
-    /// True if a press on a server crashes it or brings it back.
+    /// True if a click on a server crashes it or brings it back.
     pub(crate) fn takes_faults(&self) -> bool {
         match &self.embedded {
             Some(embedded) => !embedded.embed.is_readonly,
@@ -132,7 +132,7 @@ impl Store {
         }
     }
 
-    /// Acts, and plays what follows: the stage has no timeline on which to do that.
+    /// Actions, and plays what follows: the stage has no timeline on which to do that.
     fn act_and_play(&mut self, act: Act) -> Msg {
         self.player.play();
         Msg::Act(act)

@@ -1,4 +1,4 @@
-//! The laboratory with somebody's own code.
+//! The lab with user code.
 
 use crate::state::choice::Theme;
 use crate::state::msg::Msg;
@@ -11,7 +11,7 @@ use scenario::Scenario;
 use sim::{Act, Span};
 
 impl Store {
-    /// Shows a run of somebody's code, standing at its moment.
+    /// Shows a run of user code, standing at its moment.
     #[must_use]
     pub fn foreign(
         address: &str,
@@ -65,7 +65,7 @@ impl Store {
         scenario
     }
 
-    /// The reason why an act would come to nothing, though the engine would take it.
+    /// The reason why an action would come to nothing, though the engine would take it.
     pub(crate) fn objection(&self, act: &Act) -> Option<String> {
         if self.code().is_some() && lacks(act) {
             return Some(scenario::say!(self.language, "own-lacks").to_owned());

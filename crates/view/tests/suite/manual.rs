@@ -1,4 +1,4 @@
-//! Manual mode: nothing happens until a person chooses it.
+//! Manual mode: nothing happens until the user chooses it.
 
 use proptest::prelude::*;
 use raft::NodeId;

@@ -81,7 +81,7 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     assert_ne!(Frame::of(&store).cluster.servers[0].standing, RoleKind::Down);
 }
 
-/// Another act of the first run may stand at the moment where the branch begins.
+/// Another action of the first run may stand at the moment where the branch begins.
 #[test]
 fn a_branch_has_the_name_of_its_own_act() {
     let mut store = led();
@@ -365,7 +365,7 @@ fn what_cannot_be_done_is_said_and_changes_nothing() {
     assert_eq!(frame.header, before);
 }
 
-/// The only act that the selection allows.
+/// The only action that the selection allows.
 fn made(store: &Store) -> view::frame::Item {
     Frame::of(store).cluster.composing.expect("it is composed").makes.remove(0)
 }
@@ -405,7 +405,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     assert_eq!(downs(&store), "S2 S4");
     assert_eq!(Frame::of(&store).cluster.composing, None);
 
-    // An act that is impossible for some servers is done to the others.
+    // An action that is impossible for some servers is done to the others.
     store.dispatch(Msg::Compose(Composed::Several));
     (1..=3).for_each(|id| drop(store.dispatch(Msg::SwitchSide(server(id)))));
     store.dispatch(item(&store, "c").unwrap().message);
@@ -416,7 +416,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     assert_eq!((downs(&store), Frame::of(&store).header.engine), (String::new(), before));
 }
 
-/// Undo takes back the last act before the moment shown, and the acts done together with it.
+/// Undo takes back the last action before the moment shown, and the actions done together with it.
 #[test]
 fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     let downs = |store: &Store| {
@@ -643,7 +643,7 @@ fn every_act_has_its_place_in_a_menu() {
             all.extend(offered(&store).0);
         }
     }
-    // Composed acts stand in the panel's head, settings and trouble in the drawer, requests in the
+    // Composed actions stand in the panel's head, settings and trouble in the drawer, requests in the
     // console.
     let others = ["members", "partition", "heal", "set", "trouble", "calm"];
     all.extend(others.map(str::to_owned));
@@ -729,7 +729,7 @@ fn another_branch_ends_the_passage_of_a_lesson() {
     assert_eq!(Frame::of(&store).lesson.map(|lesson| lesson.place), place);
 }
 
-/// A notice about an impossible act disappears after a while.
+/// A notice about an impossible action disappears after a while.
 #[test]
 fn a_word_about_what_could_not_be_done_goes_after_a_while() {
     let mut store = led();
@@ -990,7 +990,7 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
     assert_eq!(told(&store), None, "it is not told again by itself");
     store.dispatch(Msg::SeekRecord(last));
     assert_eq!(told(&store), Some(title.clone()));
-    // An act goes on from there.
+    // An action goes on from there.
     store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
     assert_eq!(told(&store), None);
     store.dispatch(Msg::Undo);

@@ -33,7 +33,7 @@ fn comments_stay_until_the_run_is_another_one() {
     assert!(text(&store).contains("at 3s crash S2") && !text(&store).contains('#'));
 }
 
-/// Also where its last act is just before its end, or long before.
+/// Also where its last action is just before its end, or long before.
 #[test]
 fn the_end_of_a_scenario_is_where_it_says() {
     for (text, ms) in [

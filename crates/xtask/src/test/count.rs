@@ -40,7 +40,7 @@ impl Counts {
         self.skipped += pending;
     }
 
-    /// Reads a line of Node's test runner: `ℹ pass 3` for a person, `# pass 3` for a machine. A skipped test has
+    /// Reads a line of Node's test runner: `ℹ pass 3` for the user, `# pass 3` for a machine. A skipped test has
     /// its reason after `#`.
     pub(super) fn read_node(&mut self, line: &str) {
         if let Some(skipped) = line.trim_start().strip_prefix("﹣ ") {

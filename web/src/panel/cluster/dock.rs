@@ -125,7 +125,7 @@ fn mark_item(mark: Mark, language: Language) -> Html {
     }
 }
 
-/// The inspector: the fields of the selection, and the acts on it.
+/// The inspector: the fields of the selection, and the actions on it.
 fn card(
     inspector: &frame::Inspector,
     is_log: bool,

@@ -20,7 +20,7 @@ struct Drag {
     /// The position at which the pointer went down, in the document's units.
     from: (f64, f64),
     stands: String,
-    /// True if it moved far enough to be more than a press.
+    /// True if it moved far enough to be more than a click.
     goes: bool,
 }
 
@@ -29,7 +29,7 @@ thread_local! {
     static DRAG: RefCell<Option<Drag>> = const { RefCell::new(None) };
 }
 
-/// A press wanders less than this.
+/// A click wanders less than this.
 const FAR: f64 = 8.0;
 
 pub(super) fn begin(event: PointerEvent) {

@@ -64,7 +64,7 @@ impl Drawing for Server {
         let id = server.id;
         let answers = server.answers.map(|place| Msg::Lesson(LessonAsk::Answer(place)));
         let switched = composed.map(|_| Msg::SwitchSide(id)).or(answers);
-        // A second press asks for more than the contents.
+        // A second click asks for more than the contents.
         let asks = if server.is_selected { Msg::Menu(MenuOf::Server(id)) } else { Msg::Select(id) };
         let msg = switched.clone().unwrap_or(asks);
         // By keyboard, what can be done to it is one step away.

@@ -31,7 +31,7 @@ pub(crate) struct Props {
     pub(crate) dispatch: Dispatch,
 }
 
-/// The strip. Its frame is the window, and can be dragged; beside it a press moves it there.
+/// The strip. Its frame is the window, and can be dragged; beside it a click moves it there.
 #[component]
 pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> Html {
     let lanes = Lanes::of(overview.lanes.len(), overview.to, *size);
@@ -187,7 +187,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     }
 }
 
-/// A press beside the frame moves the window there; from then on it follows the pointer.
+/// A click beside the frame moves the window there; from then on it follows the pointer.
 fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<PointerEvent> {
     let strip = strip.clone();
     let dispatch = dispatch.clone();

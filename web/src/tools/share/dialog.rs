@@ -351,7 +351,7 @@ fn choices(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    // Embeds and files have no engine for somebody's code.
+    // Embeds and files have no engine for user code.
     let is_offered = |it: &Shared| !annex.is_foreign || !matches!(it, Shared::Html | Shared::Page);
     let form =
         |one: Shared| choice("", named(one, language), one == shared, Msg::ShareAs(one), dispatch);

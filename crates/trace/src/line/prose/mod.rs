@@ -1,4 +1,4 @@
-//! Prints for people in any words: `node 3 became leader in term 2`.
+//! Free-form lines: `node 3 became leader in term 2`.
 //!
 //! Formats of known programs stand in [`crate::format`]. This reader is for all others. It accepts only
 //! sentences that say that something happened, and tells a server's own words from those about others.

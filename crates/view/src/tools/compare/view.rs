@@ -51,7 +51,7 @@ pub struct PairView {
     pub first: Option<FirstView>,
     /// Each figure with its value in both runs.
     pub figures: Vec<(&'static str, [String; 2])>,
-    /// The acts that were impossible in one of the runs.
+    /// The actions that were impossible in one of the runs.
     pub left_out: Vec<String>,
 }
 

@@ -1,4 +1,4 @@
-//! The notes of a found run: which rule is off, what each act does to break the property, and how it
+//! The notes of a found run: which rule is off, what each action does to break the property, and how it
 //! breaks.
 
 use explore::{Effect, effects};
@@ -66,7 +66,7 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
     }
 }
 
-/// The rules that are off from the beginning, or that an act switches off.
+/// The rules that are off from the beginning, or that an action switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
     let switched = scenario.script.acts.iter().filter_map(|timed| {
         let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(&timed.act)
@@ -96,7 +96,7 @@ fn without(off: &[Rule], language: Language) -> String {
 /// The sentences of a run that its notes need.
 #[derive(Default)]
 struct Sentences {
-    /// Each act.
+    /// Each action.
     acts: Vec<String>,
     /// The property that breaks.
     broken: Option<String>,

@@ -30,7 +30,7 @@ pub(crate) struct RandomSearch {
     pub(crate) rules: BTreeSet<Rule>,
     /// The shortest run.
     pub(crate) shortest: Option<Scenario>,
-    /// The times at which a shorter run was found, each with the number of its acts.
+    /// The times at which a shorter run was found, each with the number of its actions.
     pub(crate) steps: Vec<(f64, usize)>,
 }
 

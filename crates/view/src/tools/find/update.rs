@@ -74,7 +74,7 @@ pub(super) fn stop_random_search(store: &mut Store) -> Option<Request> {
     Some(Request::Search(None))
 }
 
-/// Hears from a thread, so many milliseconds after the start.
+/// Receives a thread's progress, so many milliseconds after the start.
 pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -> Option<Request> {
     let is_its = |search: &&mut RandomSearch| search.is_running && search.number == news.search;
     let search = store.find.search.as_mut().filter(is_its)?;

@@ -37,18 +37,18 @@ pub struct FoundView {
     pub breaks: String,
     /// `found after 0.8 s`.
     pub after: String,
-    /// The acts with their times, as in a scenario.
+    /// The actions with their times, as in a scenario.
     pub acts: Vec<(String, String)>,
     /// The steps in which it became shorter; none if it was as short from the beginning.
     pub steps: Option<StepsView>,
 }
 
-/// The number of acts of the shortest run over time, as a line that falls in steps.
+/// The number of actions of the shortest run over time, as a line that falls in steps.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepsView {
     /// The line.
     pub line: String,
-    /// The numbers of acts, each where its step begins.
+    /// The numbers of actions, each where its step begins.
     pub counts: Vec<(u32, u32, usize)>,
 }
 
@@ -73,7 +73,7 @@ impl StepsView {
             let (x, y) = (across(*ms), down(*acts));
             let verb = if line.is_empty() { format!("M{x} {y}") } else { format!("H{x}V{y}") };
             line.push_str(&verb);
-            // A run with fewer servers or an earlier end has as many acts.
+            // A run with fewer servers or an earlier end has as many actions.
             if counts.last().is_some_and(|(_, _, last)| last == acts) {
                 continue;
             }

@@ -43,7 +43,7 @@ impl Draft {
 /// The results of a run's expectations.
 #[derive(Clone, Debug)]
 pub(crate) struct Judged {
-    /// Of which run: which branch, with how many acts.
+    /// Of which run: which branch, with how many actions.
     pub(crate) of: (BranchId, usize),
     /// The run as text.
     pub(crate) text: String,

@@ -64,7 +64,7 @@ pub struct Mistake {
     pub says: String,
     /// A guess at the intended text.
     pub hint: Option<String>,
-    /// The correction that a press applies: `Write 1.5s`.
+    /// The correction that a click applies: `Write 1.5s`.
     pub correction: Option<String>,
 }
 

@@ -26,9 +26,9 @@ pub(crate) struct RuleList {
     pub(crate) listed: Listed,
     /// Words that each of them has.
     pub(crate) words: String,
-    /// The chapters that a person unfolded in the whole list.
+    /// The chapters that the user unfolded in the whole list.
     pub(crate) unfolded: Vec<&'static str>,
-    /// The chapters that a person folded while something is sought; the others are open.
+    /// The chapters that the user folded while something is sought; the others are open.
     pub(crate) folded: Vec<&'static str>,
 }
 

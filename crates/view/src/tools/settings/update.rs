@@ -12,7 +12,7 @@ use scenario::Claim;
 use sim::{Amount, LinkAct, Mutability, Script, Setting, SettingAct, Settings, Span};
 use sim::{LinkSelector, RandomFaults, Time, TroubleAct};
 
-/// The time before the first act at which a run is shown.
+/// The time before the first action at which a run is shown.
 const BEFORE_AN_ACT: Time = Time::ms(100);
 
 /// The script of the next run: the current settings with the planned changes.
@@ -68,7 +68,7 @@ pub(super) fn turn(store: &mut Store, ways: LinkSelector, dial: &'static Setting
         Some(amount) => {
             store.settings.invalid = None;
             let act = LinkAct::Turn(ways, (dial, amount));
-            // A value that is set already needs no act.
+            // A value that is set already needs no action.
             if store.timeline().world().allows(&act.clone().into()).is_ok() {
                 store.act(act);
             }

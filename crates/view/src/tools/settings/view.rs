@@ -174,7 +174,7 @@ fn waits(store: &Store) -> Vec<String> {
     planned.chain(seed).collect()
 }
 
-/// A fact that a person who changes this setting should know. It forbids nothing.
+/// A fact that the user who changes this setting should know. It forbids nothing.
 fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String> {
     let language = store.language;
     let servers = settings.servers;

@@ -40,7 +40,7 @@ impl AnimationOptions {
         Self { from, until: from + Self::LENGTH, slower: 20, panels, theme: Theme::System }
     }
 
-    /// The step of a lesson that is shown: from its first act, or else from the note before. Without a
+    /// The step of a lesson that is shown: from its first action, or else from the note before. Without a
     /// lesson, the moments before this one.
     pub(crate) fn of(play: &Playback) -> Self {
         let animation = Self::before(play.now());
