@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folder of the built page: as given, beside this program, in an installed player, or in a checkout.
-pub(crate) fn folder(asked: &Built) -> Outcome<PathBuf> {
-    if let Some(folder) = &asked.folder {
+pub(crate) fn folder(args: &Built) -> Outcome<PathBuf> {
+    if let Some(folder) = &args.folder {
         let has_index = folder.join("index.html").is_file();
         let found = if has_index { "another site's index.html" } else { "no index.html" };
         let wrong = || format!("{}: expected a built page, found {found}", folder.display());

@@ -14,20 +14,20 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Instant;
 
-pub(crate) fn check(asked: &Check) -> Outcome<ExitCode> {
-    let sources = Source::all(&asked.runs)?;
+pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
+    let sources = Source::all(&args.runs)?;
     let start = Instant::now();
     let report = |checked: &[Checked]| {
-        let Some(file) = &asked.junit else { return Ok(()) };
+        let Some(file) = &args.junit else { return Ok(()) };
         std::fs::write(file, junit::report(checked, start.elapsed()))
             .map_err(|why| format!("{}: {why}", file.display()))
     };
     // A file that does not load must not leave the report of an earlier one in place.
-    let server = Server::given(asked.server.as_deref()).or_else(|why| {
+    let server = Server::given(args.server.as_deref()).or_else(|why| {
         report(&sources.iter().map(|it| Checked::unreadable(it, why.clone())).collect::<Vec<_>>())?;
         Err(why)
     })?;
-    let jobs = asked.jobs.map_or_else(processors, usize::from).min(sources.len()).max(1);
+    let jobs = args.jobs.map_or_else(processors, usize::from).min(sources.len()).max(1);
     let checked = in_parallel(&sources, jobs, server.as_ref());
     for one in checked.iter().filter(|one| !one.is_good()) {
         match &one.result {

@@ -31,21 +31,21 @@ struct Ended {
     left_out: Vec<LeftOut>,
 }
 
-pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&asked.run)?;
+pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
+    let source = Source::with_warnings(&args.run)?;
     let scenario = source.scenario()?;
-    let given = asked.with.as_deref().map(|with| {
+    let given = args.with.as_deref().map(|with| {
         let change = Change::read(with).map_err(|error| {
             let text = error.to_string();
             format!("--with: {}", text.strip_prefix("line 1, ").unwrap_or(&text))
         })?;
-        if asked.from.is_some() && !change.is_live() {
+        if args.from.is_some() && !change.is_live() {
             return Err(format!("--from: {change} needs a new run; omit --from"));
         }
-        Ok(Comparison { from: asked.from, change })
+        Ok(Comparison { from: args.from, change })
     });
     let none =
-        || format!("{}: expected --with, or a line such as compare raft pre-vote on", asked.run);
+        || format!("{}: expected --with, or a line such as compare raft pre-vote on", args.run);
     let comparison = given.transpose()?.or(scenario.teaching.comparison).ok_or_else(none)?;
     let before = scenario.script.settings;
     let mut after = scenario.script.settings;
@@ -61,7 +61,7 @@ pub(crate) fn compare(asked: &Compare) -> Outcome<ExitCode> {
     if server.is_some() {
         check_for_user_server(comparison.change, &before)?;
     }
-    own::play(server.as_ref(), &scenario, |scenario| report(asked, scenario, &comparison))?
+    own::play(server.as_ref(), &scenario, |scenario| report(args, scenario, &comparison))?
 }
 
 /// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
@@ -79,19 +79,18 @@ fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
 }
 
 /// Plays both runs, and prints their figures and their first difference.
-fn report(asked: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome<ExitCode> {
-    if let Some(seeds) = asked.seeds {
+fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome<ExitCode> {
+    if let Some(seeds) = args.seeds {
         say(&medians(scenario, comparison, seeds)?)?;
         return Ok(ExitCode::SUCCESS);
     }
     let (mut timeline, since) = play(scenario, comparison)?;
     let pair = Pair::of(&mut timeline, comparison.change, &since).ok_or("nothing to compare")?;
-    let text =
-        if asked.json { pair.json(asked.language.of)? } else { pair.text(asked.language.of) };
+    let text = if args.json { pair.json(args.language.of)? } else { pair.text(args.language.of) };
     say(&text)?;
     for TimedAction { at, act, .. } in &pair.renumbered {
         let warning =
-            scenario::say!(asked.language.of, "compare-renumbered", act = written(act), clock = at);
+            scenario::say!(args.language.of, "compare-renumbered", act = written(act), clock = at);
         note!("warning: {warning}");
     }
     Ok(ExitCode::SUCCESS)

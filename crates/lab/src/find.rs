@@ -21,20 +21,20 @@ use std::time::{Duration, Instant};
 /// The number of starts of which `--all-rules` prints the median.
 const STARTS: u64 = 3;
 
-pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
-    if !asked.merge.is_empty() {
-        return merge::merge(&asked.merge);
+pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
+    if !args.merge.is_empty() {
+        return merge::merge(&args.merge);
     }
-    let mut server = own::Server::given(asked.server.as_deref())?;
+    let mut server = own::Server::given(args.server.as_deref())?;
     let mut script = None;
-    if let Some(source) = asked.run.as_deref().map(Source::with_warnings).transpose()? {
+    if let Some(source) = args.run.as_deref().map(Source::with_warnings).transpose()? {
         let scenario = source.scenario()?;
         server = own::Server::of(&source, &scenario, server.as_ref())?;
         script = Some(scenario.script);
     }
-    if asked.exhaustive {
-        let wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
-        return exhaustive::find(asked, &wanted, script, server.is_some());
+    if args.exhaustive {
+        let wanted = wanted(args, script.as_ref().map(|script| script.settings))?;
+        return exhaustive::find(args, &wanted, script, server.is_some());
     }
     let session = server.as_ref().map(own::Server::session).transpose()?;
     if let Some(script) =
@@ -45,7 +45,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         );
         script.settings.start = sim::InitialLogs::default();
     }
-    let mut wanted = wanted(asked, script.as_ref().map(|script| script.settings))?;
+    let mut wanted = wanted(args, script.as_ref().map(|script| script.settings))?;
     if let Some((logs, flaw)) = sim::internal::table::impossible_start(&wanted.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
         return Err(format!(
@@ -56,7 +56,7 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         return Err(scenario::say!(Language::ENGLISH, "unsupported-unknown").to_owned());
     }
     // A search from a moment must continue the run as it is; any other makes new runs.
-    if asked.at.is_none() {
+    if args.at.is_none() {
         wanted.settings = sim::internal::revised(wanted.settings);
     }
     wanted.settings.own = session.as_ref().map(|it| it.program());
@@ -65,15 +65,15 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
     }
     let campaign = Campaign {
         wanted,
-        begin: script.zip(asked.at),
-        length: match asked.records {
+        begin: script.zip(args.at),
+        length: match args.records {
             Some(_) => Duration::MAX,
-            None => Duration::from_secs(asked.seconds),
+            None => Duration::from_secs(args.seconds),
         },
-        records: asked.records.unwrap_or(u64::MAX),
-        seed: asked.seed,
-        shard: asked.shard,
-        jobs: asked.jobs.map_or_else(processors, usize::from),
+        records: args.records.unwrap_or(u64::MAX),
+        seed: args.seed,
+        shard: args.shard,
+        jobs: args.jobs.map_or_else(processors, usize::from),
     };
     if campaign.search(0).is_none() {
         let script = if server.is_some() { campaign.begin.as_ref() } else { None };
@@ -85,27 +85,27 @@ pub(crate) fn find(asked: &Find) -> Outcome<ExitCode> {
         let why = "the search cannot start there: a property was already violated, or the run is too long";
         return Err(format!("--at: {why}; choose an earlier moment"));
     }
-    if asked.all_rules {
+    if args.all_rules {
         return all_rules(&campaign);
     }
     interrupt::install()?;
-    search(asked, campaign, server.as_ref())
+    search(args, campaign, server.as_ref())
 }
 
 /// Plays the prepared runs and then the campaign, and prints the shortest failure.
-fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
+fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
     let begin = Instant::now();
     let code = server.map_or("", |it| &it.code);
     let mut shortest = None;
     let mut notify = |finding: Finding| {
         let finding = shortest.insert(finding);
-        if asked.json {
+        if args.json {
             return say(&report::line(finding, begin.elapsed(), code));
         }
         note!("{}", report::news(finding, begin.elapsed()));
         Ok(())
     };
-    let is_open = asked.run.is_none() && asked.faults.is_empty() && asked.property.is_none();
+    let is_open = args.run.is_none() && args.faults.is_empty() && args.property.is_none();
     let open_server = if is_open { server } else { None };
     let result = match open_server.map(Finding::prepared).transpose()?.flatten() {
         Some(finding) => {
@@ -121,7 +121,7 @@ fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) ->
             campaign::Result { took: begin.elapsed(), ..result }
         }
     };
-    match (&shortest, asked.json) {
+    match (&shortest, args.json) {
         (_, true) => say(&report::summary(&result, campaign.jobs))?,
         (Some(finding), false) => say(&report::scenario(finding, code))?,
         (None, false) => {}
@@ -137,14 +137,14 @@ fn search(asked: &Find, mut campaign: Campaign, server: Option<&own::Server>) ->
 }
 
 /// The subject of the search: these settings, or any settings.
-fn wanted(asked: &Find, given: Option<Settings>) -> Outcome<Wanted> {
+fn wanted(args: &Find, given: Option<Settings>) -> Outcome<Wanted> {
     let mut settings = given.unwrap_or_default();
-    for id in &asked.off {
+    for id in &args.off {
         settings.raft.off = settings.raft.off.with(rule(id)?);
     }
-    let property = asked.property.as_deref().map(property).transpose()?;
+    let property = args.property.as_deref().map(property).transpose()?;
     let mix =
-        asked.faults.iter().fold(Mix::default(), |mix, (fault, share)| mix.with(*fault, *share));
+        args.faults.iter().fold(Mix::default(), |mix, (fault, share)| mix.with(*fault, *share));
     Ok(Wanted { settings, property, varies_settings: given.is_none(), mix })
 }
 

@@ -7,9 +7,9 @@ use scenario::Language;
 use std::fs;
 use std::process::ExitCode;
 
-pub(crate) fn format(asked: &Fmt) -> Outcome<ExitCode> {
+pub(crate) fn format(args: &Fmt) -> Outcome<ExitCode> {
     let input = vec!["-".to_owned()];
-    let sources = Source::all(if asked.files.is_empty() { &input } else { &asked.files })?;
+    let sources = Source::all(if args.files.is_empty() { &input } else { &args.files })?;
     let mut unformatted = 0;
     let mut mistakes = Vec::new();
     for source in &sources {
@@ -23,7 +23,7 @@ pub(crate) fn format(asked: &Fmt) -> Outcome<ExitCode> {
         };
         let is_formatted = formatted.as_bytes() == source.bytes;
         match &source.file {
-            _ if asked.check => {
+            _ if args.check => {
                 if !is_formatted {
                     say(&format!("{}: not formatted\n", source.name))?;
                     unformatted += 1;

@@ -11,18 +11,18 @@ use std::process::{Command, ExitCode, Stdio};
 /// The preferred port of the page.
 const PORT: u16 = 8080;
 
-pub(crate) fn link(asked: &Link) -> Outcome<ExitCode> {
-    let fragment = fragment(&asked.run)?;
-    let Some(playground) = &asked.playground else {
-        if asked.open {
-            return serve(asked, &fragment);
+pub(crate) fn link(args: &Link) -> Outcome<ExitCode> {
+    let fragment = fragment(&args.run)?;
+    let Some(playground) = &args.playground else {
+        if args.open {
+            return serve(args, &fragment);
         }
         say(&format!("#{fragment}\n"))?;
         return Ok(ExitCode::SUCCESS);
     };
     let address = format!("{}#{fragment}", home(playground)?);
     say(&format!("{address}\n"))?;
-    if asked.open {
+    if args.open {
         browse(&address)?;
     }
     Ok(ExitCode::SUCCESS)
@@ -48,8 +48,8 @@ pub(crate) fn home(playground: &str) -> Outcome<&str> {
     Some(address).filter(|it| it.contains("://")).ok_or_else(wrong)
 }
 
-pub(crate) fn text(asked: &Text) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&asked.run)?;
+pub(crate) fn text(args: &Text) -> Outcome<ExitCode> {
+    let source = Source::with_warnings(&args.run)?;
     let text = match source.open()?.run {
         Run::Lesson(lesson) => lesson.text.to_owned(),
         Run::Greeting | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => {
@@ -61,8 +61,8 @@ pub(crate) fn text(asked: &Text) -> Outcome<ExitCode> {
 }
 
 /// Serves the built page on this machine until the program is ended, and opens the run in it.
-fn serve(asked: &Link, fragment: &str) -> Outcome<ExitCode> {
-    let folder = built::folder(&asked.page)?;
+fn serve(args: &Link, fragment: &str) -> Outcome<ExitCode> {
+    let folder = built::folder(&args.page)?;
     let (listener, port) = static_host::listen(PORT)?;
     let address = format!("http://127.0.0.1:{port}/#{fragment}");
     say(&format!("{address}\n"))?;

@@ -8,15 +8,15 @@ use std::io::{ErrorKind, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-pub(crate) fn new(asked: &New) -> Outcome<ExitCode> {
+pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
     let exercise =
-        COURSE.iter().map(|it| it.files).find(|it| Some(it.name) == asked.server.as_deref());
+        COURSE.iter().map(|it| it.files).find(|it| Some(it.name) == args.server.as_deref());
     let text = match exercise {
         Some(exercise) if exercise.code == own::SERVER => own::internal::standalone_server(),
         Some(exercise) => exercise.code.to_owned(),
-        None => scenario::template(asked.language.of),
+        None => scenario::template(args.language.of),
     };
-    let Some(file) = &asked.file else {
+    let Some(file) = &args.file else {
         say(&text)?;
         return Ok(ExitCode::SUCCESS);
     };

@@ -8,11 +8,11 @@ use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 
-pub(crate) fn page(asked: &Page) -> Outcome<ExitCode> {
-    let run = link::fragment(&asked.run)?;
-    let home = asked.playground.as_deref().map_or(Ok(""), link::home)?;
-    let page = whole(&asked.page, &run, home)?;
-    match &asked.output {
+pub(crate) fn page(args: &Page) -> Outcome<ExitCode> {
+    let run = link::fragment(&args.run)?;
+    let home = args.playground.as_deref().map_or(Ok(""), link::home)?;
+    let page = whole(&args.page, &run, home)?;
+    match &args.output {
         Some(file) => write(file, &page)?,
         None => say(&page)?,
     }

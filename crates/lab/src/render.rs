@@ -8,15 +8,12 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// Renders all pages, and writes them only if none has an error.
-pub(crate) fn render(asked: &Render) -> Outcome<ExitCode> {
-    let (root, pages) = if asked.site.is_file() {
-        let folder = asked.site.parent().filter(|it| *it != Path::new(""));
-        (
-            folder.unwrap_or(Path::new(".")),
-            Vec::from_iter(asked.site.file_name().map(PathBuf::from)),
-        )
+pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
+    let (root, pages) = if args.site.is_file() {
+        let folder = args.site.parent().filter(|it| *it != Path::new(""));
+        (folder.unwrap_or(Path::new(".")), Vec::from_iter(args.site.file_name().map(PathBuf::from)))
     } else {
-        (asked.site.as_path(), pages(&asked.site, Path::new(""))?)
+        (args.site.as_path(), pages(&args.site, Path::new(""))?)
     };
     let site = root.display().to_string();
     if pages.is_empty() {
@@ -30,7 +27,7 @@ pub(crate) fn render(asked: &Render) -> Outcome<ExitCode> {
         let file = root.join(page);
         let html = fs::read(&file).map_err(|why| format!("{}: {why}", file.display()))?;
         let path = page.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-        match render_page(&html, (&site, &path), asked.playground.as_deref(), &read) {
+        match render_page(&html, (&site, &path), args.playground.as_deref(), &read) {
             Ok(rendered) => {
                 figures += rendered.figures;
                 for warning in &rendered.warnings {

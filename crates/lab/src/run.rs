@@ -13,13 +13,13 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::process::ExitCode;
 
-pub(crate) fn run(asked: &Run) -> Outcome<ExitCode> {
-    let given = own::Server::given(asked.server.as_deref())?;
-    let language = asked.language.of;
+pub(crate) fn run(args: &Run) -> Outcome<ExitCode> {
+    let given = own::Server::given(args.server.as_deref())?;
+    let language = args.language.of;
     let Examined { scenario, server, played, failures, remarks } =
-        examine(&Source::of(&asked.run)?, given.as_ref(), language)?;
+        examine(&Source::of(&args.run)?, given.as_ref(), language)?;
     let state = described::state(&played.world, language);
-    if asked.json {
+    if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         say(&format!("{json}\n"))?;
         for failed in &failures {
@@ -98,7 +98,7 @@ fn clients(world: &World, language: Language) -> String {
             let all = || world.ended_from(0).chain(world.pending());
             let of = |number: u64| all().find(|status| status.id.0 == number);
             let together = history::contradiction(world, STEPS).into_iter().filter_map(of);
-            let text = together.fold(answer, |text, status| text + "\n" + &asked(status));
+            let text = together.fold(answer, |text, status| text + "\n" + &operation(status));
             let is_earlier = |time| {
                 let life = of(request).map(|it| &it.life);
                 matches!(life, Some(RequestStatus::Settled { at, .. }) if time <= *at)
@@ -119,7 +119,7 @@ fn clients(world: &World, language: Language) -> String {
 }
 
 /// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
-fn asked(status: &RequestLife) -> String {
+fn operation(status: &RequestLife) -> String {
     let asks = described::asks(&status.wish);
     let begin = status.asked_at;
     let RequestStatus::Settled { at, outcome } = &status.life else {

@@ -39,18 +39,18 @@ struct Line<'a> {
     exception: Option<&'a str>,
 }
 
-pub(crate) fn trace(asked: &Trace) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&asked.run)?;
-    let given = own::Server::given(asked.server.as_deref())?;
+pub(crate) fn trace(args: &Trace) -> Outcome<ExitCode> {
+    let source = Source::with_warnings(&args.run)?;
+    let given = own::Server::given(args.server.as_deref())?;
     let scenario = source.scenario()?;
     let server = own::Server::of(&source, &scenario, given.as_ref())?;
     own::play(server.as_ref(), &scenario, |scenario| {
-        if asked.shiviz {
+        if args.shiviz {
             say(&shiviz::log(scenario))
-        } else if asked.tla {
+        } else if args.tla {
             say(&tla::behaviour(scenario)?)
-        } else if asked.json {
-            json(scenario, asked)
+        } else if args.json {
+            json(scenario, args)
         } else {
             say(&scenario::trace(scenario))
         }
@@ -58,8 +58,8 @@ pub(crate) fn trace(asked: &Trace) -> Outcome<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn json(scenario: &Scenario, asked: &Trace) -> Outcome {
-    let language = asked.language.of;
+fn json(scenario: &Scenario, args: &Trace) -> Outcome {
+    let language = args.language.of;
     let header = Header {
         format: "raft-lab",
         version: report::VERSION,

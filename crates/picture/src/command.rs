@@ -18,7 +18,7 @@ use view::words::Language;
 /// Draw a moment of a run as SVG or PNG, or a time span as an animated SVG.
 #[derive(Debug, Parser)]
 #[command(arg_required_else_help = true)]
-struct Asked {
+struct Arguments {
     /// A scenario file, a share link, lesson/NAME, servers=3&seed=7, or - for standard input.
     run: String,
     /// The time to draw [default: the moment at which the run opens].
@@ -80,18 +80,18 @@ impl Panels {
 #[must_use]
 pub fn command(name: &str, words: &[String]) -> ExitCode {
     let words = [name].into_iter().chain(words.iter().map(String::as_str));
-    let command = Asked::command().bin_name(name);
-    let asked =
-        match command.try_get_matches_from(words).and_then(|it| Asked::from_arg_matches(&it)) {
-            Ok(asked) => asked,
+    let command = Arguments::command().bin_name(name);
+    let args =
+        match command.try_get_matches_from(words).and_then(|it| Arguments::from_arg_matches(&it)) {
+            Ok(args) => args,
             Err(why) => {
                 // The standard output may be closed; there is nobody left to tell.
                 let _ = why.print();
                 return ExitCode::from(why.exit_code() as u8);
             }
         };
-    match told(&asked) {
-        Ok(bytes) => match write(&bytes, asked.output.as_deref()) {
+    match render(&args) {
+        Ok(bytes) => match write(&bytes, args.output.as_deref()) {
             Ok(()) => ExitCode::SUCCESS,
             Err(why) => {
                 eprintln!("{why}");
@@ -113,23 +113,23 @@ fn write(bytes: &[u8], output: Option<&Path>) -> Result<(), String> {
 }
 
 /// The picture as it is asked for.
-fn picture(asked: &Asked) -> Result<Picture, String> {
-    let moves = asked.from.is_some() || asked.to.is_some();
-    if asked.theme == Some(Theme::System) && !moves {
+fn picture(args: &Arguments) -> Result<Picture, String> {
+    let moves = args.from.is_some() || args.to.is_some();
+    if args.theme == Some(Theme::System) && !moves {
         return Err(
             "--theme: expected light or dark, found auto; auto needs an animated SVG, see --from"
                 .into(),
         );
     }
     let usual = if moves { Theme::System } else { Theme::Light };
-    let theme = asked.theme.unwrap_or(usual);
-    Ok(Picture { panels: asked.panels.all.clone(), theme, width: asked.width })
+    let theme = args.theme.unwrap_or(usual);
+    Ok(Picture { panels: args.panels.all.clone(), theme, width: args.width })
 }
 
 /// The scale of a PNG; none for an SVG.
-fn scale_of(asked: &Asked) -> Option<f32> {
+fn scale_of(args: &Arguments) -> Option<f32> {
     let is_png = |file: &PathBuf| file.extension().is_some_and(|it| it.eq_ignore_ascii_case("png"));
-    asked.png.or_else(|| asked.output.as_ref().filter(|file| is_png(file)).map(|_| 2.0))
+    args.png.or_else(|| args.output.as_ref().filter(|file| is_png(file)).map(|_| 2.0))
 }
 
 /// The contents of a file, the standard input or an address.
@@ -173,28 +173,28 @@ fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     })
 }
 
-fn told(asked: &Asked) -> Result<Vec<u8>, String> {
-    let picture = picture(asked)?;
-    let opened = opened(&asked.run, asked.lang)?;
+fn render(args: &Arguments) -> Result<Vec<u8>, String> {
+    let picture = picture(args)?;
+    let opened = opened(&args.run, args.lang)?;
     // A scenario's text is its whole run; a link is a moment.
     let whole = match &opened.run {
-        Run::Scenario(scenario) if asked.text => Some(scenario.end),
+        Run::Scenario(scenario) if args.text => Some(scenario.end),
         Run::Greeting | Run::Lesson(_) | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => None,
     };
-    let end = asked.mermaid.map(|(_, end)| end).or(asked.to).or(whole);
-    let store: Store = crate::show(opened, asked.at.or(end), asked.lang)?;
-    if let Some((from, until)) = asked.mermaid {
-        let diagram = mermaid(&store, from, until, asked.heartbeats);
+    let end = args.mermaid.map(|(_, end)| end).or(args.to).or(whole);
+    let store: Store = crate::show(opened, args.at.or(end), args.lang)?;
+    if let Some((from, until)) = args.mermaid {
+        let diagram = mermaid(&store, from, until, args.heartbeats);
         return diagram.map(String::into_bytes).map_err(|why| why.to_string());
     }
-    if asked.text {
+    if args.text {
         return Ok(store.trace().into_bytes());
     }
-    if asked.from.is_some() || asked.to.is_some() {
-        return moving(asked, &picture, &store);
+    if args.from.is_some() || args.to.is_some() {
+        return moving(args, &picture, &store);
     }
-    let svg = picture.draw_on(&store, asked.panels.stage(&store)).map_err(|why| why.to_string())?;
-    match scale_of(asked) {
+    let svg = picture.draw_on(&store, args.panels.stage(&store)).map_err(|why| why.to_string())?;
+    match scale_of(args) {
         None => Ok(svg.into_bytes()),
         Some(scale) => drawn(&svg, scale),
     }
@@ -202,18 +202,18 @@ fn told(asked: &Asked) -> Result<Vec<u8>, String> {
 
 /// The span as a picture that plays: from the beginning, and to where the run stands, if nothing
 /// else is said.
-fn moving(asked: &Asked, picture: &Picture, store: &Store) -> Result<Vec<u8>, String> {
-    let from = asked.from.unwrap_or(Time::ZERO);
-    let until = asked.to.unwrap_or_else(|| store.timeline().now());
-    if scale_of(asked).is_some() {
+fn moving(args: &Arguments, picture: &Picture, store: &Store) -> Result<Vec<u8>, String> {
+    let from = args.from.unwrap_or(Time::ZERO);
+    let until = args.to.unwrap_or_else(|| store.timeline().now());
+    if scale_of(args).is_some() {
         return Err("expected an SVG, found a PNG: only SVG can be animated".to_owned());
     }
     if until <= from {
         return Err(format!("--to: expected a moment after {from}, found {until}"));
     }
-    let passage = Passage { from, until, slower: asked.speed };
+    let passage = Passage { from, until, slower: args.speed };
     picture
-        .play_on(store, passage, asked.panels.stage(store))
+        .play_on(store, passage, args.panels.stage(store))
         .map(String::into_bytes)
         .map_err(|why| why.to_string())
 }

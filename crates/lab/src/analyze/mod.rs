@@ -61,9 +61,9 @@ struct Server {
     sentences: Vec<String>,
 }
 
-pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
-    let playback = open(asked)?;
-    let language = asked.language.of;
+pub(crate) fn analyze(args: &Analyze) -> Outcome<ExitCode> {
+    let playback = open(args)?;
+    let language = args.language.of;
     let mut analysis = match Question::of(playback.timeline()) {
         Ok(question) => Analysis::of(&question, language),
         Err(why) => {
@@ -71,30 +71,30 @@ pub(crate) fn analyze(asked: &Analyze) -> Outcome<ExitCode> {
         }
     };
     analysis.can_search = refusal(playback.timeline(), Goal::Violation(None)).is_none();
-    let about = |entry| Entry::of(playback.timeline(), entry, asked.seconds, language);
-    analysis.entry = asked.entry.map(about).transpose()?;
-    let search = || Search::of(playback.timeline(), Goal::Violation(None), asked.seconds, language);
-    analysis.violation = asked.violation.then(search).transpose()?;
+    let about = |entry| Entry::of(playback.timeline(), entry, args.seconds, language);
+    analysis.entry = args.entry.map(about).transpose()?;
+    let search = || Search::of(playback.timeline(), Goal::Violation(None), args.seconds, language);
+    analysis.violation = args.violation.then(search).transpose()?;
     let world = playback.timeline().world();
     analysis.recovery = recovery::costs(world, language);
     let text = || {
-        let is_about_logs = asked.entry.is_some() || asked.violation;
+        let is_about_logs = args.entry.is_some() || args.violation;
         let has_costs =
-            asked.recovery || !is_about_logs && recovery::is_needed(world, &analysis.recovery);
-        let logs = (is_about_logs || !asked.recovery).then(|| analysis.text(language));
+            args.recovery || !is_about_logs && recovery::is_needed(world, &analysis.recovery);
+        let logs = (is_about_logs || !args.recovery).then(|| analysis.text(language));
         let costs = has_costs.then(|| recovery::text(world, &analysis.recovery, language));
         logs.into_iter().chain(costs).collect::<Vec<_>>().join("\n\n")
     };
     let json = || serde_json::to_string_pretty(&analysis).map_err(|why| why.to_string());
-    say(&(if asked.json { json()? } else { text() } + "\n"))?;
+    say(&(if args.json { json()? } else { text() } + "\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The run at the given time, or else at its link's moment or after its last action.
-fn open(asked: &Analyze) -> Outcome<Playback> {
-    let source = Source::with_warnings(&asked.run)?;
+fn open(args: &Analyze) -> Outcome<Playback> {
+    let source = Source::with_warnings(&args.run)?;
     if source.open().is_err()
-        && let Some(script) = file::read(&source, asked.reading, asked.language.of)?
+        && let Some(script) = file::read(&source, args.reading, args.language.of)?
     {
         return Ok(Playback::new(script));
     }
@@ -104,16 +104,16 @@ fn open(asked: &Analyze) -> Outcome<Playback> {
         return Err(format!(
             "{}: {}",
             source.name,
-            table::unsupported(Unsupported::Program, asked.language.of)
+            table::unsupported(Unsupported::Program, args.language.of)
         ));
     }
     let has_moment = matches!(run, Run::Link(_) | Run::Fresh(_));
     let last = scenario.script.acts.last().map_or(Time::ZERO, |it| it.at);
     let mut playback = played(run)?;
-    if let Some(at) = asked.at.or((!has_moment).then_some(last))
+    if let Some(at) = args.at.or((!has_moment).then_some(last))
         && let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive())
     {
-        return Err(remark.say(asked.language.of));
+        return Err(remark.say(args.language.of));
     }
     Ok(playback)
 }
@@ -194,14 +194,14 @@ impl Analysis {
     }
 
     fn text(&self, language: Language) -> String {
-        let asked: Vec<_> = self
+        let answers: Vec<_> = self
             .entry
             .iter()
             .map(Entry::text)
             .chain(self.violation.iter().map(Search::text))
             .collect();
-        if !asked.is_empty() {
-            return asked.join("\n\n");
+        if !answers.is_empty() {
+            return answers.join("\n\n");
         }
         let mut first = vec![self.reason.clone()];
         if !self.history.is_empty() {

@@ -20,7 +20,7 @@ const SLICE: usize = 5_000;
 const ENGLISH: Language = Language::ENGLISH;
 
 pub(super) fn find(
-    asked: &Find,
+    args: &Find,
     wanted: &Wanted,
     script: Option<Script>,
     is_own: bool,
@@ -28,18 +28,18 @@ pub(super) fn find(
     if is_own {
         return Err(refusal(Obstacle::Program));
     }
-    let repeats = |it: &Bound| 1 < asked.bounds.iter().filter(|(named, _)| named == it).count();
+    let repeats = |it: &Bound| 1 < args.bounds.iter().filter(|(named, _)| named == it).count();
     if let Some(bound) = Bound::ALL.into_iter().find(repeats) {
         return Err(format!("--bounds: expected {} once; remove one of them", bound.id()));
     }
-    let timeline = start(asked, wanted.settings, script)?;
+    let timeline = start(args, wanted.settings, script)?;
     let bounds =
-        asked.bounds.iter().fold(Bounds::default(), |all, (it, count)| all.with(*it, *count));
-    let plan = if asked.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
+        args.bounds.iter().fold(Bounds::default(), |all, (it, count)| all.with(*it, *count));
+    let plan = if args.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
     let goal = Goal::Violation(wanted.property);
-    let bytes = usize::from(asked.memory) << 20;
+    let bytes = usize::from(args.memory) << 20;
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
-    let took = advance(|| search.advance(SLICE).is_final(), asked.seconds)?;
+    let took = advance(|| search.advance(SLICE).is_final(), args.seconds)?;
     let result = search.report();
     if let Answer::Found(it) = &result.answer
         && let (Some(violation), Some(last)) = (it.violation, it.script.acts.last())
@@ -47,16 +47,16 @@ pub(super) fn find(
         let found =
             Found { script: it.script.clone(), failure: Failure::Broken(violation), at: last.at };
         let finding = Finding::of(found, None, wanted.property)?;
-        if !asked.json {
+        if !args.json {
             note!("{}", report::news(&finding, took));
         }
-        say(&if asked.json {
+        say(&if args.json {
             report::line(&finding, took, "")
         } else {
             report::scenario(&finding, "")
         })?;
     }
-    if asked.json {
+    if args.json {
         say(&report::json(&Summary::of(result, took, timeline.world())))?;
     }
     note!("{}", tally(result, timeline.world()));
@@ -68,9 +68,9 @@ pub(super) fn find(
 }
 
 /// The moment from which to search. As in the random search, `--off` applies from there on.
-fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Timeline> {
+fn start(args: &Find, settings: Settings, script: Option<Script>) -> Outcome<Timeline> {
     let off = settings.raft.off;
-    let (script, at) = match (script, asked.at) {
+    let (script, at) = match (script, args.at) {
         (Some(script), Some(at)) => (script, at),
         (given, _) => {
             if given.as_ref().is_some_and(|it| !it.acts.is_empty()) {
@@ -83,7 +83,7 @@ fn start(asked: &Find, settings: Settings, script: Option<Script>) -> Outcome<Ti
             return Ok(Timeline::new(Script { settings, ..Script::default() }));
         }
     };
-    let added = off.iter().filter(|it| asked.off.iter().any(|id| it.id().eq_ignore_ascii_case(id)));
+    let added = off.iter().filter(|it| args.off.iter().any(|id| it.id().eq_ignore_ascii_case(id)));
     let mut timeline = Timeline::new(script);
     if !timeline.seek_within(at, u64::MAX, explore::MAX_RECORDS as usize * 50) {
         return Err("--at: the run is too long up to there; choose an earlier moment".to_owned());

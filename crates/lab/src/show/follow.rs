@@ -22,12 +22,12 @@ const PAUSE: Duration = Duration::from_millis(200);
 const MAX_OLD: usize = 12;
 
 /// Reads on until an interrupt, or until all pipes have ended and there is no file.
-pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
+pub(crate) fn follow(args: &Show) -> Outcome<ExitCode> {
     interrupt::install()?;
-    let options = super::options(asked)?;
-    let mut found = Found::new(asked.language.of);
+    let options = super::options(args)?;
+    let mut found = Found::new(args.language.of);
     let mut tails = Vec::new();
-    for path in found.list(&asked.log)? {
+    for path in found.list(&args.log)? {
         if is_archive(&path) {
             found.read(&path)?;
         } else {
@@ -51,10 +51,10 @@ pub(crate) fn follow(asked: &Show) -> Outcome<ExitCode> {
         }
         let has_ended = is_interrupted || tails.iter().all(|(_, tail)| tail.has_ended());
         if core::mem::take(&mut has_grown) || has_ended {
-            let log = super::open(&mut reading, asked)?;
-            say(&reported.news(&log, asked))?;
+            let log = super::open(&mut reading, args)?;
+            say(&reported.news(&log, args))?;
             if has_ended && log.trace.records() == 0 {
-                return Err(text::nothing(&log, asked));
+                return Err(text::nothing(&log, args));
             } else if has_ended {
                 return Ok(super::exit_code(&log));
             }
@@ -84,8 +84,8 @@ struct Reported {
 }
 
 impl Reported {
-    fn news(&mut self, log: &OpenLog, asked: &Show) -> String {
-        let language = asked.language.of;
+    fn news(&mut self, log: &OpenLog, args: &Show) -> String {
+        let language = args.language.of;
         // A file that has no events yet may get some.
         let skipped =
             log.trace.notes().into_iter().filter(|it| it.why != Skipped::NoEvents).collect();
@@ -96,7 +96,7 @@ impl Reported {
             if self.seen[number].0 != trace.records() {
                 let name = if 1 < log.clusters.len() { trace.name() } else { None };
                 let prefix = name.map(|name| format!("{name}: ")).unwrap_or_default();
-                let leaders = self.leaders(number, trace, asked);
+                let leaders = self.leaders(number, trace, args);
                 notes.extend(
                     leaders
                         .into_iter()
@@ -108,8 +108,8 @@ impl Reported {
         notes.iter().map(|it| format!("{it}\n")).collect()
     }
 
-    fn leaders(&mut self, number: usize, trace: &Trace, asked: &Show) -> Vec<String> {
-        let language = asked.language.of;
+    fn leaders(&mut self, number: usize, trace: &Trace, args: &Show) -> Vec<String> {
+        let language = args.language.of;
         let all = trace.leaders();
         let line = |place: usize| Some(trace.moment(all.get(place)?.record)?.line);
         let last = line(all.len().wrapping_sub(1));
@@ -122,7 +122,7 @@ impl Reported {
         let mut news = guesses(trace, language);
         news.retain(|note| self.keys.insert(note.clone()));
         let omitted =
-            if records == 0 && !asked.verbose { all.len().saturating_sub(MAX_OLD) } else { 0 };
+            if records == 0 && !args.verbose { all.len().saturating_sub(MAX_OLD) } else { 0 };
         news.extend((0 < omitted).then(|| say!(language, "log-leaders-earlier", count = omitted)));
         for (place, leads) in all.iter().enumerate().skip(first) {
             // A leader may first be named by a follower, and then by itself.

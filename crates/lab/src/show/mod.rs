@@ -18,26 +18,22 @@ use std::process::ExitCode;
 use trace::internal::{Assumption, Options, file_pattern};
 use trace::{Pattern, Unit};
 
-pub(crate) fn show(asked: &Show) -> Outcome<ExitCode> {
-    let options = options(asked)?;
-    let found = files::read_all(&asked.log, asked.language.of)?;
-    let log = open(&mut Reading::new(found.chunks, &found.skipped, options), asked)?;
+pub(crate) fn show(args: &Show) -> Outcome<ExitCode> {
+    let options = options(args)?;
+    let found = files::read_all(&args.log, args.language.of)?;
+    let log = open(&mut Reading::new(found.chunks, &found.skipped, options), args)?;
     if log.trace.records() == 0 {
-        return Err(text::nothing(&log, asked));
+        return Err(text::nothing(&log, args));
     }
-    if asked.open || asked.output.is_some() {
-        pages(asked, &log)?;
+    if args.open || args.output.is_some() {
+        pages(args, &log)?;
     }
-    say(&if asked.json {
-        json::report(&log, asked.language.of)?
-    } else {
-        text::report(&log, asked)
-    })?;
+    say(&if args.json { json::report(&log, args.language.of)? } else { text::report(&log, args) })?;
     Ok(exit_code(&log))
 }
 
-fn open(reading: &mut Reading, asked: &Show) -> Outcome<OpenLog> {
-    let refuse = |limit| format!("{}: {}", asked.log.join(" "), refusal(limit, asked.language.of));
+fn open(reading: &mut Reading, args: &Show) -> Outcome<OpenLog> {
+    let refuse = |limit| format!("{}: {}", args.log.join(" "), refusal(limit, args.language.of));
     reading.open().map_err(refuse)
 }
 
@@ -47,13 +43,13 @@ fn exit_code(log: &OpenLog) -> ExitCode {
 }
 
 /// Writes the page with the log into one file, and opens it if that is asked for.
-fn pages(asked: &Show, log: &OpenLog) -> Outcome {
+fn pages(args: &Show, log: &OpenLog) -> Outcome {
     let page =
-        view::portable::with_log(page::whole(&asked.page, "", "")?, &log.name, log.trace.text());
+        view::portable::with_log(page::whole(&args.page, "", "")?, &log.name, log.trace.text());
     let name = format!("{}.html", if log.name.is_empty() { "raft-log" } else { &log.name });
-    let file = asked.output.clone().unwrap_or_else(|| std::env::temp_dir().join(name));
+    let file = args.output.clone().unwrap_or_else(|| std::env::temp_dir().join(name));
     page::write(&file, &page)?;
-    if asked.open {
+    if args.open {
         // As a path: in an address, a # in its name would end it.
         let file =
             std::path::absolute(&file).map_err(|why| format!("{}: {why}", file.display()))?;
@@ -63,13 +59,13 @@ fn pages(asked: &Show, log: &OpenLog) -> Outcome {
     Ok(())
 }
 
-fn options(asked: &Show) -> Outcome<Options> {
-    let wrong = |place: &str, why| format!("{place}: {}", broken_pattern(&why, asked.language.of));
+fn options(args: &Show) -> Outcome<Options> {
+    let wrong = |place: &str, why| format!("{place}: {}", broken_pattern(&why, args.language.of));
     let mut patterns = Vec::new();
-    for pattern in &asked.pattern {
+    for pattern in &args.pattern {
         patterns.push(Pattern::read(pattern).map_err(|why| wrong("--pattern", why))?);
     }
-    for path in &asked.patterns {
+    for path in &args.patterns {
         let name = path.display();
         let bytes = fs::read(path).map_err(|why| format!("{name}: {why}"))?;
         let text = scenario::decode(&bytes).map_err(|why| format!("{name}: {why}"))?;
@@ -81,13 +77,13 @@ fn options(asked: &Show) -> Outcome<Options> {
             }
         }
     }
-    let is_unit = |it: &Unit| asked.unit.iter().any(|name| name.eq_ignore_ascii_case(it.id()));
+    let is_unit = |it: &Unit| args.unit.iter().any(|name| name.eq_ignore_ascii_case(it.id()));
     let is_assumed =
-        |it: &Assumption| asked.assume.iter().any(|name| name.eq_ignore_ascii_case(it.id()));
+        |it: &Assumption| args.assume.iter().any(|name| name.eq_ignore_ascii_case(it.id()));
     Ok(Options {
         patterns,
         unit: Unit::ALL.into_iter().find(is_unit),
         assumed: Assumption::ALL.into_iter().filter(is_assumed).collect(),
-        discards_others: asked.follow,
+        discards_others: args.follow,
     })
 }

@@ -17,8 +17,8 @@ const MAX_CLUSTERS: usize = 12;
 const MAX_LEADERS: usize = 12;
 pub(super) const MAX_FILES: usize = 20;
 
-pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
-    let language = asked.language.of;
+pub(super) fn report(log: &OpenLog, args: &Show) -> String {
+    let language = args.language.of;
     let all = &log.clusters;
     let mut lines = Vec::new();
     if 1 < all.len() {
@@ -38,7 +38,7 @@ pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
         lines.push(join([summary].into_iter().chain(names).chain(unknown)) + "\n");
     }
     let mut shown: Vec<usize> = (0..all.len()).collect();
-    if !asked.verbose {
+    if !args.verbose {
         let rank = |it: &Trace| {
             // The lines without a group are about all groups of their process.
             let is_routine = it.status() != Status::NoLeader;
@@ -53,31 +53,31 @@ pub(super) fn report(log: &OpenLog, asked: &Show) -> String {
             let name = trace.name().unwrap_or(say!(language, "log-cluster-unnamed"));
             lines.push(format!("== {}", say!(language, "log-cluster", name = name)));
         }
-        lines.push(cluster(trace, asked));
+        lines.push(cluster(trace, args));
     }
     if shown.len() < all.len() {
         lines.push(say!(language, "log-clusters-omitted", count = all.len() - shown.len()));
     }
-    lines.extend(hint(&log.trace, asked));
-    lines.extend(footer(log, asked));
+    lines.extend(hint(&log.trace, args));
+    lines.extend(footer(log, args));
     lines.join("\n") + "\n"
 }
 
 /// The refusal of a log without Raft events, with a tested pattern if there is one.
-pub(super) fn nothing(log: &OpenLog, asked: &Show) -> String {
-    let mut lines = vec![format!("{}: no Raft events found", asked.log.join(" "))];
+pub(super) fn nothing(log: &OpenLog, args: &Show) -> String {
+    let mut lines = vec![format!("{}: no Raft events found", args.log.join(" "))];
     if log.trace.has_only_headings() {
-        lines.push(say!(asked.language.of, "log-only-headings").to_owned());
+        lines.push(say!(args.language.of, "log-only-headings").to_owned());
     }
-    lines.extend(hint(&log.trace, asked));
-    lines.extend(footer(log, asked));
+    lines.extend(hint(&log.trace, args));
+    lines.extend(footer(log, args));
     lines.join("\n")
 }
 
 /// The closest line that was not understood, and the command that reads it.
-fn hint(trace: &Trace, asked: &Show) -> Vec<String> {
+fn hint(trace: &Trace, args: &Show) -> Vec<String> {
     let Some((line, pattern)) = trace.nearest() else { return Vec::new() };
-    let language = asked.language.of;
+    let language = args.language.of;
     let text: String = trace.line(line).trim().chars().take(260).collect();
     let mut lines =
         vec![say!(language, "log-nearest", place = place(trace, line, language), text = text)];
@@ -85,7 +85,7 @@ fn hint(trace: &Trace, asked: &Show) -> Vec<String> {
         let quoted = |word: &String| format!("'{}'", word.replace('\'', "'\\''"));
         let is_plain =
             |word: &String| word.chars().all(|it| it.is_alphanumeric() || "-_./".contains(it));
-        let files = asked.log.iter().map(|it| if is_plain(it) { it.clone() } else { quoted(it) });
+        let files = args.log.iter().map(|it| if is_plain(it) { it.clone() } else { quoted(it) });
         let command = format!(
             "raft-lab show {} --pattern {}",
             files.collect::<Vec<_>>().join(" "),
@@ -97,12 +97,12 @@ fn hint(trace: &Trace, asked: &Show) -> Vec<String> {
 }
 
 /// The skipped files, the guesses about the whole log, and the parser's statistics.
-fn footer(log: &OpenLog, asked: &Show) -> Vec<String> {
-    let language = asked.language.of;
+fn footer(log: &OpenLog, args: &Show) -> Vec<String> {
+    let language = args.language.of;
     let counts = log.trace.counts();
     let mut lines =
-        file_notes(&log.trace, if asked.verbose { usize::MAX } else { MAX_FILES }, language);
-    if !asked.verbose {
+        file_notes(&log.trace, if args.verbose { usize::MAX } else { MAX_FILES }, language);
+    if !args.verbose {
         lines.push(say!(language, "log-statistics", count = counts.read, of = counts.lines));
         return lines;
     }
@@ -117,9 +117,9 @@ fn footer(log: &OpenLog, asked: &Show) -> Vec<String> {
     lines
 }
 
-fn cluster(trace: &Trace, asked: &Show) -> String {
-    let language = asked.language.of;
-    let diagnosis = if asked.verbose {
+fn cluster(trace: &Trace, args: &Show) -> String {
+    let language = args.language.of;
+    let diagnosis = if args.verbose {
         Diagnosis::complete(trace, language)
     } else {
         Diagnosis::of(trace, language)
@@ -135,7 +135,7 @@ fn cluster(trace: &Trace, asked: &Show) -> String {
         .join("\n"),
     ];
     let is_first = |it: &&Suspect| it.assumptions.is_empty() && trace.broken().contains(&it.broken);
-    let claims: Vec<&Suspect> = if asked.verbose {
+    let claims: Vec<&Suspect> = if args.verbose {
         trace.suspects().iter().collect()
     } else {
         trace.suspects().iter().filter(is_first).chain(warnings(trace)).collect()
@@ -145,7 +145,7 @@ fn cluster(trace: &Trace, asked: &Show) -> String {
     blocks.extend(diagnosis.omitted);
     blocks.extend(diagnosis.symptoms.iter().map(|it| period(it, language)));
     if !trace.leaders().is_empty() {
-        blocks.push(leaders(trace, asked));
+        blocks.push(leaders(trace, args));
     }
     blocks.join("\n\n") + "\n"
 }
@@ -203,12 +203,12 @@ pub(super) fn period(period: &Period, language: Language) -> String {
 }
 
 /// The first and the last leaders, and a count of the others by server.
-fn leaders(trace: &Trace, asked: &Show) -> String {
-    let language = asked.language.of;
+fn leaders(trace: &Trace, args: &Show) -> String {
+    let language = args.language.of;
     let all = trace.leaders();
     let mut lines = vec![say!(language, "log-leaders").to_owned()];
     let line = |it: &Leadership| format!("  {}", leadership(trace, it, language));
-    if asked.verbose || all.len() <= MAX_LEADERS {
+    if args.verbose || all.len() <= MAX_LEADERS {
         lines.extend(all.iter().map(line));
         return lines.join("\n");
     }

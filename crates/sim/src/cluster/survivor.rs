@@ -1,4 +1,4 @@
-//! The effects of a forced recovery on the cluster.
+//! The survivor of a forced recovery: the rewrite of its disk, and the old members that it ignores.
 
 use crate::cluster::consequences::Consequences;
 use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle, replay};
