@@ -25,14 +25,13 @@ pub(super) fn unnamed<'a>(
         return Err(NoTable::TooLarge);
     }
     let heading = lines.first().filter(|it| is_heading(it));
-    heading
-        .or(lines.iter().find(|it| is_variable(it.label)))
-        .map_or(Ok(()), |it| Err(NoTable::Row(it.number)))?;
+    if let Some(line) = heading.or(lines.iter().find(|it| is_variable(it.label))) {
+        return Err(NoTable::Row(line.number));
+    }
     let lines = with_statements(lines.into_iter().flat_map(Line::ungrouped).collect())?;
-    let (prose, rows): (Vec<_>, Vec<_>) = lines
-        .iter()
-        .cloned()
-        .partition(|it| it.may_be_prose() && !is_index_label(it.label) && !is_corner(it.label));
+    let (prose, rows): (Vec<_>, Vec<_>) = lines.iter().cloned().partition(|it| {
+        it.may_be_prose() && !is_index_label(it.label) && !is_empty_or_corner(it.label)
+    });
     let reading = |lines: Vec<Line<'a>>, mut doubts: Vec<Doubt>| {
         let gap = first_gap(&lines.iter().filter_map(|it| it.spacing).collect::<Vec<_>>());
         doubts.extend(gap.or(empty_row(&lines, skipped)).map(Doubt::Unclear));
@@ -52,9 +51,11 @@ pub(super) fn unnamed<'a>(
         commas(it.1) == commas(texts[0].1) && !it.1.trim().contains([' ', '[', '(', '{'])
     });
     let with_variants = |it: Reading<'a>| {
-        let [index_first, term_first] = [0, 1].map(|index_at| it.paired(index_at));
+        let index_first = it.paired(0);
+        let term_first = it.paired(1);
         let joined = it.joined(is_csv);
         let plain = Some(it.clone());
+        // The user is offered the readings in this order.
         [index_first, term_first, joined, plain, it.numbered(), it.by_digits(), it.indexed()]
     };
     Ok(all.into_iter().flat_map(with_variants).flatten().collect())
@@ -117,8 +118,8 @@ fn is_index_label(label: &str) -> bool {
         || label == "#"
 }
 
-/// True if a label can be above the servers' names, before an index header.
-fn is_corner(label: &str) -> bool {
+/// True if a label can stand in the top left corner, before an index header: `Server | 1 | 2 | 3`.
+fn is_empty_or_corner(label: &str) -> bool {
     tokens(label).iter().all(|it| it.is("server servers node nodes log"))
 }
 
@@ -145,23 +146,23 @@ impl Reading<'_> {
         let (first, others) = self.lines.split_first().ok_or(NoTable::Empty)?;
         let start = counts_from(first.cells.iter().copied());
         let are_labelled = !others.iter().any(is_unlabelled);
+        // A header counts up, and is about as long as the logs: one entry may stick out.
         let may_be_header = 2 <= first.cells.len()
             && start.is_some()
             && !others.is_empty()
             && others.iter().all(|it| it.cells.len() <= first.cells.len() + 1)
-            && is_corner(first.label);
+            && is_empty_or_corner(first.label);
+        // No log starts with term 0, and none lacks a label if all others have one.
         let is_header =
             is_index_label(first.label) || may_be_header && (are_labelled || start == Some(0));
-        let longer = others.iter().find(|it| are_labelled && first.cells.len() < it.cells.len());
-        let rest = start.map(|first_index| {
-            Self { lines: others.to_vec(), first_index, doubts: self.doubts.clone() }
-                .with_doubt(longer.map(|it| it.number))
-        });
-        if is_header {
-            return rest.map(|it| vec![it]).ok_or(NoTable::Start(first.number));
+        if !is_header && !may_be_header {
+            return Ok(vec![self]);
         }
-        let rest = if may_be_header { rest } else { None };
-        Ok([self].into_iter().chain(rest).collect())
+        let Some(first_index) = start else { return Err(NoTable::Start(first.number)) };
+        let longer = others.iter().find(|it| are_labelled && first.cells.len() < it.cells.len());
+        let without = Self { lines: others.to_vec(), first_index, doubts: self.doubts.clone() };
+        let without = without.with_doubt(longer.map(|it| it.number));
+        Ok(if is_header { vec![without] } else { vec![self, without] })
     }
 
     /// The reading in which a line without a label continues the one before, if that is open or labels are used.
@@ -191,34 +192,30 @@ impl Reading<'_> {
         let is_repeated =
             |line: &Line<'_>| 1 < self.lines.iter().filter(|it| it.label == line.label).count();
         let mut other = self.clone();
-        let lines = other.lines.iter_mut().filter(|it| is_repeated(it));
-        let numbers: Vec<_> = lines
-            .map(|it| (!it.cells.is_empty()).then(|| it.cells.remove(0)))
-            .collect::<Option<_>>()?;
-        counts_from(numbers.into_iter()).filter(|it| *it <= 1).map(|_| other)
+        let mut numbers = Vec::new();
+        for line in other.lines.iter_mut().filter(|it| is_repeated(it)) {
+            if line.cells.is_empty() {
+                return None;
+            }
+            numbers.push(line.cells.remove(0));
+        }
+        // Servers are counted from 0 or from 1.
+        if counts_from(numbers.into_iter())? <= 1 { Some(other) } else { None }
     }
 
     /// The reading in which each digit is an entry, as in `1114455`. Beside other numbers, two digits are a term.
     fn by_digits(&self) -> Option<Self> {
-        let is_long = |it: &Line<'_>| it.cells.iter().any(|it| 2 < it.len());
-        let mixed = self
-            .lines
-            .iter()
-            .find(|line| 1 < line.cells.len() && line.cells.iter().any(|it| 1 < it.len()));
+        let has_longer_than =
+            |line: &Line<'_>, length| line.cells.iter().any(|it| length < it.len());
+        let mixed = self.lines.iter().find(|line| 1 < line.cells.len() && has_longer_than(line, 1));
+        if mixed.is_some() && !self.lines.iter().any(|line| has_longer_than(line, 2)) {
+            return None;
+        }
         let mut other = self.clone().with_doubt(mixed.map(|it| it.number));
         for line in &mut other.lines {
-            let is_run =
-                |cell: &str| cell.bytes().all(|it| it.is_ascii_digit()) && !cell.is_empty();
-            let digits = |cell: &'_ str| 0..if is_run(cell) { cell.len() } else { 1 };
-            line.cells = line
-                .cells
-                .iter()
-                .flat_map(|cell| {
-                    digits(cell).map(move |at| if is_run(cell) { &cell[at..=at] } else { *cell })
-                })
-                .collect();
+            line.cells = line.cells.iter().flat_map(|cell| split_digits(cell)).collect();
         }
-        (mixed.is_none() || self.lines.iter().any(is_long)).then_some(other)
+        Some(other)
     }
 
     /// The reading in which `3:1` is index 3 with term 1, and not term 3 with a command.
@@ -263,33 +260,60 @@ impl Reading<'_> {
         if are_numbered {
             sim::ascend(&mut self.lines, number);
         }
-        let lines = self.lines.clone();
-        let first = lines.first().and_then(number).map_or(1, |it| it.min(1));
-        let is_in_place = |place: usize, line: &Line<'_>| match name(line) {
-            None => lines.iter().all(is_unlabelled),
-            Some(Name::Number(it)) => usize::from(it) == place + usize::from(first),
-            Some(Name::Letter(it)) => !lines[..place]
-                .iter()
-                .any(|other| matches!(name(other), Some(Name::Letter(earlier)) if it <= earlier)),
-            // `Leader: 1` after `S1` may name that server.
-            Some(Name::Role) => lines[..place].iter().all(|it| number(it).is_none()),
-        };
-        // A label without the usual colon may belong to the next line.
-        let has_colons = lines.iter().any(|it| it.separator == ":");
-        let is_wrapped =
-            |line: &Line<'_>| has_colons && line.separator != ":" && line.cells.is_empty();
-        let odd =
-            lines.iter().enumerate().find(|(place, it)| is_wrapped(it) || !is_in_place(*place, it));
-        let reading = self.with_doubt(odd.map(|(_, it)| it.number));
-        let is_distinct = lines.windows(2).all(|it| number(&it[0]) < number(&it[1]));
-        let last = if are_numbered && is_distinct { lines.last().and_then(number) } else { None };
-        let row = |wanted| {
-            lines.iter().find(|it| number(it) == Some(wanted)).cloned().unwrap_or_default()
-        };
-        let padded =
-            last.map(|last| Self { lines: (first..=last).map(row).collect(), ..reading.clone() });
-        [Some(reading), padded]
+        let misplaced = self.first_misplaced_line();
+        let sorted = self.with_doubt(misplaced);
+        let padded = if are_numbered { sorted.with_missing_servers() } else { None };
+        [Some(sorted), padded]
     }
+
+    /// The number from which the servers are counted: 0 or 1.
+    fn first_server(&self) -> u8 {
+        if self.lines.first().and_then(number) == Some(0) { 0 } else { 1 }
+    }
+
+    /// The first line whose label does not fit its position.
+    fn first_misplaced_line(&self) -> Option<usize> {
+        let has_colons = self.lines.iter().any(|it| it.separator == ":");
+        for (position, line) in self.lines.iter().enumerate() {
+            let mut earlier = self.lines[..position].iter();
+            let is_in_place = match name(line) {
+                None => self.lines.iter().all(is_unlabelled),
+                Some(Name::Number(it)) => {
+                    usize::from(it) == position + usize::from(self.first_server())
+                }
+                Some(Name::Letter(letter)) => !earlier
+                    .any(|it| matches!(name(it), Some(Name::Letter(other)) if letter <= other)),
+                // `Leader: 1` after `S1` may name that server.
+                Some(Name::Role) => earlier.all(|it| number(it).is_none()),
+            };
+            // A label without the usual colon may belong to the next line.
+            let is_wrapped = has_colons && line.separator != ":" && line.cells.is_empty();
+            if is_wrapped || !is_in_place {
+                return Some(line.number);
+            }
+        }
+        None
+    }
+
+    /// The sorted reading with an empty log for each number that is left out; none if a number occurs twice.
+    fn with_missing_servers(&self) -> Option<Self> {
+        if !self.lines.windows(2).all(|pair| number(&pair[0]) < number(&pair[1])) {
+            return None;
+        }
+        let last = number(self.lines.last()?)?;
+        let row = |wanted| {
+            self.lines.iter().find(|it| number(it) == Some(wanted)).cloned().unwrap_or_default()
+        };
+        Some(Self { lines: (self.first_server()..=last).map(row).collect(), ..self.clone() })
+    }
+}
+
+/// Each digit of a number; any other cell whole.
+fn split_digits(cell: &str) -> Vec<&str> {
+    if cell.is_empty() || !cell.bytes().all(|it| it.is_ascii_digit()) {
+        return vec![cell];
+    }
+    (0..cell.len()).map(|at| &cell[at..=at]).collect()
 }
 
 /// The name of a line's server in the source, unless that is its name here.

@@ -18,6 +18,9 @@ pub(crate) struct Rewrite {
     pub(crate) is_certain: bool,
 }
 
+/// The number of words that are replaced, and the text in their place.
+type Replacement = (usize, String);
+
 /// The maximum number of spellings that are tried for one line.
 const MAX_REWRITES: usize = 48;
 
@@ -67,29 +70,34 @@ const GUESSES: &[(&str, &str)] = &[
     ("all all", "all"),
 ];
 
-/// The spellings of a line, those with the fewest changes first.
+/// The other spellings of a line, those with the fewest changes first. This is a breadth-first search, which goes only
+/// as far as the caller reads.
 pub(crate) fn rewrites(line: &str) -> impl Iterator<Item = Rewrite> {
     let code = line[..comment(line).unwrap_or(line.len())].trim();
-    let mut all = alloc::vec![Rewrite { line: code.into(), is_certain: true }];
-    let mut expanded = 0;
-    let mut returned = 0;
+    let mut found = alloc::vec![Rewrite { line: code.into(), is_certain: true }];
+    let mut next_to_expand = 0;
+    // The original line is the first, and is not returned.
+    let mut next_to_return = 1;
     core::iter::from_fn(move || {
-        returned += 1;
-        while all.len() <= returned {
-            let from = all.get(expanded)?.clone();
-            expanded += 1;
-            for (line, is_certain) in changes(&from.line) {
-                if all.len() <= MAX_REWRITES && all.iter().all(|it| it.line != line) {
-                    all.push(Rewrite { line, is_certain: is_certain && from.is_certain });
+        while found.len() <= next_to_return {
+            let parent = found.get(next_to_expand)?.clone();
+            next_to_expand += 1;
+            for (line, is_certain) in changes(&parent.line) {
+                let is_new = found.iter().all(|it| it.line != line);
+                if is_new && found.len() <= MAX_REWRITES {
+                    found.push(Rewrite { line, is_certain: is_certain && parent.is_certain });
                 }
             }
         }
-        all.get(returned).cloned()
+        let rewrite = found[next_to_return].clone();
+        next_to_return += 1;
+        Some(rewrite)
     })
 }
 
-/// The line with ASCII for the full-width characters of its first word that has any, then of its first two such
-/// words, and so on. The signs of a comment stay, because `fmt` would not know it as one, and drop it.
+/// The line with more and more of its full-width characters as ASCII, word by word from the left. So `at １s put x ２`
+/// is tried as `at 1s put x ２` first, and the value stays as it was typed. Comment markers stay full-width, because
+/// `fmt` would drop a comment that only a rewrite has made.
 pub(crate) fn narrowings(line: &str) -> Vec<String> {
     /// The most spellings. The last one narrows the whole line.
     const MAX: usize = 6;
@@ -116,6 +124,10 @@ pub(crate) fn narrowings(line: &str) -> Vec<String> {
 fn changes(line: &str) -> Vec<(String, bool)> {
     /// Longer lines are prose or data.
     const MAX_WORDS: usize = 40;
+    /// The position of the verb in `at 1s crash 2`.
+    const VERB_POSITION: usize = 2;
+    const IS_CERTAIN: bool = true;
+    const IS_GUESS: bool = false;
     if let Some((code, _)) = line.split_once(" //") {
         return alloc::vec![(code.trim_end().into(), true)];
     }
@@ -125,7 +137,7 @@ fn changes(line: &str) -> Vec<(String, bool)> {
     }
     let mut found = Vec::new();
     for at in 0..words.len() {
-        let mut add = |change: Option<(usize, String)>, is_certain| {
+        let mut add = |change: Option<Replacement>, is_certain| {
             let Some((count, with)) = change else { return };
             let parts = words[..at]
                 .iter()
@@ -137,27 +149,30 @@ fn changes(line: &str) -> Vec<(String, bool)> {
                 is_certain,
             ));
         };
-        add(punctuation(&words, at), true);
+        add(punctuation(&words, at), IS_CERTAIN);
         if is_data(&words[..at]) {
             continue;
         }
-        add(server(&words[at..]), true);
-        add(setting(&words, at), true);
-        add(groups(&words[at..]), true);
+        add(server(&words[at..]), IS_CERTAIN);
+        add(setting(&words, at), IS_CERTAIN);
+        add(groups(&words[at..]), IS_CERTAIN);
         for row in CERTAIN {
-            add(replaced(*row, &words, at), true);
+            add(replaced(*row, &words, at), IS_CERTAIN);
         }
         for row in GUESSES {
-            add(replaced(*row, &words, at), false);
+            add(replaced(*row, &words, at), IS_GUESS);
         }
-        add(put(&words[at..]), false);
-        add((at == 2).then(|| numbered_servers(&words[at..])), false);
+        add(put(&words[at..]), IS_GUESS);
+        if at == VERB_POSITION {
+            add(Some(numbered_servers(&words[at..])), IS_GUESS);
+        }
     }
     found.sort_by_key(|(_, is_certain)| !is_certain);
     found
 }
 
-/// True if a key or a value follows these words. Those are never rewritten.
+/// True if a key or a value follows these words. Only its punctuation may be rewritten. In `put x 1 to 2`, the word
+/// after `to` is a server again.
 fn is_data(before: &[&str]) -> bool {
     let takes_data = |word: &&str| {
         word.eq_ignore_ascii_case("has")
@@ -167,8 +182,12 @@ fn is_data(before: &[&str]) -> bool {
 }
 
 /// The number of words that a pattern matches at this position, and their replacement.
-fn replaced((pattern, with): (&str, &str), words: &[&str], at: usize) -> Option<(usize, String)> {
-    let pattern = if at == 0 { pattern.trim_start_matches("^ ") } else { pattern };
+fn replaced((pattern, with): (&str, &str), words: &[&str], at: usize) -> Option<Replacement> {
+    let pattern = match pattern.strip_prefix("^ ") {
+        Some(_) if 0 < at => return None,
+        Some(rest) => rest,
+        None => pattern,
+    };
     let mut count = 0;
     let mut any = "";
     for part in pattern.split(' ') {
@@ -184,7 +203,7 @@ fn replaced((pattern, with): (&str, &str), words: &[&str], at: usize) -> Option<
 }
 
 /// `servers: 3`, `servers=3`, `has x=1` and `has x == 1`.
-fn punctuation(words: &[&str], at: usize) -> Option<(usize, String)> {
+fn punctuation(words: &[&str], at: usize) -> Option<Replacement> {
     let word = words[at];
     if words[..at].iter().any(|it| it.eq_ignore_ascii_case("has")) {
         let (key, value) = word.split_once("==").or_else(|| word.split_once('='))?;
@@ -198,7 +217,7 @@ fn punctuation(words: &[&str], at: usize) -> Option<(usize, String)> {
 }
 
 /// `server 2`, `node S2`, `node2` and `n2`.
-fn server(words: &[&str]) -> Option<(usize, String)> {
+fn server(words: &[&str]) -> Option<Replacement> {
     let word = words.first()?.to_ascii_lowercase();
     let rest = ["server", "node", "n"].iter().find_map(|it| word.strip_prefix(it))?;
     let (count, name) = if rest.is_empty() {
@@ -211,7 +230,7 @@ fn server(words: &[&str]) -> Option<(usize, String)> {
 }
 
 /// `latency`, `prevote` and `election_timeout`: a setting's name without its group, or with other separators.
-fn setting(words: &[&str], at: usize) -> Option<(usize, String)> {
+fn setting(words: &[&str], at: usize) -> Option<Replacement> {
     let letters = |text: &str| text.replace(['-', '_', '.', ' '], "").to_ascii_lowercase();
     let starts_name =
         at == 0 || ["set", "compare"].iter().any(|it| it.eq_ignore_ascii_case(words[at - 1]));
@@ -236,19 +255,20 @@ fn setting(words: &[&str], at: usize) -> Option<(usize, String)> {
 }
 
 /// `partition {S1, S2} {S3}`, with any brackets.
-fn groups(words: &[&str]) -> Option<(usize, String)> {
+fn groups(words: &[&str]) -> Option<Replacement> {
     let (verb, rest) = words.split_first().filter(|it| it.0.eq_ignore_ascii_case("partition"))?;
     let text = rest.join(" ");
     let groups = text.split(['{', '}', '[', ']', '(', ')', '|']).map(|it| it.replace(',', " "));
     let groups: Vec<String> =
         groups.map(|it| it.trim().into()).filter(|it: &String| !it.is_empty()).collect();
-    let name = |word: &str| server(&[word]).map_or(word.into(), |it| it.1);
+    let name = |word: &str| server(&[word]).map_or(word.into(), |(_, name)| name);
     let named =
         groups.iter().map(|it| it.split_whitespace().map(name).collect::<Vec<_>>().join(" "));
     Some((words.len(), format!("{verb} {}", named.collect::<Vec<_>>().join(" | "))))
 }
 
-/// True if a line has groups in brackets, and a word outside them, which the brackets may be a remark about.
+/// True if a line has groups in brackets, and a word outside them. In `partition S1 (leader) S2 | S3`, the brackets
+/// may hold a group of their own, or a remark about S1.
 pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
     let code = line[..comment(line).unwrap_or(line.len())].to_ascii_lowercase();
     let Some((_, groups)) = code.split_once("partition") else { return false };
@@ -266,7 +286,7 @@ pub(crate) fn has_ambiguous_groups(line: &str) -> bool {
 }
 
 /// `set x 1`, unless the key or the value looks like that of a setting.
-fn put(words: &[&str]) -> Option<(usize, String)> {
+fn put(words: &[&str]) -> Option<Replacement> {
     let [verb, key, .., last] = words else { return None };
     let is_amount = value::span_range(last).is_some()
         || value::share(last).is_some()
@@ -276,12 +296,12 @@ fn put(words: &[&str]) -> Option<(usize, String)> {
 }
 
 /// `crash 2` and `cut 1 -> 2`. This is a guess, because `crash 2` may also mean two servers.
-fn numbered_servers(words: &[&str]) -> (usize, String) {
+fn numbered_servers(words: &[&str]) -> Replacement {
     let name = |(at, word): (usize, &&str)| {
-        let is_count =
+        let keeps_number =
             is_data(&words[..at]) || 0 < at && ["term", "is", "request"].contains(&words[at - 1]);
         let part = |it: &str| {
-            if !is_count && value::number::<u8>(it).is_some() {
+            if !keeps_number && value::number::<u8>(it).is_some() {
                 format!("S{it}")
             } else {
                 it.into()
