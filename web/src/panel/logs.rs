@@ -42,7 +42,7 @@ pub(crate) struct Logs {
     pub(crate) pinned: Option<Rc<Pinned>>,
     /// The exception of a user server, which takes the place of the lamps.
     pub(crate) exception: Option<String>,
-    /// True if they are known from a log, which tells nothing of disks and peers.
+    /// True if the run is an imported log, which says nothing about disks and peers.
     pub(crate) is_log: bool,
     pub(crate) names: Names,
     pub(crate) language: Language,
@@ -70,9 +70,14 @@ impl Drawing for Logs {
                 html! { <>{ for values }</> }
             };
             let hidden = table.hidden.get(place).copied().unwrap_or_default();
-            let selected = asked.filter(|it| it.0 == row.id).map(|it| it.1 as u64);
+            let selected = match *asked {
+                Some((server, index)) if server == row.id => Some(index as u64),
+                _ => None,
+            };
             let name = names::find(&self.names, row.id);
-            view((row, name), (logs.first, hidden), (term, selected), beside, *language)
+            let context =
+                RowContext { name, first: logs.first, hidden, leader_term: term, selected };
+            log_row(row, context, beside, *language)
         };
         let class = classes!(
             table.is_compact.then_some("is-compact"),
@@ -116,7 +121,7 @@ impl Drawing for Logs {
                 >
                     <table {class} translate="no">
                         { self.table_head() }
-                        <tbody onclick={can_ask.then(|| asks(dispatch))}>
+                        <tbody onclick={can_ask.then(|| on_entry_click(dispatch))}>
                             { for logs.rows.iter().enumerate().map(row) }
                         </tbody>
                     </table>
@@ -143,7 +148,7 @@ fn pinned_head((variable, width): (&PinnedVariable, &u32)) -> Html {
 }
 
 /// A handler that asks about the entry that was clicked. One for the whole table keeps its cells cheap to draw.
-fn asks(dispatch: &Dispatch) -> Callback<MouseEvent> {
+fn on_entry_click(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let number = |name: &str| {
@@ -222,28 +227,45 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
     }
 }
 
-/// A row. `hidden` counts its entries before and after the columns, and `beside` has the cells that follow them.
-fn view(
-    (row, name): (&LogRow, Option<&str>),
-    (first, hidden): (Index, [u64; 2]),
-    (leader, selected): (Term, Option<u64>),
-    beside: Html,
-    language: Language,
-) -> Html {
-    let compacted =
-        row.snapshot.map_or(0, |last| last.index.next().0.saturating_sub(first.0)) as usize;
-    let compacted = compacted.min(row.cells.len());
-    let cells = row.cells.iter().zip(first.0..).skip(compacted).map(|(entry, index)| {
-        let concern = row.concern.filter(|(about, _)| about.0 == index).map(|(_, concern)| concern);
-        let is_concerned =
-            concern.map(|_| "is-concerned").or((selected == Some(index)).then_some("is-asked"));
+/// The values that a row needs beside its log.
+#[derive(Clone, Copy)]
+struct RowContext<'a> {
+    /// The server's name in an imported log.
+    name: Option<&'a str>,
+    /// The index of the first column.
+    first: Index,
+    /// The number of entries before and after the columns.
+    hidden: [u64; 2],
+    /// The term whose colour `nextIndex` and `matchIndex` have.
+    leader_term: Term,
+    /// The index of the entry that the user asked about.
+    selected: Option<u64>,
+}
+
+/// A server's row. `beside` has the cells that follow its log.
+fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Language) -> Html {
+    let RowContext { name, first, hidden, leader_term, selected } = context;
+    let first_entry = row.snapshot.map_or(Index::ZERO, |last| last.index.next());
+    let snapshot_columns = (first_entry.0.saturating_sub(first.0) as usize).min(row.cells.len());
+    let cells = row.cells.iter().zip(first.0..).skip(snapshot_columns).map(|(entry, index)| {
+        let concern =
+            row.concern.filter(|(about, _)| *about == Index(index)).map(|(_, concern)| concern);
+        let highlight_class = if concern.is_some() {
+            Some("is-concerned")
+        } else if selected == Some(index) {
+            Some("is-asked")
+        } else {
+            None
+        };
         let marks = html! {
-            <>{ marks(row, Index(index), leader, language) }{ for concern.map(number) }</>
+            <>{ marks(row, Index(index), leader_term, language) }{ for concern.map(step_badge) }</>
         };
         match entry {
-            Some(entry) => cell(entry, index, is_concerned, marks, language),
+            Some(entry) => cell(entry, index, highlight_class, marks, language),
             None => html! {
-                <td key={index} class={classes!("entry", "is-empty", is_concerned)}>{ marks }</td>
+                <td key={index} class={classes!("entry", "is-empty", highlight_class)}>
+                    { marks }
+                </td>
             },
         }
     });
@@ -263,7 +285,9 @@ fn view(
                     </small>
                 }
             </th>
-            if 0 < compacted { { for row.snapshot.map(|last| snapshot(last, compacted, language)) } }
+            if 0 < snapshot_columns {
+                { for row.snapshot.map(|last| snapshot(last, snapshot_columns, language)) }
+            }
             { for cells }
             { beside }
         </tr>
@@ -312,6 +336,7 @@ fn volatile(row: &LogRow, language: Language) -> Html {
         };
         return html! { <>{ gone("number") }{ gone("number applied") }{ gone("stored") }</> };
     };
+    // A new key replaces the text node, which a browser that translates may have taken over.
     html! {
         <>
             <td key={format!("commit {}", held.commit)} class="number">{ held.commit.0 }</td>
@@ -325,8 +350,8 @@ fn volatile(row: &LogRow, language: Language) -> Html {
     }
 }
 
-/// The step that concerns this server last.
-fn number(concern: Concern) -> Html {
+/// The number of the last step of a violation's explanation that is about this entry.
+fn step_badge(concern: Concern) -> Html {
     let class = classes!("step", term_class(concern.term), of_kind(concern.kind));
     html! { <span {class} aria-hidden="true"><b class="place">{ concern.number }</b></span> }
 }
@@ -334,7 +359,7 @@ fn number(concern: Concern) -> Html {
 fn cell(
     entry: &Cell,
     index: u64,
-    is_concerned: Option<&'static str>,
+    highlight_class: Option<&'static str>,
     marks: Html,
     language: Language,
 ) -> Html {
@@ -363,7 +388,7 @@ fn cell(
         entry.is_configuration.then_some("is-configuration"),
         entry.conflicts.then_some("is-conflict"),
         entry.is_corrupt.then_some("is-corrupt"),
-        is_concerned,
+        highlight_class,
     );
     html! {
         <td key={index} {class} data-index={index.to_string()} title={title.clone()}>

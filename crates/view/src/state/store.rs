@@ -108,6 +108,7 @@ pub(crate) trait Handler: Debug {
 
 /// The tools that a store has, and the messages that wait for the others. The default has none.
 #[derive(Clone, Debug, Default)]
+#[doc(hidden)]
 pub struct Toolbox {
     pub(crate) installed: Vec<&'static dyn Handler>,
     pub(crate) waiting: Vec<(ToolId, Intent)>,

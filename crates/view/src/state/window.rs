@@ -49,6 +49,11 @@ impl Window {
         self.from = Time(at.since(Time((self.length.0 as f64 * share) as u64)).0);
     }
 
+    /// Puts this time in the middle, as far as the start of the run allows.
+    pub(crate) const fn centre_on(&mut self, time: Time) {
+        self.from = Time(time.0.saturating_sub(self.length.0 / 2));
+    }
+
     /// By this share of its length, but not before the beginning, and not beyond `end`.
     pub(crate) fn pan(&mut self, share: f64, end: Time) {
         let far = (self.length.0 as f64 * share.abs()) as u64;

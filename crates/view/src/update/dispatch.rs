@@ -24,7 +24,8 @@ struct Position {
 }
 
 impl Position {
-    const fn record(self) -> (BranchId, u64) {
+    /// The last event, which stays the same while only the time or the note changes.
+    const fn event(self) -> (BranchId, u64) {
         (self.branch, self.record)
     }
 }
@@ -64,7 +65,8 @@ impl Store {
         effects
     }
 
-    /// Turns a click on the stage into its message, and drops what the embed or the log does not allow.
+    /// Turns a click on the stage into its message, and drops what the embed or the log does not allow. A message
+    /// that opens another run closes the imported log first.
     fn admit(&mut self, mut intent: Intent) -> Option<Intent> {
         if self.play.log().is_none() {
             if let Intent::Press(press) = intent {
@@ -93,7 +95,7 @@ impl Store {
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Effect> {
         let Class { kind, edits_draft, is_background, .. } = intent.class();
-        let before = self.before(&intent);
+        let undo_checkpoint = self.before(&intent);
         let old_revision = self.past.revision;
         let old_position = self.paused_position();
         let old_moment = self.shown_moment();
@@ -103,8 +105,9 @@ impl Store {
         let draft = self.draft_at_risk(&intent);
 
         let mut requests = Vec::new();
-        let was_seeking = !is_background && self.play.stop();
-        if was_seeking && intent == Msg::PlayOrPause.into() {
+        // Whatever the user asks for cancels a long seek.
+        let cancelled_seek = if is_background { false } else { self.play.stop() };
+        if cancelled_seek && intent == Msg::PlayOrPause.into() {
             // Play/Pause during a long seek only cancels the seek.
             self.player.pause();
         } else {
@@ -125,11 +128,11 @@ impl Store {
             self.follow_notes();
         }
 
-        // An answer holds for one record, unless this message or its address has just asked for it.
+        // The question about a log entry is about one event. It closes at another, unless this message has just asked it.
         let position = self.paused_position();
-        let is_other_record = position.map(Position::record) != old_position.map(Position::record);
-        let is_answer_outdated = is_other_record && self.entry == old_entry && !is_navigation;
-        if is_answer_outdated || self.drawer.tool != Some(Tool::Find) {
+        let is_other_event = position.map(Position::event) != old_position.map(Position::event);
+        let is_question_outdated = is_other_event && self.entry == old_entry && !is_navigation;
+        if is_question_outdated || self.drawer.tool != Some(Tool::Find) {
             self.entry = None;
         }
         let has_paused_elsewhere = position.is_some() && position != old_position;
@@ -138,9 +141,10 @@ impl Store {
         }
 
         let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
-        if let Some(step) = before.and_then(|before| self.record(before)) {
+        if let Some(step) = undo_checkpoint.and_then(|checkpoint| self.record(checkpoint)) {
             effects.push(step);
         } else if has_paused_elsewhere || edits_draft {
+            // The address is updated, without a new step in the history.
             effects.push(Effect::Request(Request::Follow));
         }
         if (self.language, self.theme) != old_preferences {
@@ -234,7 +238,7 @@ impl Store {
             Msg::Zoom(factor) => self.zoom(factor),
             Msg::ZoomAt(factor, at) => self.window.zoom(factor, at),
             Msg::Pan(share) => self.window.pan(share, self.play.known_end()),
-            Msg::Center(at) => self.window.from = Time(at.since(Time(self.window.length.0 / 2)).0),
+            Msg::Center(at) => self.window.centre_on(at),
             Msg::Act(act) => self.choose_action(act),
             Msg::ActAll(acts) => self.make_composed(acts),
             Msg::Select(id) => self.selected.select(Selection::Server(id)),
@@ -257,7 +261,7 @@ impl Store {
             Msg::PreviousNote => self.previous_note(),
             Msg::Lesson(LessonAsk::Answer(place)) => self.answer(place),
             Msg::Lesson(LessonAsk::StartAgain) => self.start_again(),
-            Msg::Lesson(_) => _ = self.delegate(ToolId::Course, msg),
+            Msg::Lesson(_) => requests.extend(self.delegate(ToolId::Course, msg)),
             Msg::CloseLesson => self.close_lesson(),
             Msg::ReopenLesson => self.reopen_lesson(),
             Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
@@ -269,7 +273,9 @@ impl Store {
             Msg::Close => self.dialogs.close(),
             Msg::NotSaved => self.notices.show(Notice::NotSaved),
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::Copied | Msg::ShareAs(_) | Msg::Film(_) => _ = self.delegate(ToolId::Share, msg),
+            Msg::Copied | Msg::ShareAs(_) | Msg::Film(_) => {
+                requests.extend(self.delegate(ToolId::Share, msg))
+            }
             Msg::FocusConsole => self.show_console(),
             Msg::Dismiss => self.dismiss_notice(),
             Msg::Speak(language) => self.language = language,
@@ -318,7 +324,9 @@ impl Store {
     }
 
     fn switch_branch(&mut self, id: BranchId) {
-        self.past.revision += u64::from(id != self.timeline().current());
+        if id != self.timeline().current() {
+            self.past.revision += 1;
+        }
         self.dialogs.open = None;
         self.player.pause();
         if self.timeline().beside().is_some_and(|(beside, _)| beside == id) {

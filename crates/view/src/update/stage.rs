@@ -132,7 +132,7 @@ impl Store {
         }
     }
 
-    /// Actions, and plays what follows: the stage has no timeline on which to do that.
+    /// Performs an action, and plays what follows: the stage has no timeline on which to do that.
     fn act_and_play(&mut self, act: Act) -> Msg {
         self.player.play();
         Msg::Act(act)

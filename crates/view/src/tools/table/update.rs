@@ -13,88 +13,114 @@ use sim::internal::InitialRow;
 use sim::{InitialLogs, Timeline};
 
 pub(super) fn edit(store: &mut Store, edit: Edit) {
-    match (edit, store.editor.as_deref_mut()) {
-        (Edit::Open, None) => open_editor(store),
-        (Edit::OpenInitial, None) => {
-            store.seek(sim::Time::ZERO);
-            open_editor(store);
+    if let Edit::Show(claim) = edit {
+        show_claim(store, claim);
+    } else if store.editor.is_some() {
+        edit_table(store, edit);
+    } else {
+        match edit {
+            Edit::Open => open_editor(store),
+            Edit::OpenInitial => {
+                store.seek(sim::Time::ZERO);
+                open_editor(store);
+            }
+            Edit::Select(server, index) => ask_about(store, server, index),
+            // All others need the editor.
+            _ => {}
         }
-        (Edit::Close, Some(editor)) if editor.text.is_some() => {
+    }
+}
+
+/// Handles a message to the open editor.
+fn edit_table(store: &mut Store, edit: Edit) {
+    let Some(editor) = store.editor.as_deref_mut() else { return };
+    let is_paste_box_open = editor.text.is_some();
+    match edit {
+        Edit::Open | Edit::OpenInitial | Edit::Show(_) => {}
+        Edit::Close if is_paste_box_open => {
             editor.text = None;
             editor.pasted = None;
         }
-        (Edit::Close, _) => store.editor = None,
-        (Edit::Select(id, index), None) => ask_about(store, id, index),
-        (Edit::Show(claim), _) => show_claim(store, claim),
-        (Edit::Run, Some(_)) => store.run_table(),
-        (Edit::Search, Some(&mut Editor { cursor, .. })) => {
+        Edit::Close => store.editor = None,
+        Edit::Run => store.run_table(),
+        Edit::Search => {
+            let (server, index) = editor.cursor;
             store.run_table();
-            ask_about(store, cursor.0, cursor.1);
-            store.resume_search("search.loss", false);
+            ask_about(store, server, index);
+            let is_typed = false;
+            store.resume_search("search.loss", is_typed);
         }
-        (Edit::Open | Edit::OpenInitial, Some(_)) | (_, None) => {}
-        (Edit::Key(key), Some(editor)) => editor.press(&key),
-        (Edit::Select(id, index), Some(editor)) => editor.select(id, index),
-        (Edit::Preset(place), Some(editor)) => {
-            let Some((_, logs)) = PRESETS.get(place) else { return };
-            let row =
-                |log: &str| InitialRow::of(&log.bytes().map(|it| it - b'0').collect::<Vec<_>>());
-            editor.load(logs.split(' ').map(row).collect());
+        Edit::Key(key) => editor.press(&key),
+        Edit::Select(server, index) => editor.select(server, index),
+        Edit::Preset(position) => {
+            let Some((_, logs)) = PRESETS.get(position) else { return };
+            editor.load(logs.split(' ').map(preset_row).collect());
         }
-        (Edit::Servers(count), Some(editor)) => editor.set_servers(count),
-        (Edit::Clear, Some(editor)) => {
-            editor.load(vec![InitialRow::default(); editor.servers.into()])
-        }
-        (Edit::Row(edit), Some(editor)) => {
+        Edit::Servers(count) => editor.set_servers(count),
+        Edit::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
+        Edit::Row(edit) => {
             if !editor.edit_row(edit) {
                 let most = InitialRow::MAX_TEXT_BYTES;
                 let texts = InitialRow::MAX_TEXTS;
-                store.notices.show(Notice::Refused(say!(
-                    store.language,
-                    "table-bad-text",
-                    most = most,
-                    texts = texts
-                )));
+                let why = say!(store.language, "table-bad-text", most = most, texts = texts);
+                store.notices.show(Notice::Refused(why));
             }
         }
-        (Edit::Note(text), Some(editor)) => (editor.note, editor.is_copy) = (text, false),
-        (Edit::Type(text), Some(editor)) => (editor.text, editor.pasted) = (text, None),
-        (Edit::Paste(text), Some(editor)) => match read_table(&text) {
+        Edit::Note(text) => {
+            editor.note = text;
+            editor.is_copy = false;
+        }
+        Edit::Type(text) => {
+            editor.text = text;
+            editor.pasted = None;
+        }
+        Edit::Paste(text) => match read_table(&text) {
             Pasted::Certain(rows) => editor.load(rows),
             other @ (Pasted::Uncertain(_) | Pasted::Refused(_)) => {
                 editor.text = Some(text);
                 editor.pasted = Some(other);
             }
         },
-        (Edit::Choose(place), Some(editor)) => {
-            let chosen = editor.readings().get(place).cloned();
-            if let Some(it) = chosen {
-                editor.load(it.rows);
+        Edit::Choose(position) => {
+            if let Some(reading) = editor.readings().get(position).cloned() {
+                editor.load(reading.rows);
             }
         }
     }
 }
 
+/// A log of a preset, which has one digit for each term.
+fn preset_row(digits: &str) -> InitialRow {
+    let terms: Vec<u8> = digits.bytes().map(|digit| digit - b'0').collect();
+    InitialRow::of(&terms)
+}
+
 /// Opens the editor with the current logs, or with empty ones if those do not fit.
 fn open_editor(store: &mut Store) {
-    if store.code().is_some() {
-        return store
-            .notices
-            .show(Notice::Refused(say!(store.language, "table-needs-core").to_owned()));
+    let runs_user_code = store.code().is_some();
+    if runs_user_code {
+        // A user server always starts with an empty log.
+        let why = say!(store.language, "table-needs-core").to_owned();
+        store.notices.show(Notice::Refused(why));
+        return;
     }
     let world = store.timeline().world();
     let servers = world.servers().len() as u8;
-    let copied = copy_logs(store.timeline());
-    let mut start = copied.unwrap_or_default();
-    let mut note = String::new();
-    if world.record().number == 0 && copied.is_some() {
-        start = world.settings().start;
-        note = note_of(&store.play.scenario(), store.language);
-    } else if copied.is_none() {
-        store.notices.show(Notice::NotCopied);
-    }
+    let is_at_start = world.record().number == 0;
+    let (start, note) = match copy_logs(store.timeline()) {
+        // The run's own table has more than the terms: commands, labels and roles.
+        Some(_) if is_at_start => {
+            (world.settings().start, note_of(&store.play.scenario(), store.language))
+        }
+        Some(copy) => (copy, String::new()),
+        None => {
+            store.notices.show(Notice::NotCopied);
+            (InitialLogs::default(), String::new())
+        }
+    };
     store.editor = Editor::new(start, servers).map(Box::new);
     if let Some(editor) = &mut store.editor {
+        // Nothing is typed yet, so closing the editor loses nothing.
         editor.is_copy = true;
         editor.note = note;
     }
@@ -106,11 +132,13 @@ fn open_editor(store: &mut Store) {
     store.drawer.tool = None;
 }
 
-/// Asks about an entry, or about a server whose log is empty.
-fn ask_about(store: &mut Store, id: NodeId, index: usize) {
-    let last = store.timeline().world().server(id).map_or(0, |it| it.node().log().last_index().0);
-    store.entry = Some((id, index))
-        .filter(|it| (last.min(1)..=last).contains(&(index as u64)) && store.entry != Some(*it));
+/// Asks about an entry; index 0 stands for a server whose log is empty. A second click on an entry deselects it.
+fn ask_about(store: &mut Store, server: NodeId, index: usize) {
+    let world = store.timeline().world();
+    let length = world.server(server).map_or(0, |it| it.node().log().last_index().0 as usize);
+    let is_valid = if length == 0 { index == 0 } else { (1..=length).contains(&index) };
+    let is_selected = store.entry == Some((server, index));
+    store.entry = if is_valid && !is_selected { Some((server, index)) } else { None };
     store.open_questions();
 }
 
@@ -119,14 +147,19 @@ fn show_claim(store: &mut Store, claim: Claim) {
     let edited = store.edited_script().map(Timeline::new);
     let Ok(question) = Question::of(edited.as_ref().unwrap_or(store.timeline())) else { return };
     let entry = store.editor.as_ref().map(|it| it.cursor).or(store.entry);
-    match entry.and_then(|entry| witness(store, &question, claim, entry)) {
-        Some(scenario) if edited.is_none() && claim != Claim::Occurs => store.open_branch(scenario),
-        Some(scenario) => store.open_run(Opening::scenario(scenario)),
-        None => {}
+    let Some(entry) = entry else { return };
+    let Some(scenario) = witness_scenario(store, &question, claim, entry) else { return };
+    // The history of a table starts from empty logs, and an edited table is another start.
+    let continues_this_run = edited.is_none() && claim != Claim::Occurs;
+    if continues_this_run {
+        store.open_branch(scenario);
+    } else {
+        store.open_run(Opening::scenario(scenario));
     }
 }
 
-fn witness(
+/// The run that shows a claim about an entry, with its title, its first note and its last note.
+fn witness_scenario(
     store: &Store,
     question: &Question<'_>,
     claim: Claim,
