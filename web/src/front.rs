@@ -7,6 +7,7 @@ use crate::shell::Shell;
 use scenario::internal::typography::{needs_space, period};
 use scenario::{key, say};
 use std::cell::RefCell;
+use view::internal::Annotations;
 use view::shapes;
 use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
@@ -178,7 +179,7 @@ impl Component for Front {
                                 </button>
                             }
                         </div>
-                        { scene(&view.scene(), &link.callback(pressed)) }
+                        { scene(&view.scene(), &Annotations::default(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
                                 <button class="plain" onclick={send(Msg::Pause)}>

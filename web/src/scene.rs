@@ -8,7 +8,9 @@ use raft::Index;
 use scenario::{key, say};
 use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
-use view::internal::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
+use view::internal::{
+    Annotations, Arrow, EntryMark, FlightMark, LinkLine, Mark, ServerMark, marks,
+};
 use view::shapes::{CROWN, shape_id};
 use view::stage::{
     Actor, EntryView, Flight, Kind, Lane, Members, Place, Press, Ring, Scene, Stage,
@@ -27,15 +29,18 @@ struct Layers {
     servers: Vec<Html>,
     throne: Html,
     members: Vec<Html>,
+    links: Vec<Html>,
+    link_legend: Html,
+    clusters: Vec<Html>,
 }
 
 /// The picture with its one button.
-pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
+pub(crate) fn scene(view: &Scene, annotations: &Annotations, notify: &Callback<Press>) -> Html {
     let stage = &view.stage;
     let mut all = Layers::default();
     let mut is_crowned = false;
     let mut has_fallen = false;
-    for mark in marks(view) {
+    for mark in marks(view, annotations) {
         match mark {
             Mark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
             Mark::Light(leader, borders) => all.lights.push(light(stage, leader, borders)),
@@ -62,6 +67,14 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
             Mark::Server(actor, parts) => all.servers.push(column(view, actor, parts, notify)),
             Mark::Throne(text, is_hint) => all.throne = throne(view, text, is_hint),
             Mark::Members(list) => all.members.push(members(list)),
+            Mark::Link(it) => all.links.push(link(it)),
+            Mark::LinkLegend([title, text], is_right) => {
+                let class = classes!("link-legend", is_right.then_some("at-right"));
+                all.link_legend = html! { <p {class}><b>{ title }</b>{ text }</p> };
+            }
+            Mark::Cluster(it) => {
+                all.clusters.push(html! { <b class={at(it.columns.len())}>{ it.name }</b> });
+            }
         }
     }
     let size = format!("of-{} rows-{}", stage.plan.columns, stage.plan.rows);
@@ -70,6 +83,8 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
         size,
         stage.first.map(|_| "has-indexes"),
         stage.plan.has_joint.then_some("has-joint"),
+        annotations.clusters.as_ref().map(|_| "has-clusters"),
+        annotations.hides_candidate_lane.then_some("has-two-lanes"),
         is_crowned.then_some("is-crowned")
     );
     html! {
@@ -79,7 +94,10 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
             <div class="lights"><svg aria-hidden="true">{ for all.lights }</svg></div>
             <>{ for all.arrows }</>
             <div class="front-room">
-                <svg class="front-flights" aria-hidden="true">{ for all.flights }</svg>
+                <svg class="front-flights" aria-hidden="true">
+                    <>{ for all.flights }</>
+                    <>{ for all.links }</>
+                </svg>
                 <>{ for all.cuts }</>
                 { all.indexes }
                 { act(view, notify) }
@@ -88,6 +106,10 @@ pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
                     { for (1..stage.servers.len()).map(|place| between(view, place, notify)) }
                 }
                 { all.throne }
+                { all.link_legend }
+                if !all.clusters.is_empty() {
+                    <p class="front-clusters">{ for all.clusters }</p>
+                }
             </div>
             if !all.members.is_empty() { <div class="front-members">{ for all.members }</div> }
         </div>
@@ -138,12 +160,28 @@ fn members(list: &Members) -> Html {
 }
 
 /// The class of a column, by its place from 0.
-fn at(place: usize) -> String {
+pub(crate) fn at(place: usize) -> String {
     format!("at-{place}")
 }
 
-fn percent(share: f32) -> String {
+pub(crate) fn percent(share: f32) -> String {
     format!("{}%", f64::from(share).fine())
+}
+
+/// A link. A path takes no percentages, so it stands in a picture of 100 by 100 that is stretched.
+fn link(link: &LinkLine) -> Html {
+    let point = |(x, y): (f32, f32)| format!("{} {}", f64::from(x).fine(), f64::from(y).fine());
+    let curve = format!("M{}Q{} {}", point(link.ends[0]), point(link.control), point(link.ends[1]));
+    let (x, y) = link.middle();
+    let class = classes!("front-link", link.fault.as_ref().map(|_| "is-faulty"));
+    html! {
+        <>
+            <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path {class} d={curve} /></svg>
+            if let Some(fault) = &link.fault {
+                <text class="link-label" x={percent(x)} y={percent(y)} dy="-.8em">{ fault }</text>
+            }
+        </>
+    }
 }
 
 /// The light of a leader on the lanes, which ends where the network is cut.
@@ -312,6 +350,7 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     for detail in details {
         match detail {
             EntryMark::Uncommitted => class.push("is-open"),
+            EntryMark::OnlyTerm => class.push("is-term"),
             EntryMark::Unsynced => class.push("is-unsynced"),
             EntryMark::Conflicting => class.push("is-struck"),
             EntryMark::Highlighted => class.push("is-named"),

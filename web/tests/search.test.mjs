@@ -11,12 +11,19 @@ const open = (t, fragment, options) => openLab(t, here, fragment, options);
 
 const shows = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 
+/** An answer plays its first step by itself, in the lesson view. The note before it has this text. */
+async function goesBackTo(page, text) {
+  await page.locator('.telling-turn').getByText(/^2 of/).waitFor();
+  await click(page, 'Back');
+  await shows(page, text);
+}
+
 test('a link starts the search, and its counterexample plays', async (t) => {
   for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
     const page = await open(t, 'servers=3&manual=on&rules.off=up-to-date-log;search', viewport);
     await shows(page, 'It takes 12 steps');
     await click(page, 'Play it');
-    await shows(page, 'This is the shortest run');
+    await goesBackTo(page, 'This is the shortest run');
   }
 });
 
@@ -64,5 +71,5 @@ test('the random search answers alone in a cluster with snapshots, and its run p
   const page = await open(t, 'servers=3&at=1s&raft.snapshot-every=50&rules.off=up-to-date-log;search');
   await shows(page, 'The random search answers alone');
   await click(page, 'Play it');
-  await shows(page, 'The search found this run from here');
+  await goesBackTo(page, 'The search found this run from here');
 });

@@ -46,15 +46,15 @@ pub mod internal {
 }
 
 use pen::Pen;
+use stage::Staged;
 use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
 use view::geometry::text_width;
 use view::internal::Pinned;
-use view::internal::captioned;
 use view::msg::Msg;
-use view::stage::{Plan, Scene};
+use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
 
@@ -152,7 +152,7 @@ impl Picture {
         let motion = Motion::of(&store);
         let palette = Palette::of(self.theme);
         let mut pen = Pen::new(palette, frame.language);
-        let scene = stage.map(|plan| staged(&store, plan));
+        let scene = stage.map(|plan| Staged::of(&store, plan));
         self.panels(&mut pen, &frame, &motion, scene.as_ref());
         if let Some(it) = Pinned::of(&store) {
             pins::draw(&mut pen, &it, width);
@@ -161,17 +161,11 @@ impl Picture {
     }
 
     /// Draws every panel below the title.
-    fn panels(
-        &self,
-        pen: &mut Pen,
-        frame: &Frame,
-        motion: &Motion,
-        stage: Option<&(Scene, String)>,
-    ) {
+    fn panels(&self, pen: &mut Pen, frame: &Frame, motion: &Motion, stage: Option<&Staged>) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         pen.down(Self::TITLE);
-        if let Some((scene, sentence)) = stage {
-            stage::draw(pen, scene, sentence, width);
+        if let Some(staged) = stage {
+            stage::draw(pen, staged, width);
         }
         for panel in &self.panels {
             match panel {
@@ -184,11 +178,6 @@ impl Picture {
             }
         }
     }
-}
-
-/// The stage at the store's moment, and its sentence.
-fn staged(store: &Store, plan: Plan) -> (Scene, String) {
-    captioned(store.playback(), plan, store.language())
 }
 
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.

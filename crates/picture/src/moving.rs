@@ -7,8 +7,8 @@ use crate::flights::Flights;
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
-use crate::stage::{Look, Room};
-use crate::{NoPicture, Picture, cluster, in_words, logs, palette, pins, staged, whole};
+use crate::stage::{Look, Room, Staged};
+use crate::{NoPicture, Picture, cluster, in_words, logs, palette, pins, whole};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
@@ -163,9 +163,9 @@ impl Scenes {
 
     fn draw(&self, frame: &Frame, motion: &Motion) -> Pen {
         let mut pen = Pen::new(Palette::of(self.picture.theme), frame.language);
-        let mut stage = self.stage.map(|plan| staged(&self.store, plan));
+        let mut stage = self.stage.map(|plan| Staged::of(&self.store, plan));
         // Without a motion, messages and timers are animated by themselves.
-        if let Some((scene, _)) = stage.as_mut()
+        if let Some(Staged { scene, .. }) = stage.as_mut()
             && *motion == Motion::default()
         {
             scene.stage.flights.clear();
@@ -187,17 +187,17 @@ impl Scenes {
     /// Takes in the messages and timers of this moment.
     fn see(&mut self, frame: &Frame, now: Time) {
         let ring = cluster::ring(frame, self.picture.width);
-        let stage = self.room().zip(self.stage.map(|plan| staged(&self.store, plan).0));
+        let stage = self.room().zip(self.stage.map(|plan| Staged::of(&self.store, plan)));
         let place = |id| match &stage {
-            Some((room, scene)) => {
+            Some((room, Staged { scene, .. })) => {
                 scene.stage.servers.iter().find(|it| it.id == id).map(|it| room.place(it))
             }
             None => ring.place(id),
         };
         let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut looks = Vec::new();
-        if let Some((room, scene)) = &stage {
-            for mark in marks(scene) {
+        if let Some((room, staged)) = &stage {
+            for mark in marks(&staged.scene, &staged.annotations) {
                 if let Mark::Flight(it, details) = mark {
                     looks.push((it.id, Look::of(&pen, it, &details, *room)));
                 }

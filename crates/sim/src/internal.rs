@@ -94,6 +94,16 @@ pub fn recoveries(world: &World) -> &[PastRecovery] {
     &world.cluster.recoveries
 }
 
+/// The commit index that a server knows; for a crashed one, the last that it knew.
+#[must_use]
+pub fn last_commit_index(server: &crate::Server) -> raft::Index {
+    if server.running().is_some() {
+        server.node().commit_index()
+    } else {
+        server.saved_commit_index()
+    }
+}
+
 /// The commands in the initial logs, each once, with its position.
 #[must_use]
 pub fn initial_commands(settings: &crate::Settings) -> Vec<(raft::LogPosition, crate::Command)> {

@@ -85,8 +85,14 @@ pub mod internal {
     pub use crate::geometry::chips::{Chip, chips};
     pub use crate::page::{Page, panels};
     pub use crate::route::{Location, Route};
+    pub use crate::stage::annotations::Annotations;
+    pub use crate::stage::clients::ClientCard;
+    pub use crate::stage::clusters::Cluster;
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
+    pub use crate::stage::links::{LinkLine, Links};
     pub use crate::stage::narration::captioned;
+    pub use crate::stage::runs::RunTab;
+    pub use crate::stage::texts::server_names;
     pub use crate::state::embed::autoplays;
     pub use crate::state::past::HistoryStep;
     pub use crate::state::store::{Effect, Toolbox};

@@ -5,6 +5,7 @@ use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
 use crate::frame::{Annex, Frame, Motion};
 use crate::stage::Narration;
+use crate::stage::annotations::Annotations;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::answers::Answers;
@@ -30,6 +31,8 @@ pub struct Page {
     pub annex: Rc<Annex>,
     /// The stage, if it is shown in place of the panels.
     pub telling: Option<Narration>,
+    /// The rest of what the stage shows.
+    pub annotations: Annotations,
     /// The screen of the lesson.
     pub screen: Screen,
     /// The panels of the compared run, if there is room for both.
@@ -94,9 +97,12 @@ impl Page {
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
         let other = if has_room { store.of_other(OtherRun::of) } else { None };
         let other = other.unwrap_or_default();
+        let telling = Narration::of(store, &frame);
+        let annotations = telling.as_ref().map(|it| Annotations::of(store, &it.scene));
         Self {
             annex: Rc::new(Annex::of(store)),
-            telling: Narration::of(store, &frame),
+            telling,
+            annotations: annotations.unwrap_or_default(),
             screen: store.screen(),
             other: other.frame,
             other_table: other.table,

@@ -5,10 +5,31 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 23] = [
-    "tokens", "layout", "controls", "cluster", "panels", "timeline", "start", "front", "scene",
-    "painted", "drawer", "menu", "broken", "learning", "film", "narrow", "compare", "own-log",
-    "embed", "telling", "manual", "editor", "download",
+const FILES: [&str; 24] = [
+    "tokens",
+    "layout",
+    "controls",
+    "cluster",
+    "panels",
+    "timeline",
+    "start",
+    "front",
+    "scene",
+    "painted",
+    "drawer",
+    "menu",
+    "broken",
+    "learning",
+    "film",
+    "narrow",
+    "compare",
+    "own-log",
+    "embed",
+    "telling",
+    "annotations",
+    "manual",
+    "editor",
+    "download",
 ];
 
 /// Writes `target/page.css`, if that changes it.

@@ -111,7 +111,7 @@ impl App {
                 <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">
                     { &narration.large }
                 </h2>
-                { scene(&narration.scene, &self.dispatch.reform(Intent::Press)) }
+                { scene(&narration.scene, &self.page.annotations, &self.dispatch.reform(Intent::Press)) }
             </div>
         }
     }

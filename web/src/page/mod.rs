@@ -24,6 +24,7 @@ mod other;
 mod panels;
 mod panes;
 mod stage;
+mod stage_parts;
 mod tabs;
 mod texts;
 mod waiting;

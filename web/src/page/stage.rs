@@ -3,17 +3,19 @@
 use super::app::App;
 use super::header::preferences;
 use super::notice::notice;
+use super::stage_parts::{clients, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::pins::pinned;
-use crate::panel::question::aims;
-use crate::panel::word::{told, word};
+use crate::panel::question::{aims, verdict};
+use crate::panel::word::{told_with, word};
 use crate::scene::{AGAIN, glyph, scene};
 use scenario::internal::typography::colon;
 use scenario::{Word, say};
 use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
+use view::internal::Edit;
 use view::msg::{LessonAsk, Msg};
 use view::stage::{Narration, Screen, unbroken};
 use yew::prelude::*;
@@ -23,6 +25,9 @@ impl App {
     fn staged(&self, telling: &Narration, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
         let dispatch = &self.dispatch;
+        let annotations = &self.page.annotations;
+        let is_asking = lesson.question.as_ref().is_some_and(|it| it.is_open);
+        let edit_logs = Intent::Edit(Edit::OpenInitial);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         let page_class = classes!("front", "is-lesson", presents.then_some("is-presented"));
@@ -43,7 +48,11 @@ impl App {
                 </header>
                 <main>
                     <div class="front-play">
-                        { scene(&telling.scene, &self.dispatch.reform(Intent::Press)) }
+                        if let Some(tabs) = &annotations.runs { { runs(tabs, language, dispatch) } }
+                        if let Some(cards) = &annotations.clients {
+                            { clients(cards, &telling.scene, is_asking) }
+                        }
+                        { scene(&telling.scene, annotations, &dispatch.reform(Intent::Press)) }
                         { self.below(lesson) }
                     </div>
                     <div class="telling">
@@ -62,9 +71,16 @@ impl App {
                         if lesson.is_last && self.page.asks_figure_8 {
                             { crate::panel::lesson::figure_8(language, dispatch) }
                         }
+                        if lesson.is_last && self.page.has_initial_logs && !presents {
+                            <p>
+                                { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
+                            </p>
+                        }
                         { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
-                        <div class="telling-turn">
+                        <div
+                            class="telling-turn"
+                        >
                             <button
                                 disabled={lesson.place <= 1 && !lesson.is_left}
                                 onclick={on_click(dispatch, Msg::PreviousNote)}
@@ -131,6 +147,12 @@ impl App {
         let is_asking = lesson.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let setup = is_asking.then_some("is-setup");
         let tabindex = is_asking.then_some("0");
+        // While a step plays, the text is about an earlier picture.
+        let described = if lesson.is_passing { None } else { Some(&telling.scene) };
+        let told = |text: &str, words: &[Word]| {
+            let between = |plain: &str| with_servers(plain, described);
+            told_with(&unbroken(text, language), words, language, &between)
+        };
         let note = || {
             html! {
                 if let Some(asked) = telling.word {
@@ -145,7 +167,7 @@ impl App {
                         class={classes!("telling-rest", setup)}
                         {tabindex}
                     >
-                        { told(&unbroken(&telling.rest, language), &rest, language) }
+                        { told(&telling.rest, &rest) }
                     </p>
                 }
             }
@@ -161,13 +183,15 @@ impl App {
                 aria-label={say!(language, "panel.lesson")}
             >
                 if !telling.above.is_empty() {
-                    <p key={telling.above.clone()} class="telling-above">{ &telling.above }</p>
+                    <p key={telling.above.clone()} class="telling-above">
+                        { with_servers(&telling.above, described) }
+                    </p>
                 }
                 if is_asking {
                     { note() }
                 }
                 <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>
-                    { told(&unbroken(&telling.large, language), &large, language) }
+                    { told(&telling.large, &large) }
                 </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
@@ -180,7 +204,12 @@ impl App {
                     { self.answers(question) }
                 }
                 if !is_asking { { note() } }
-                if lesson.is_left { <p class="telling-above">{ say!(language, "lesson-left") }</p> }
+                if let Some(texts) = &self.page.annotations.violation {
+                    { violation(texts, &telling.scene) }
+                }
+                if lesson.is_left {
+                    <p class="telling-above">{ say!(language, "lesson-left") }</p>
+                }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
                     <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p>
                 }
@@ -188,26 +217,23 @@ impl App {
         }
     }
 
-    /// The answers that are no servers as buttons; afterwards the right ones and the reader's.
+    /// The answers as buttons, unless all are servers; afterwards the right ones and the reader's.
     fn answers(&self, question: &QuestionView) -> Html {
         let language = self.page.frame.language;
+        // One button beside several servers would stand out as the answer.
+        let has_buttons = question.answers.iter().any(|it| it.server.is_none());
         let answer = |(place, it): (usize, &AnswerView)| {
             if question.is_open {
                 let onclick = on_click(&self.dispatch, Msg::Lesson(LessonAsk::Answer(place)));
-                return html! { if it.server.is_none() { <button {onclick}>{ &it.label }</button> } };
+                return html! { if has_buttons { <button {onclick}>{ &it.label }</button> } };
             }
+            let (class, sign) = verdict(question, it, language);
             html! {
                 if it.is_right || it.is_yours {
-                    <span class={it.is_right.then_some("is-right")}>
-                        if it.is_right {
-                            <span role="img" aria-label={say!(language, "is-right")}>
-                                { "✓ " }
-                            </span>
-                        }
+                    <span {class}>
+                        { sign }
                         { &it.label }
-                        if it.is_yours {
-                            <small>{ " · " }{ say!(language, "stage-yours") }</small>
-                        }
+                        if it.is_yours { <small>{ " · " }{ say!(language, "stage-yours") }</small> }
                     </span>
                 }
             }

@@ -17,8 +17,8 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
     let is_long = question.answers.iter().any(|answer| SHORT < answer.label.chars().count());
     let class = classes!("answers", is_long.then_some("is-long"));
     let answer = |(place, answer): (usize, &AnswerView)| {
-        let class =
-            classes!(answer.is_right.then_some("is-right"), answer.is_yours.then_some("is-yours"));
+        let (class, sign) = verdict(question, answer, language);
+        let class = classes!(class, answer.is_yours.then_some("is-yours"));
         let key = format!("{place} {} {}", answer.label, answer.is_right);
         html! {
             <button
@@ -27,13 +27,8 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
                 disabled={!question.is_open}
                 onclick={on_click(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}
             >
-                if answer.is_right {
-                    <span aria-hidden="true">{ "✓" }</span>
-                    <span class="unseen">{ say!(language, "is-right") }</span>
-                }
-                <b>
-                    { &answer.label }
-                </b>
+                { sign }
+                <b>{ &answer.label }</b>
                 if answer.is_yours { <small>{ say!(language, "yours") }</small> }
             </button>
         }
@@ -52,6 +47,23 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
             </div>
         </div>
     }
+}
+
+/// The class and the sign of a right answer, or of the reader's wrong one, once the run has shown which it is.
+pub(crate) fn verdict(
+    question: &QuestionView,
+    answer: &AnswerView,
+    language: Language,
+) -> (Option<&'static str>, Html) {
+    let is_decided = question.answers.iter().any(|it| it.is_right);
+    let (class, sign, label) = if answer.is_right {
+        ("is-right", "✓ ", say!(language, "is-right"))
+    } else if answer.is_yours && is_decided {
+        ("is-wrong", "✕ ", say!(language, "is-wrong"))
+    } else {
+        return (None, Html::default());
+    };
+    (Some(class), html! { <span role="img" aria-label={label}>{ sign }</span> })
 }
 
 /// A task: the facts that must hold, and the number of faults that it took.

@@ -32,6 +32,16 @@ pub(crate) fn named(id: &str, text: &str, language: Language) -> Html {
 
 /// A text in which the first of each of these words has its meaning.
 pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
+    told_with(text, words, language, &|plain| html! { { plain.to_owned() } })
+}
+
+/// The same with another way to draw the text between those words.
+pub(crate) fn told_with(
+    text: &str,
+    words: &[Word],
+    language: Language,
+    between: &dyn Fn(&str) -> Html,
+) -> Html {
     let found = words.iter().filter_map(|word| Some((word.find(text, language)?, *word)));
     let mut found: Vec<_> = found.collect();
     found.sort_by_key(|(place, _)| place.start);
@@ -40,7 +50,7 @@ pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
     for (place, known) in found {
         // Of two that overlap the first one counts.
         if from <= place.start {
-            parts.push(html! { { text[from..place.start].to_owned() } });
+            parts.push(between(&text[from..place.start]));
             let button = html! {
                 <button class="word" title={known.says(language)} data-word={known.id()}>
                     { text[place.clone()].to_owned() }
@@ -54,7 +64,7 @@ pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
             });
         }
     }
-    parts.push(html! { { text[from..].to_owned() } });
+    parts.push(between(&text[from..]));
     html! { <>{ for parts }</> }
 }
 

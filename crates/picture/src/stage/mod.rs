@@ -4,12 +4,13 @@ mod server;
 
 use crate::cluster::{FLIGHTS, cross, shape};
 use crate::palette::Palette;
-use crate::pen::{Pen, lines};
+use crate::pen::{Pen, cut, lines};
 use server::{ROW, column, write};
 use view::geometry::{Point, Round, path, translate};
-use view::internal::{Arrow, FlightMark, Mark, marks};
+use view::internal::{Annotations, Arrow, Cluster, FlightMark, LinkLine, Mark, captioned, marks};
 use view::shapes::CROWN;
-use view::stage::{Actor, Flight, Lane, Scene, Stage};
+use view::stage::{Actor, Flight, Lane, Plan, Scene, Stage};
+use view::store::Store;
 
 const MARGIN: f64 = 14.0;
 /// The width of the lanes' names.
@@ -19,6 +20,23 @@ const TOP: f64 = 82.0;
 /// The pixels for one percent of the stage's height.
 const PERCENT: f64 = 3.0;
 const LOGS: f64 = TOP + 83.0 * PERCENT;
+/// The height of the brackets below the logs, with their names.
+const BRACKETS: f64 = 24.0;
+
+/// The stage at one moment, with its sentence.
+#[derive(Clone, Debug)]
+pub(crate) struct Staged {
+    pub(crate) scene: Scene,
+    pub(crate) annotations: Annotations,
+    pub(crate) sentence: String,
+}
+
+impl Staged {
+    pub(crate) fn of(store: &Store, plan: Plan) -> Self {
+        let (scene, sentence) = captioned(store.playback(), plan, store.language());
+        Self { annotations: Annotations::of_run(store.playback(), &scene), scene, sentence }
+    }
+}
 
 /// The places on a stage of this width.
 #[derive(Clone, Copy, Debug)]
@@ -47,7 +65,8 @@ impl Room {
 }
 
 /// Draws the sentence and the stage, right below the title.
-pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
+pub(crate) fn draw(pen: &mut Pen, staged: &Staged, width: f64) {
+    let Staged { scene, annotations, sentence } = staged;
     let stage = &scene.stage;
     let palette = pen.palette();
     let room = Room { width, columns: stage.plan.columns };
@@ -64,7 +83,7 @@ pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
             line,
         );
     }
-    let all = marks(scene);
+    let all = marks(scene, annotations);
     // An animation stacks its parts in the order in which they first appear, so empty layers count too.
     for name in LAYERS {
         pen.part(name);
@@ -80,7 +99,8 @@ pub(crate) fn draw(pen: &mut Pen, scene: &Scene, sentence: &str, width: f64) {
             message(pen, it, details, room);
         }
     }
-    pen.down(bottom(stage) - pen.height());
+    let brackets = if annotations.clusters.is_some() { BRACKETS } else { 0.0 };
+    pen.down(bottom(stage) + brackets - pen.height());
 }
 
 /// The layers of the stage, from the back to the front.
@@ -91,9 +111,14 @@ const fn layer(mark: &Mark<'_>) -> &'static str {
         Mark::Lane(..) => "lanes",
         Mark::Light(..) => "lights",
         Mark::Arrow(..) => "arrows",
-        Mark::Flight(..) | Mark::Cut(_) | Mark::PlannedCut(_) | Mark::Indexes(_) => "ground",
+        Mark::Flight(..)
+        | Mark::Cut(_)
+        | Mark::PlannedCut(_)
+        | Mark::Indexes(_)
+        | Mark::Link(_)
+        | Mark::Cluster(_) => "ground",
         Mark::Server(..) => "servers",
-        Mark::Throne(..) => "throne",
+        Mark::Throne(..) | Mark::LinkLegend(..) => "throne",
         Mark::Members(_) => "members",
     }
 }
@@ -126,7 +151,52 @@ fn mark(pen: &mut Pen, scene: &Scene, (place, mark): (usize, &Mark<'_>), room: R
             let at = Point::new(MARGIN + place as f64 * room.width / 2.0, LOGS - 7.0);
             write(pen, at, palette.ink, "", &list.to_string());
         }
+        Mark::Link(it) => link(pen, it, room),
+        Mark::LinkLegend(texts, is_right) => {
+            let (x, anchor) = if *is_right { (98.0, "end") } else { (2.0, "start") };
+            let look = format!("text-anchor=\"{anchor}\"");
+            write(pen, room.point((x, 6.0)), palette.danger, &look, &texts[0]);
+            write(pen, room.point((x, 11.0)), palette.muted, &look, &texts[1]);
+        }
+        Mark::Cluster(it) => cluster(pen, it, room, bottom(stage)),
     }
+}
+
+fn link(pen: &mut Pen, link: &LinkLine, room: Room) {
+    let palette = pen.palette();
+    let [from, control, to] = [link.ends[0], link.control, link.ends[1]].map(|it| {
+        let point = room.point(it);
+        format!("{} {}", point.x.px(), point.y.px())
+    });
+    let (colour, dashes) = match link.fault {
+        Some(_) => (palette.danger, "6 4"),
+        None => (palette.muted, "none"),
+    };
+    pen.raw(&format!(
+        "<path d=\"M{from}Q{control} {to}\" fill=\"none\" stroke=\"{colour}\" \
+         stroke-width=\"1.5\" stroke-dasharray=\"{dashes}\"/>"
+    ));
+    if let Some(fault) = &link.fault {
+        // The outline keeps the line away from the letters.
+        let look = format!(
+            "text-anchor=\"middle\" stroke=\"{}\" stroke-width=\"5\" paint-order=\"stroke\"",
+            palette.panel
+        );
+        // A lost message ends in the middle, so the label stands above that.
+        let middle = room.point(link.middle());
+        write(pen, Point::new(middle.x, middle.y - 9.0), colour, &look, fault);
+    }
+}
+
+fn cluster(pen: &mut Pen, cluster: &Cluster, room: Room, top: f64) {
+    let ink = pen.palette().ink;
+    let left = MARGIN + NAMES + room.column() * cluster.columns.start as f64 + 3.0;
+    let width = room.column() * cluster.columns.len() as f64 - 6.0;
+    let [x, y, across] = [left, top, width].map(Round::px);
+    pen.raw(&format!("<path d=\"M{x} {y}v5h{across}v-5\" fill=\"none\" stroke=\"{ink}\"/>"));
+    let name = cut(cluster.name, width + 6.0, 10.0);
+    let at = Point::new(left + width / 2.0, top + 18.0);
+    write(pen, at, ink, "text-anchor=\"middle\" font-size=\"10\"", &name);
 }
 
 fn bottom(stage: &Stage) -> f64 {
@@ -179,7 +249,7 @@ fn arrow(pen: &mut Pen, arrow: Arrow, text: &str, is_lit: bool) {
         Arrow::StepsDown => {
             let [from, between, to] = [leader, candidate, follower].map(Round::px);
             let line = format!("M14 {from}H5V{to}h9m-4-3 4 3-4 3M14 {between}H5");
-            (line, Point::new(MARGIN + 10.0, follower + 27.0))
+            (line, Point::new(MARGIN + 10.0, follower + 43.0))
         }
     };
     pen.raw(&format!("<path d=\"{line}\" fill=\"none\" stroke=\"{ink}\"/>"));

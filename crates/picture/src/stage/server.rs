@@ -170,6 +170,7 @@ fn entry(
     for detail in details {
         match detail {
             EntryMark::Uncommitted => (fill, dashes) = (palette.panel, "4 3"),
+            EntryMark::OnlyTerm => fill = colours.tint,
             EntryMark::Unsynced => is_striped = true,
             EntryMark::Conflicting => {
                 (line, look) = (palette.danger, " text-decoration=\"line-through\"")
@@ -179,8 +180,14 @@ fn entry(
                     format!("fill=\"none\" stroke=\"{}\" stroke-width=\"2\"", palette.accent);
                 cell(pen, Point::new(at.x, at.y - 1.5), (width + 3.0, height + 3.0), &look);
             }
-            EntryMark::Term(term) if 90.0 < width => text = format!("{text} · {term}"),
-            EntryMark::Term(_) => number = saved.term.0.to_string(),
+            EntryMark::Term(term) => {
+                let with_term = format!("{text} · {term}");
+                if 90.0 < width && cut(&with_term, width, 12.0) == with_term {
+                    text = with_term;
+                } else {
+                    number = saved.term.0.to_string();
+                }
+            }
         }
     }
     let border = format!("stroke=\"{line}\" stroke-dasharray=\"{dashes}\"");

@@ -4,8 +4,7 @@ use scenario::Language;
 use sim::{Edge, MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
 use view::frame::Moving;
-use view::stage::{Button, EntryView, Kind, Members, Place, Plan, Ring};
-use view::store::Store;
+use view::stage::{Button, EntryView, Kind, Members, Place, Ring};
 
 /// A leader, a candidate and a follower with one entry each, and one message.
 fn scene() -> Scene {
@@ -61,20 +60,49 @@ const CHANGES: &[Change] = &[
     ("mistaken", |it| it.stage.servers[2].ring = Some(Ring::Wrong)),
     ("note", |it| it.stage.servers[2].note = "cut off".into()),
     ("nextIndex", |it| it.stage.servers[2].next_row = Some(1)),
+    ("only a term", |it| it.stage.servers[2].log[0].text.clear()),
     ("uncommitted", |it| it.stage.servers[2].log[0].is_safe = false),
     ("unsynced", |it| it.stage.servers[2].log[0].is_writing = true),
     ("conflicting", |it| it.stage.servers[2].log[0].conflicts = true),
     ("highlighted", |it| it.stage.servers[2].log[0].is_lit = true),
 ];
 
+type AnnotationChange = (&'static str, fn(&mut Annotations));
+
+fn line(fault: Option<&str>) -> Vec<LinkLine> {
+    let fault = fault.map(str::to_owned);
+    vec![LinkLine { ends: [(10.0, 10.0), (50.0, 50.0)], control: (30.0, 30.0), fault }]
+}
+
+const ANNOTATION_CHANGES: &[AnnotationChange] = &[
+    ("commit indexes", |it| it.commit_indexes = vec![Index(0); 3]),
+    ("shortened", |it| it.is_shortened = true),
+    ("working link", |it| it.links.lines = line(None)),
+    ("faulty link", |it| it.links.lines = line(Some("cut"))),
+    ("link legend", |it| it.links.legend = Some(["3 cut".into(), "others".into()])),
+    ("cluster", |it| it.clusters = Some(vec![Cluster { name: "Old", columns: 0..2 }])),
+];
+
 #[test]
 fn each_mark_changes_the_picture() {
-    let mut seen: Vec<(&str, String)> = Vec::new();
+    let plain =
+        Staged { scene: scene(), annotations: Annotations::default(), sentence: String::new() };
+    let mut all = Vec::new();
     for (name, change) in CHANGES {
-        let (mut scene, mut pen) =
-            (scene(), Pen::new(Palette::of(Theme::Light), Language::ENGLISH));
-        change(&mut scene);
-        draw(&mut pen, &scene, "", 620.0);
+        let mut staged = plain.clone();
+        change(&mut staged.scene);
+        all.push((name, staged));
+    }
+    for (name, change) in ANNOTATION_CHANGES {
+        let mut staged = plain.clone();
+        change(&mut staged.annotations);
+        all.push((name, staged));
+    }
+
+    let mut seen: Vec<(&str, String)> = Vec::new();
+    for (name, staged) in all {
+        let mut pen = Pen::new(Palette::of(Theme::Light), Language::ENGLISH);
+        draw(&mut pen, &staged, 620.0);
         let svg = pen.into_text();
         let same = seen.iter().find(|(_, other)| *other == svg).map(|(other, _)| other);
         assert_eq!(same, None, "{name} is not drawn");

@@ -143,7 +143,7 @@ fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
 }
 
 #[test]
-fn an_animated_stage_has_the_captions_of_its_lanes_and_the_labels_of_its_messages() {
+fn an_animated_stage_has_the_captions_of_its_lanes_and_the_word_for_a_refusal() {
     let text = "scenario/raft-scenario 1\nservers 3\nseed 7\nnetwork latency 10ms\nat 0ms timeout S1\n\
         at 0ms timeout S2\nat 15ms\nnote S2 has voted for itself.\n";
     let store = open(text, Some(Time::ms(19)), Language::ENGLISH).unwrap();
@@ -151,7 +151,7 @@ fn an_animated_stage_has_the_captions_of_its_lanes_and_the_labels_of_its_message
     let still = picture().draw_on(&store, stage).unwrap();
     let svg = picture().play_on(&store, passage(0, 40), stage).unwrap();
     let moving = svg.split("raft-moves\">").nth(1).unwrap();
-    for text in [">asks for", ">rejects<"] {
+    for text in [">asks for", " · rejects<"] {
         assert!(still.contains(text) && moving.contains(text), "{text}");
     }
 }

@@ -14,6 +14,7 @@ mod status;
 pub(crate) mod table;
 pub(crate) mod verdict;
 mod violation;
+mod voters;
 
 pub use crate::remark::refusal;
 pub use causal_chain::{concern, index};

@@ -1,10 +1,12 @@
 //! The answers about a table of logs, in sentences and as runs with notes.
 
+use super::voters;
 use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{LogPosition, NodeId, NodeSet};
 use scenario::internal::typography::{comma, join};
 use scenario::{Language, Moment, Scenario, Text, key, say};
 use sim::internal::table::{Flaw, Leadership, Logs, Vote, row};
+use sim::{RoleKind, Run};
 use sim::{Script, Settings, Time, World};
 
 /// The reason why a table cannot occur.
@@ -339,8 +341,12 @@ pub fn fate(
 /// The work of one leader.
 #[must_use]
 pub fn reign(leadership: &Leadership, language: Language) -> String {
-    let mut lines =
-        vec![say!(language, "witness-wins", server = leadership.leader, term = leadership.term)];
+    reign_with_votes(leadership, "", language)
+}
+
+fn reign_with_votes(leadership: &Leadership, votes: &str, language: Language) -> String {
+    let wins = say!(language, "witness-wins", server = leadership.leader, term = leadership.term);
+    let mut lines = vec![wins, votes.to_owned()];
     match leadership.appends {
         0 => {}
         1 => lines.push(say!(language, "witness-appends.one").to_owned()),
@@ -365,7 +371,20 @@ pub fn reign(leadership: &Leadership, language: Language) -> String {
 /// A witness as a scenario with a note for each leader, between a first note and a last sentence.
 #[must_use]
 pub fn scenario(witness: Witness, texts: &[String; 3], language: Language) -> Scenario {
-    let notes: Vec<_> = witness.reigns.iter().map(|(at, it)| (*at, reign(it, language))).collect();
+    let mut run = Run::new(&witness.script);
+    let mut notes = Vec::new();
+    for (at, leadership) in &witness.reigns {
+        let mut votes = String::new();
+        while let Some(record) = run.step(&witness.script, *at) {
+            let has_won = record.followed.change.is_some_and(|change| {
+                change.to == RoleKind::Leader && change.term.0 == leadership.term
+            });
+            if has_won {
+                votes = voters::sentences(run.world(), leadership.leader, language);
+            }
+        }
+        notes.push((*at, reign_with_votes(leadership, &votes, language)));
+    }
     let end = notes.last().map_or(witness.begins, |it| it.0);
     narrated(witness.script, (witness.begins, &notes, end), texts, language)
 }

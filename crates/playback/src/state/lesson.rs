@@ -97,6 +97,20 @@ impl Lesson {
         self.scenario.teaching.question_at(self.scenario.notes.get(place)?.moment)
     }
 
+    /// True if this note is about the second run. None if the lesson leaves the choice to its reader.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_second_run_at(&self, place: usize) -> Option<bool> {
+        self.scenario.teaching.is_second_run_at(self.scenario.notes.get(place)?.moment)
+    }
+
+    /// The number of the first note that is about the second run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_note_of_second_run(&self) -> Option<usize> {
+        (0..self.scenario.notes.len()).find(|place| self.is_second_run_at(*place) == Some(true))
+    }
+
     /// The task of the current note.
     #[must_use]
     pub fn goal(&self) -> Option<&Goal> {

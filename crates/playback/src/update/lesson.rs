@@ -32,7 +32,30 @@ impl Playback {
             self.end_comparison();
             self.timeline.switch(self.home);
         }
-        self.start_seek(at)
+        let remark = self.show_run_of(place);
+        self.start_seek(at).or(remark)
+    }
+
+    /// Shows the run that this note is about, at the same time.
+    #[doc(hidden)]
+    pub fn show_run_of(&mut self, place: usize) -> Option<Remark> {
+        let lesson = self.lesson.as_ref()?;
+        let is_second = lesson.is_second_run_at(place)?;
+        let comparison = lesson.scenario.teaching.comparison?;
+        let is_compared = self.pair.as_ref().is_some_and(|pair| pair.comparison == comparison);
+        if is_second && !is_compared {
+            // The reader has ended the lesson's comparison, or replaced it.
+            self.end_comparison();
+            if let Some(remark) = self.begin_comparison() {
+                return Some(remark);
+            }
+        }
+        let pair = self.pair.as_ref()?;
+        if pair.comparison == comparison && pair.is_changed != is_second {
+            self.keep_pair();
+            self.turn();
+        }
+        None
     }
 
     /// Shows the last note at or before this time, without moving the run.
@@ -94,14 +117,21 @@ impl Playback {
         lesson.passage = None;
         lesson.reached = None;
         lesson.place += 1;
+        let place = lesson.place;
+        // Without a branch for the second run, the first one stays.
+        self.show_run_of(place);
         true
     }
 
-    /// True if a passage plays in a lesson that expects a violation. Its next note explains that.
+    /// True if a passage plays in a lesson that expects a violation, or in its second run, of which it can expect
+    /// nothing. Its next note explains that.
     pub(crate) fn narrates_violation(&self) -> bool {
-        let playing = self.lesson.iter().filter(|it| it.passage.is_some());
-        let mut expects = playing.flat_map(|it| &it.scenario.expects);
-        expects.any(|it| matches!(it.claim, scenario::Claim::Breaks(..)))
+        let Some(lesson) = self.lesson.as_ref().filter(|it| it.passage.is_some()) else {
+            return false;
+        };
+        let is_second_run = self.pair.as_ref().is_some_and(|pair| pair.is_changed);
+        let mut expects = lesson.scenario.expects.iter();
+        is_second_run || expects.any(|it| matches!(it.claim, scenario::Claim::Breaks(..)))
     }
 
     /// The reader goes elsewhere while a passage is being played.

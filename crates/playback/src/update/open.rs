@@ -133,6 +133,7 @@ impl Playback {
             StartAt::AtLink(link) => playback.start_seek_to_link(*link),
             StartAt::AtNote(note) => playback.go_to_note(note),
         };
+        playback.keep_pair();
         Opened { playback, plays, remark: remark.or(arrived).or(compared) }
     }
 }

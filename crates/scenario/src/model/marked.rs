@@ -26,6 +26,12 @@ pub enum Marked {
     Nothing,
     /// An item of a `pin` line; none for `pin none`. It holds until the next such line.
     Pin(Option<Pin>),
+    /// The requests of clients and their replies, in the whole lesson: `client`.
+    Client,
+    /// The second run of the lesson's comparison, from this note on: `second-run`.
+    SecondRun,
+    /// The first run again, from this note on: `first-run`.
+    FirstRun,
 }
 
 impl Marked {
@@ -53,6 +59,9 @@ impl Marked {
         match name.as_str() {
             "next" => server(words).map(Self::Next),
             "index" => Ok(Self::Indexes),
+            "client" => Ok(Self::Client),
+            "second-run" => Ok(Self::SecondRun),
+            "first-run" => Ok(Self::FirstRun),
             "none" => Ok(Self::Nothing),
             _ => Err(words.error(first, phrase!("wants-mark"))),
         }
@@ -79,6 +88,9 @@ impl fmt::Display for Marked {
             Self::Put(key, value) => write!(f, "{key} = {value}"),
             Self::Next(id) => write!(f, "next {id}"),
             Self::Indexes => f.write_str("index"),
+            Self::Client => f.write_str("client"),
+            Self::SecondRun => f.write_str("second-run"),
+            Self::FirstRun => f.write_str("first-run"),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
             Self::Pin(Some(pin)) => pin.fmt(f),
         }

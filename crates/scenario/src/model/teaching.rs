@@ -95,6 +95,27 @@ impl Teaching {
         self.marks.iter().filter(move |(at, _)| *at == moment).map(|(_, marked)| marked)
     }
 
+    /// True if any note has this mark.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_mark(&self, mark: &Marked) -> bool {
+        self.marks.iter().any(|(_, it)| it == mark)
+    }
+
+    /// True if the note at this moment is about the second run. None if the lesson leaves the choice to its reader.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_second_run_at(&self, moment: Moment) -> Option<bool> {
+        if self.comparison.is_none() || !self.has_mark(&Marked::SecondRun) {
+            return None;
+        }
+        let last_choice = self
+            .marks
+            .iter()
+            .rfind(|(at, it)| *at <= moment && matches!(it, Marked::FirstRun | Marked::SecondRun));
+        Some(matches!(last_choice, Some((_, Marked::SecondRun))))
+    }
+
     /// The pins of the last `pin` line up to this moment, with the moment of that line.
     #[must_use]
     pub fn pins_at(&self, moment: Moment) -> Option<(Moment, Vec<Pin>)> {

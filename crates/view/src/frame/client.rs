@@ -107,7 +107,7 @@ fn wrong(error: &ConsoleError, language: Language) -> String {
     }
 }
 
-pub(super) fn view(store: &Store, request: &RequestLife) -> RequestView {
+pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let language = store.language;
     let mut text = wished(request, language);
     let (state, outcome, took) = match &request.life {

@@ -39,7 +39,7 @@ pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
     if key == "D" {
         return Some(perform(MessageAct::Duplicate(selected?)));
     }
-    if !store.play.is_manual() {
+    if !store.play.is_manual() || store.screen() != Screen::Lab {
         return None;
     }
     if key == "Enter" {
@@ -78,11 +78,15 @@ pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
     Some(Intent::Edit(Edit::Select(id, last_index.0 as usize)))
 }
 
-/// Starts or ends a presentation, and handles a presenter's remote on the stage.
+/// Starts or ends a presentation, and turns the steps on the stage.
 pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> Option<Intent> {
-    if is_embedded || LessonView::of(store).is_none() {
+    if is_embedded {
         return None;
     }
+    let lesson = LessonView::of(store)?;
+    let is_on_stage = store.screen() != Screen::Lab;
+    // A goal is reached by playing on, so there Space keeps its usual meaning.
+    let has_open_goal = lesson.goal.is_some_and(|goal| goal.reached.is_none());
     let screen = if store.staging.presents_lab { Screen::Present } else { store.screen() };
     let has_notice = store.notices.shown.is_some();
     match (key, screen) {
@@ -91,6 +95,9 @@ pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> O
         (_, Screen::Lab) => None,
         ("PageDown", _) => Some(Intent::Advance),
         ("PageUp", _) => Some(Msg::PreviousNote.into()),
+        ("ArrowRight", _) if is_on_stage => Some(Intent::Advance),
+        (" ", _) if is_on_stage && !has_open_goal => Some(Intent::Advance),
+        ("ArrowLeft", _) if is_on_stage => Some(Msg::PreviousNote.into()),
         ("Escape", _) if !has_notice => Some(Msg::Open(Opening::Lessons).into()),
         _ => None,
     }

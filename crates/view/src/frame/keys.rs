@@ -296,7 +296,7 @@ pub const TABLE: &[Row] = &[
     Row {
         shown: "w",
         means: line("key-present"),
-        keys: &["w", "Escape", "PageUp", "PageDown"],
+        keys: &["w", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight", " "],
         meaning: InMode(key_modes::present),
     },
     Row {

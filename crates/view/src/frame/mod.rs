@@ -4,7 +4,7 @@
 mod annex;
 mod badges;
 mod branches;
-mod client;
+pub(crate) mod client;
 pub(crate) mod clock;
 pub(crate) mod cluster;
 mod composer;

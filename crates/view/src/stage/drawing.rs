@@ -3,9 +3,12 @@
 //! The page and the SVG export match these enums in full, so a new mark does not compile until both draw it.
 //! Controls, such as the button, are not marks: only the page has them.
 
+use super::annotations::Annotations;
 use super::cluster::{Actor, Ring};
+use super::clusters::Cluster;
 use super::flights::Flight;
 use super::lane::Lane;
+use super::links::LinkLine;
 use super::logs::EntryView;
 use super::members::Members;
 use super::scene::{Place, Scene};
@@ -37,6 +40,12 @@ pub enum Mark<'a> {
     Throne(&'a str, bool),
     /// One configuration during joint consensus.
     Members(&'a Members),
+    /// A link between two servers.
+    Link(&'a LinkLine),
+    /// The text which says that only working links are drawn, and true if it stands on the right.
+    LinkLegend(&'a [String; 2], bool),
+    /// A bracket below the logs of one cluster.
+    Cluster(&'a Cluster),
 }
 
 /// A role transition.
@@ -93,8 +102,10 @@ pub enum ServerMark<'a> {
 /// A detail of an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EntryMark {
-    /// A dashed border: the entry is not committed.
+    /// A dashed border: the entry is not committed, or its server does not know that.
     Uncommitted,
+    /// The term's colour even with a dashed border: the entry shows nothing but its term.
+    OnlyTerm,
     /// Stripes: the entry is not on disk yet.
     Unsynced,
     /// A line through the text: the leader has another entry at this index.
@@ -107,31 +118,41 @@ pub enum EntryMark {
 
 /// The marks of a scene, from the back to the front.
 #[must_use]
-pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
+pub fn marks<'a>(scene: &'a Scene, annotations: &'a Annotations) -> Vec<Mark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let text = |line| language.say_of(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
+    let clusters = annotations.clusters.as_deref().unwrap_or_default();
     let mut all = Vec::new();
     for (lane, line) in [
-        (Some(Lane::Leader), key!("scene.role-leader")),
-        (Some(Lane::Candidate), key!("scene.role-candidate")),
-        (Some(Lane::Follower), key!("scene.role-follower")),
-        (None, key!("scene.logs")),
+        (Lane::Leader, key!("scene.role-leader")),
+        (Lane::Candidate, key!("scene.role-candidate")),
+        (Lane::Follower, key!("scene.role-follower")),
     ] {
-        all.push(Mark::Lane(lane, parts(&text(line))));
+        if lane != Lane::Candidate || !annotations.hides_candidate_lane {
+            all.push(Mark::Lane(Some(lane), parts(&text(line))));
+        }
     }
+    all.push(Mark::Lane(None, log_heading(scene, annotations)));
     for leader in stage.leaders() {
-        let border = |cut: &usize| *cut as f32 * 100.0 / stage.plan.columns as f32;
-        let left = stage.cuts.iter().rfind(|cut| **cut <= leader.place()).map_or(-50.0, border);
-        let right = stage.cuts.iter().find(|cut| leader.place() < **cut).map_or(100.0, border);
+        let border = |cut: usize| cut as f32 * 100.0 / stage.plan.columns as f32;
+        let starts = clusters.iter().skip(1).map(|it| it.columns.start);
+        let borders = stage.cuts.iter().copied().chain(starts);
+        let left = borders.clone().filter(|cut| *cut <= leader.place()).max().map_or(-50.0, border);
+        let right = borders.filter(|cut| leader.place() < *cut).min().map_or(100.0, border);
         all.push(Mark::Light(leader, [left, right]));
     }
-    for (arrow, line) in [
-        (Arrow::Wins, wins(scene).0),
-        (Arrow::Campaigns, key!("scene.edge-stands")),
-        (Arrow::StepsDown, key!("scene.edge-falls")),
-    ] {
-        all.push(Mark::Arrow(arrow, text(line), stage.taken.is_some_and(|it| arrow.is(it))));
+    if !annotations.hides_candidate_lane {
+        for (arrow, line) in [
+            (Arrow::Wins, wins(scene).0),
+            (Arrow::Campaigns, key!("scene.edge-stands")),
+            (Arrow::StepsDown, key!("scene.edge-falls")),
+        ] {
+            all.push(Mark::Arrow(arrow, text(line), stage.taken.is_some_and(|it| arrow.is(it))));
+        }
+    }
+    for link in &annotations.links.lines {
+        all.push(Mark::Link(link));
     }
     for it in &stage.flights {
         all.push(Mark::Flight(it, flight(it)));
@@ -147,7 +168,7 @@ pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
         all.push(indexes(scene, first));
     }
     for it in &stage.servers {
-        all.push(Mark::Server(it, server(scene, it)));
+        all.push(Mark::Server(it, server(scene, annotations, it)));
     }
     if !scene.hint.is_empty() {
         all.push(Mark::Throne(&scene.hint, true));
@@ -157,7 +178,26 @@ pub fn marks(scene: &Scene) -> Vec<Mark<'_>> {
     for it in &scene.members {
         all.push(Mark::Members(it));
     }
+    if let Some(legend) = &annotations.links.legend {
+        let is_right = stage.leader().is_none_or(|it| 2 * it.place() < stage.plan.columns);
+        all.push(Mark::LinkLegend(legend, is_right));
+    }
+    for cluster in clusters {
+        all.push(Mark::Cluster(cluster));
+    }
     all
+}
+
+/// The name of the logs, which says if they are shortened, and the line below it.
+fn log_heading(scene: &Scene, annotations: &Annotations) -> [String; 2] {
+    let [mut name, mut caption] = parts(say!(scene.language, "scene.logs"));
+    if annotations.is_shortened {
+        name = say!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
+    }
+    if !annotations.commit_indexes.is_empty() {
+        say!(scene.language, "scene.logs-dashed").clone_into(&mut caption);
+    }
+    [name, caption]
 }
 
 impl Arrow {
@@ -200,7 +240,7 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
+fn server<'a>(scene: &Scene, annotations: &Annotations, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
@@ -230,8 +270,10 @@ fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     if !actor.note.is_empty() {
         all.push(ServerMark::Note(&actor.note));
     }
+    let commit_index = annotations.commit_indexes.get(actor.place());
     for it in &actor.log {
-        all.push(ServerMark::Entry(it, entry(scene, it)));
+        let is_committed = commit_index.map_or(it.is_safe, |known| it.index <= *known);
+        all.push(ServerMark::Entry(it, entry(scene, it, is_committed)));
     }
     let filled: usize = actor.log.iter().map(|it| it.covers.max(1)).sum();
     for _ in filled..stage.plan.rows {
@@ -243,10 +285,12 @@ fn server<'a>(scene: &Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     all
 }
 
-fn entry(scene: &Scene, entry: &EntryView) -> Vec<EntryMark> {
+fn entry(scene: &Scene, entry: &EntryView, is_committed: bool) -> Vec<EntryMark> {
+    let is_only_term = entry.covers == 0 && entry.text.is_empty();
     let mut all = Vec::new();
     for (is_there, mark) in [
-        (!entry.is_safe, EntryMark::Uncommitted),
+        (!is_committed, EntryMark::Uncommitted),
+        (is_only_term, EntryMark::OnlyTerm),
         (entry.is_writing, EntryMark::Unsynced),
         (entry.conflicts, EntryMark::Conflicting),
         (entry.is_lit, EntryMark::Highlighted),
@@ -255,7 +299,7 @@ fn entry(scene: &Scene, entry: &EntryView) -> Vec<EntryMark> {
             all.push(mark);
         }
     }
-    if scene.stage.first.is_some() && entry.covers == 0 {
+    if scene.stage.first.is_some() && entry.covers == 0 && !is_only_term {
         all.push(EntryMark::Term(scene.term(entry.term)));
     }
     all

@@ -1,5 +1,6 @@
 //! The logs below the servers.
 
+use super::clusters::founder;
 use crate::state::plan::Plan;
 use playback::Playback;
 use playback::messages::entry::{UNKNOWN, label, short};
@@ -10,7 +11,7 @@ use sim::{Asked, Command, World};
 /// An entry, or a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EntryView {
-    /// `x = 1`; empty for a snapshot.
+    /// `x = 1`; empty for a snapshot, and for an initial entry of which only the term is given.
     pub text: String,
     /// The index; 0 for a snapshot.
     pub index: Index,
@@ -34,10 +35,31 @@ pub(super) fn first_index(world: &World, plan: Plan) -> Index {
     Index(longest.unwrap_or_default().saturating_sub(plan.rows as u64) + 1)
 }
 
+/// True if a log has entries above the first row.
+pub(super) fn is_shortened(world: &World, plan: Plan) -> bool {
+    if plan.has_indexes {
+        return Index(1) < first_index(world, plan);
+    }
+    world.servers().iter().any(|server| newest_commands(server.node()).nth(plan.rows).is_some())
+}
+
+/// The commands of clients in a log, the newest first.
+fn newest_commands(node: &Node) -> impl Iterator<Item = (Index, &Entry)> {
+    let log = node.log();
+    let first = crate::frame::logs::compacted(node).index.next();
+    let indexes = (first.0..=log.last_index().0).rev().map(Index);
+    let entries = indexes.filter_map(|index| Some((index, log.entry(index)?)));
+    entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
+}
+
 /// The part of a log that is shown.
 pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
+    let cluster_of = |id| world.server(id).map(|server| founder(world, server));
     let leader = world.leader().and_then(|id| world.server(id)).map(sim::Server::node);
-    let leader = leader.filter(|leader| leader.current_term() == node.current_term());
+    let leader = leader.filter(|leader| {
+        leader.current_term() == node.current_term()
+            && cluster_of(leader.id()) == cluster_of(node.id())
+    });
     let cell = |(index, entry): (Index, &Entry)| EntryView {
         text: text(world, node, (index, entry), if plan.columns < 7 { spaced } else { short }),
         index,
@@ -57,10 +79,7 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
         let entries = log.iter_from(first.max(compacted.index.next())).map(cell);
         return (0 < covers).then_some(snapshot).into_iter().chain(entries).collect();
     }
-    let entries = (compacted.index.next().0..=log.last_index().0).rev().map(Index);
-    let entries = entries.filter_map(|index| Some((index, log.entry(index)?)));
-    let commands = entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
-    let mut last: Vec<EntryView> = commands.take(plan.rows).map(cell).collect();
+    let mut last: Vec<EntryView> = newest_commands(node).take(plan.rows).map(cell).collect();
     last.reverse();
     last
 }
@@ -72,6 +91,13 @@ fn text(
     (index, entry): (Index, &Entry),
     describe: fn(&Command) -> String,
 ) -> String {
+    let is_initial_in = |id| {
+        let term = world.settings().start.log(id).get(index.0 as usize - 1);
+        term.is_some_and(|term| Term((*term).into()) == entry.term)
+    };
+    if matches!(entry.payload, Payload::Noop) && world.all().iter().any(is_initial_in) {
+        return String::new();
+    }
     let others = world
         .servers()
         .iter()

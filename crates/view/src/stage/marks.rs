@@ -1,6 +1,7 @@
 //! The things on the stage that a lesson's note speaks of.
 
 use super::cluster::Stage;
+use super::lane::Lane;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
@@ -21,16 +22,25 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
         entry.is_lit = entry.text.contains('=') && (names(&entry.text) || names(&put));
     }
     let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
-    if let Some(flight) = stage.flights.iter_mut().find(|it| refusals.contains(&it.kind)) {
-        flight.label = say!(language, "stage-refuses").to_owned();
+    // The word stands below the sender, because a message passes behind the servers.
+    if let Some(flight) = stage.flights.iter().find(|it| refusals.contains(&it.kind))
+        && let Some(sender) = stage.servers.iter_mut().find(|it| it.id == flight.id.from)
+        && sender.lane != Lane::Down
+    {
+        if !sender.note.is_empty() {
+            sender.note += " · ";
+        }
+        sender.note += say!(language, "stage-refuses");
     }
 }
 
 /// Carries out the `mark` lines of a note, which replace what its sentence names.
 pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &World) {
     let marks = lesson.scenario.teaching.marks_at(note.moment);
-    let marks: Vec<&Marked> =
-        marks.filter(|it| !matches!(it, Marked::Indexes | Marked::Pin(_))).collect();
+    let is_of_entries = |mark: &&Marked| {
+        matches!(mark, Marked::Entry(..) | Marked::Put(..) | Marked::Next(_) | Marked::Nothing)
+    };
+    let marks: Vec<&Marked> = marks.filter(is_of_entries).collect();
     if marks.is_empty() {
         return;
     }

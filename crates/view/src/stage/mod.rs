@@ -2,19 +2,25 @@
 //! each keeps its column, and its log stands below.
 //!
 //! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be clicked, and a [`Narration`] the
-//! text of a lesson. All places are shares of the picture, so that it fits every size without being
+//! text of a lesson. Those types are released, so newer values are in `Annotations`. All places are shares of the picture, so that it fits every size without being
 //! measured.
 
+pub(crate) mod annotations;
+pub(crate) mod clients;
 mod cluster;
+pub(crate) mod clusters;
 pub(crate) mod drawing;
 mod flights;
 mod lane;
+pub(crate) mod links;
 mod logs;
 mod marks;
 mod members;
 pub(crate) mod narration;
+pub(crate) mod runs;
 mod scene;
-mod texts;
+mod step;
+pub(crate) mod texts;
 
 pub use crate::state::intent::Press;
 pub use crate::state::plan::Plan;

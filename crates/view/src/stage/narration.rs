@@ -13,7 +13,7 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Index;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
-use scenario::{Aim, Note, Pin, Word, say};
+use scenario::{Aim, Marked, Note, Pin, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,7 +71,8 @@ impl Narration {
         }
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
-        let has_reply = play.pins().iter().any(|it| matches!(it, Pin::Reply(_)));
+        let has_reply = play.pins().iter().any(|it| matches!(it, Pin::Reply(_)))
+            || lesson.scenario.teaching.has_mark(&Marked::Client);
         if let Some(passage) = lesson.passage {
             // The last note no longer describes the picture.
             if view.question.is_none() {
@@ -167,6 +168,7 @@ impl Narration {
                 numbers.filter_map(|(it, place)| Some((Index(it.label.parse().ok()?), place))),
             );
         }
+        let is_decided = question.answers.iter().any(|it| it.is_right);
         for actor in &mut stage.servers {
             let Some(answer) = question.answers.iter().find(|it| it.server == Some(actor.id))
             else {
@@ -177,6 +179,8 @@ impl Narration {
                 *hint = say!(language, "stage-press").to_owned();
             } else if answer.is_right {
                 actor.ring = Some(Ring::Right);
+            } else if answer.is_yours && is_decided {
+                actor.ring = Some(Ring::Wrong);
             }
             if answer.is_yours {
                 actor.note = say!(language, "stage-yours").to_owned();
@@ -230,7 +234,7 @@ pub fn captioned(play: &Playback, plan: Plan, language: Language) -> (Scene, Str
     (scene, caption)
 }
 
-/// The last note, if nothing has changed since and it is not the answer to a question.
+/// The last note, if it is about the shown run, nothing has changed since, and it is not the answer to a question.
 fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
     if play.lesson_is_left() {
         return None;
@@ -243,7 +247,9 @@ fn current_note(play: &Playback) -> Option<(&Lesson, &Note)> {
     let is_old = lesson.scenario.script.acts.iter().any(|timed| is_since(timed.at))
         || play.history().changes().iter().any(|change| is_since(change.time));
     let is_answer = place.checked_sub(1).is_some_and(|it| lesson.question_at(it).is_some());
-    (!is_old && !is_answer).then_some((lesson, &notes[place]))
+    let is_second_run = play.pair().is_some_and(|pair| pair.is_changed);
+    let is_of_other_run = lesson.is_second_run_at(place) == Some(!is_second_run);
+    if is_old || is_answer || is_of_other_run { None } else { Some((lesson, &notes[place])) }
 }
 
 /// The first sentence of a note.

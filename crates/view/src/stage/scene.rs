@@ -92,12 +92,13 @@ impl Scene {
         let mut stage = Stage::planned(play, plan);
         let world = play.timeline().world();
         let members = world.configuration().0.members();
+        let has_several_clusters = !sim::internal::recoveries(world).is_empty();
         let has_borders = cuts(world).is_some();
         let led = stage.leader().map(|leader| leader.term);
         for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
             let id = actor.id;
-            let reached = world.all().iter().filter(|to| *to == id || world.connects(id, *to));
-            let note = if !members.contains(id) {
+            let is_alone = !world.all().iter().any(|to| to != id && world.connects(id, to));
+            let note = if !members.contains(id) && !has_several_clusters {
                 language.part("standing", "no-member", 0)
             } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
                 language.part("standing", actor.standing.id(), 0)
@@ -106,7 +107,7 @@ impl Scene {
                 .is_some_and(|it| it.disk().state() == sim::DiskState::Stalled)
             {
                 say!(language, "mark.disk-stalled")
-            } else if !has_borders && reached.count() < stage.needed {
+            } else if !has_borders && is_alone {
                 say!(language, "stage-cut-off")
             } else {
                 ""
@@ -194,10 +195,12 @@ impl Scene {
     /// The text of an entry or a snapshot.
     #[must_use]
     pub fn entry(&self, saved: &super::logs::EntryView) -> String {
-        if saved.covers == 0 {
-            saved.text.clone()
-        } else {
+        if 0 < saved.covers {
             say!(self.language, "scene.snapshot").to_owned()
+        } else if saved.text.is_empty() {
+            saved.term.0.to_string()
+        } else {
+            saved.text.clone()
         }
     }
 }

@@ -1,6 +1,8 @@
-//! Line breaks in the texts of the stage.
+//! Line breaks and server names in the texts of the stage.
 
 use crate::text::words::Language;
+use core::ops::Range;
+use raft::NodeId;
 use scenario::say;
 
 /// The text with `x = 1` and `3 of 5` each kept on one line.
@@ -24,8 +26,32 @@ pub fn unbroken(text: &str, language: Language) -> String {
     whole
 }
 
+/// The servers that a text names, such as `S3`, each with its place in the text.
+#[must_use]
+pub fn server_names(text: &str) -> Vec<(Range<usize>, NodeId)> {
+    let is_part_of_word = |sign: char| sign.is_ascii_alphanumeric();
+    let mut names = Vec::new();
+    for (start, _) in text.match_indices('S') {
+        let rest = &text[start + 1..];
+        let number = rest.split(|sign| !is_part_of_word(sign)).next().unwrap_or_default();
+        if let Some(id) = number.parse().ok().and_then(NodeId::new)
+            && !text[..start].ends_with(is_part_of_word)
+        {
+            names.push((start..start + 1 + number.len(), id));
+        }
+    }
+    names
+}
+
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_server_name_is_a_whole_word_in_every_script() {
+        let text = "S1's AWS3, S2은 和S3。S4x, S, S0";
+        let names = super::server_names(text).into_iter().map(|(place, _)| &text[place]);
+        assert_eq!(names.collect::<Vec<_>>(), ["S1", "S2", "S3"]);
+    }
+
     #[test]
     fn a_value_and_a_share_stay_on_one_line() {
         let bound = |text, language| super::unbroken(text, language).replace('\u{a0}', "~");

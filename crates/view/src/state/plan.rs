@@ -1,9 +1,9 @@
 //! The size of the stage for a whole run, and which runs it can show.
 
-use raft::{Index, Payload};
+use raft::{Index, NodeId, Payload};
 use scenario::{Aim, Language, Marked, Scenario, Word};
-use sim::internal::ActKind;
-use sim::{Act, Action, Run, Server, World};
+use sim::internal::{ActKind, switches_manual};
+use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,8 +23,8 @@ impl Plan {
     pub const MAX_COLUMNS: usize = 9;
     const FEWEST_ROWS: usize = 3;
     const MAX_ROWS: usize = 8;
-    /// The longest log of a lesson on the stage: at least half of it is in sight.
-    const LONGEST_LOG: usize = 2 * Self::MAX_ROWS;
+    /// A run that starts from given logs is about those, so they get more room: enough for Figure 7.
+    const MAX_INITIAL_ROWS: usize = 12;
     /// The most records that are played ahead.
     const MAX_RECORDS: u64 = 50_000;
 
@@ -37,38 +37,73 @@ impl Plan {
     /// The stage for this run; none if it has too many servers.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Self::look_ahead(scenario).map(|(plan, _)| plan)
+        Outlook::of(scenario, &scenario.script).map(|outlook| outlook.plan)
     }
 
     /// The stage for this lesson; none if it is about something that only the lab shows.
     #[must_use]
     pub fn of_lesson(lesson: &Scenario) -> Option<Self> {
+        Outlook::of_lesson(lesson).map(|outlook| outlook.plan)
+    }
+}
+
+/// The needs of a run, found by playing it ahead.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Outlook {
+    pub(crate) plan: Plan,
+    /// True if the stage shows everything that the run's actions do.
+    shows_all: bool,
+    /// True if candidates get a lane. Otherwise they pass between the other two.
+    pub(crate) has_candidate_lane: bool,
+}
+
+impl Outlook {
+    /// The needs of a lesson and its second run; none if it is about something that only the lab shows.
+    pub(crate) fn of_lesson(lesson: &Scenario) -> Option<Self> {
         let teaching = &lesson.teaching;
         let mut aims = teaching.goals.iter().flat_map(|goal| &goal.aims);
         let has_tools = aims.all(|aim| matches!(aim, Aim::Down(_) | Aim::Committed { .. }));
-        if lesson.notes.is_empty() || teaching.comparison.is_some() || !has_tools {
+        // In manual mode, a goal needs the lab's list of pending messages.
+        let has_goals = !teaching.goals.is_empty();
+        let has_manual_goal = has_goals && has_manual_steps(&lesson.script);
+        if lesson.notes.is_empty() || !has_tools || has_manual_goal {
             return None;
         }
-        Self::look_ahead(lesson).and_then(|(plan, shows_all)| shows_all.then_some(plan))
+
+        let mut outlook = Self::of(lesson, &lesson.script)?;
+        if let Some(comparison) = teaching.comparison {
+            let mut timeline = Timeline::new(lesson.script.clone());
+            comparison.begin(&mut timeline).ok()?;
+            timeline.turn();
+            outlook.include(Self::of(lesson, timeline.branch().script())?);
+        }
+        outlook.has_candidate_lane |= has_goals || mentions(lesson, &["vote", "candidate"]);
+        if outlook.shows_all { Some(outlook) } else { None }
     }
 
-    /// The plan, and true if the stage shows everything that the run's actions do.
-    fn look_ahead(scenario: &Scenario) -> Option<(Self, bool)> {
-        let script = &scenario.script;
-        let has_indexes = speaks_of_indexes(scenario);
+    /// The needs of this script with the scenario's notes; none if it has too many servers.
+    fn of(scenario: &Scenario, script: &Script) -> Option<Self> {
         let mut run = Run::new(script);
         let mut shows_all = shows(run.world());
         let mut has_joint = false;
-        while let Some(record) = run.step(script, scenario.end) {
-            if Self::MAX_RECORDS < record.number {
-                shows_all = false;
-                break;
+        let mut has_candidate_lane = false;
+        let stops = scenario.notes.iter().map(|note| Some(note.moment.at)).chain([None]);
+        'run: for note in stops {
+            let until = note.unwrap_or(scenario.end).min(scenario.end);
+            while let Some(record) = run.step(script, until) {
+                if Plan::MAX_RECORDS < record.number {
+                    shows_all = false;
+                    break 'run;
+                }
+                if let Action::Act(act) = &record.action {
+                    shows_all &= !is_of_clocks(act) && shows(run.world());
+                }
+                has_joint |= run.world().configuration().0.is_joint();
             }
-            if let Action::Act(act) = &record.action {
-                shows_all &= !is_of_clocks(act) && shows(run.world());
-            }
-            has_joint |= run.world().configuration().0.is_joint();
+            has_candidate_lane |= note.is_some() && run.world().servers().iter().any(is_candidate);
         }
+
+        let has_indexes = speaks_of_indexes(scenario);
         let length = |server: &Server| {
             let log = server.node().log();
             let commands =
@@ -76,12 +111,34 @@ impl Plan {
             if has_indexes { log.last_index().0 as usize } else { commands.count() }
         };
         let servers = run.world().servers();
+        if Plan::MAX_COLUMNS < servers.len() {
+            return None;
+        }
         let longest = servers.iter().map(length).max().unwrap_or_default();
-        let rows = longest.clamp(Self::FEWEST_ROWS, Self::MAX_ROWS);
-        let plan = Self { columns: servers.len(), rows, has_indexes, has_joint };
-        (plan.columns <= Self::MAX_COLUMNS)
-            .then_some((plan, shows_all && longest <= Self::LONGEST_LOG))
+        let initial = |id| script.settings.start.log(id).len();
+        let longest_initial = run.world().all().iter().map(initial).max().unwrap_or_default();
+        let rows = longest.clamp(Plan::FEWEST_ROWS, Plan::MAX_ROWS);
+        let rows = rows.max(longest_initial.min(Plan::MAX_INITIAL_ROWS));
+        let plan = Plan { columns: servers.len(), rows, has_indexes, has_joint };
+        Some(Self { plan, shows_all, has_candidate_lane })
     }
+
+    /// Makes room for another run of the same lesson.
+    fn include(&mut self, other: Self) {
+        self.plan.columns = self.plan.columns.max(other.plan.columns);
+        self.plan.rows = self.plan.rows.max(other.plan.rows);
+        self.plan.has_joint |= other.plan.has_joint;
+        self.shows_all &= other.shows_all;
+        self.has_candidate_lane |= other.has_candidate_lane;
+    }
+}
+
+fn is_candidate(server: &Server) -> bool {
+    matches!(server.standing(), RoleKind::Candidate | RoleKind::PreCandidate)
+}
+
+fn has_manual_steps(script: &Script) -> bool {
+    script.settings.manual || script.acts.iter().any(|it| switches_manual(&it.act) == Some(true))
 }
 
 fn is_of_clocks(act: &Act) -> bool {
@@ -91,40 +148,56 @@ fn is_of_clocks(act: &Act) -> bool {
 
 /// True if a note or a mark names something that only a log with indexes shows.
 fn speaks_of_indexes(scenario: &Scenario) -> bool {
-    let mut words = ["index", "noop", "joint", "snapshot"].into_iter().filter_map(Word::named);
     let mut marks = scenario.teaching.marks.iter();
     !scenario.script.settings.start.is_empty()
         || marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
-        || words.any(|word| {
-            let is_used = |language: &Language| {
-                scenario
-                    .notes
-                    .iter()
-                    .any(|note| word.find(note.text.read(*language), *language).is_some())
-            };
-            Language::ALL.iter().any(is_used)
-        })
+        || mentions(scenario, &["index", "noop", "joint", "snapshot"])
+}
+
+/// True if a note uses one of these words of the glossary, in any language.
+fn mentions(scenario: &Scenario, words: &[&str]) -> bool {
+    for word in words.iter().filter_map(|id| Word::named(id)) {
+        for language in Language::ALL.iter().copied() {
+            let mut texts = scenario.notes.iter().map(|note| note.text.read(language));
+            if texts.any(|text| word.find(text, language).is_some()) {
+                return true;
+            }
+        }
+    }
+    false
 }
 
 /// True if the stage shows every fault of this world.
 pub(crate) fn shows(world: &World) -> bool {
-    let all = world.all();
-    let is_frozen = |server: &Server| server.running().is_some_and(|it| it.frozen().is_some());
-    all.len() <= Plan::MAX_COLUMNS
-        && world.settings().raft.off.is_empty()
-        && !world.settings().manual
-        && cuts(world).is_some()
-        && !world.servers().iter().any(is_frozen)
-        && all.iter().all(|from| all.iter().all(|to| world.dials(from, to).is_empty()))
+    world.all().len() <= Plan::MAX_COLUMNS && !world.servers().iter().any(Server::is_frozen)
 }
 
-/// The borders of the network, each by the number of columns left of it. None if the groups are not
-/// neighbours, or if a link is cut in one direction.
+/// The borders of the network, each by the number of columns left of it. None if the groups of running servers
+/// are not neighbours, or if a link between those is cut in one direction.
 pub(crate) fn cuts(world: &World) -> Option<Vec<usize>> {
-    let ids: Vec<_> = world.all().iter().collect();
-    let connects = |from: usize, to: usize| from == to || world.connects(ids[from], ids[to]);
-    let cuts: Vec<usize> = (1..ids.len()).filter(|place| !connects(place - 1, *place)).collect();
-    let side = |place: usize| cuts.iter().filter(|cut| **cut <= place).count();
-    let fits = |from| (0..ids.len()).all(|to| connects(from, to) == (side(from) == side(to)));
-    (0..ids.len()).all(fits).then_some(cuts)
+    let mut ids: Vec<NodeId> = world.all().iter().collect();
+    if let Some(cuts) = cuts_among(world, &ids) {
+        return Some(cuts);
+    }
+    ids.retain(|id| world.server(*id).is_some_and(|it| it.running().is_some()));
+    cuts_among(world, &ids)
+}
+
+fn cuts_among(world: &World, ids: &[NodeId]) -> Option<Vec<usize>> {
+    let column = |id: NodeId| usize::from(id.number()) - 1;
+    let mut cuts = Vec::new();
+    for neighbours in ids.windows(2) {
+        if !world.connects(neighbours[0], neighbours[1]) {
+            cuts.push(column(neighbours[1]));
+        }
+    }
+    let side = |id: NodeId| cuts.iter().filter(|cut| **cut <= column(id)).count();
+    for &from in ids {
+        for &to in ids {
+            if from != to && world.connects(from, to) != (side(from) == side(to)) {
+                return None;
+            }
+        }
+    }
+    Some(cuts)
 }

@@ -21,8 +21,12 @@ pub(crate) struct Staging {
     pub(crate) screen: Screen,
     /// True if a lesson that needs the lab is presented there, with large text.
     pub(crate) presents_lab: bool,
+    /// True if the presentation began in the scenario editor, to which its end returns.
+    pub(crate) presents_draft: bool,
     /// The size for the run; none if the stage cannot show it.
     pub(crate) plan: Option<Plan>,
+    /// True if the lesson needs a lane for candidates.
+    pub(crate) has_candidate_lane: bool,
     /// The word that is explained, and the number of the note at which it was pressed.
     pub(crate) word: Option<(Word, usize)>,
     /// The number of the note whose open question a presenter has tried to pass once.

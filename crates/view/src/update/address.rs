@@ -22,6 +22,8 @@ const PIN: &str = "pin.";
 /// The words that open the log editor, and the answer about an entry.
 const EDIT: &str = "edit";
 const ENTRY: &str = "entry";
+/// The word that shows the second run of a lesson.
+const SECOND_RUN: &str = "second-run";
 /// The start of a word that starts a search.
 const SEARCH: &str = "search";
 
@@ -80,8 +82,12 @@ impl Store {
                 format!("{EDIT}.{id}.{index}")
             }];
         }
+        let is_second_run =
+            self.play.lesson().is_some_and(|it| it.first_note_of_second_run().is_some())
+                && self.play.pair().is_some_and(|pair| pair.is_changed);
+        let run_word = if is_second_run { Some(SECOND_RUN.to_owned()) } else { None };
         if !self.shares_lab() {
-            return self.pin_words();
+            return self.pin_words().into_iter().chain(run_word).collect();
         }
         let selected = match self.selected.what {
             Some(Selection::Server(id)) => Some(id.to_string()),
@@ -109,19 +115,26 @@ impl Store {
         words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
         words.extend(self.search_word());
         words.extend(self.pin_words());
+        words.extend(run_word);
         words
     }
 
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
     pub fn show_words(&mut self, words: &[String]) {
-        if words.iter().all(|word| word.starts_with(PIN)) {
+        if words.iter().all(|word| word.starts_with(PIN) || word == SECOND_RUN) {
             self.enter(Screen::Stage);
         }
         let mut pins: Option<Vec<Pin>> = None;
         for word in words.iter().filter(|word| *word != LAB) {
             let word = word.as_str();
             if self.show_table_word(word) {
+                continue;
+            }
+            if word == SECOND_RUN && self.play.pair().is_some_and(|pair| !pair.is_changed) {
+                self.play.arrive();
+                self.play.keep_pair();
+                self.turn_pair();
                 continue;
             }
             let pin = word

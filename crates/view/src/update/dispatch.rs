@@ -32,7 +32,10 @@ impl Position {
 
 /// The element that gets the focus after a message.
 fn focus_after(intent: &Intent) -> Option<Place> {
-    if let Intent::Msg(msg) = intent {
+    if let Intent::Msg(Msg::Lesson(LessonAsk::Answer(_))) = intent {
+        // The pressed button goes, or is disabled.
+        Some(Place::Lesson)
+    } else if let Intent::Msg(msg) = intent {
         msg.focus()
     } else if *intent == Intent::ClusterMenu {
         Some(Place::Menu)

@@ -4,6 +4,7 @@ use crate::state::choice::{Tab, Theme, Tool};
 use crate::state::notice::Notice;
 use crate::state::past::{Label, Past};
 use crate::state::player::BEFORE_IT_BREAKS;
+use crate::state::staging::Screen;
 use crate::state::store::{Store, Toolbox};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
@@ -84,6 +85,13 @@ impl Store {
         self.rename(self.timeline().current(), scenario.title.read(self.language));
         self.player.pause();
         self.show_notes();
+    }
+
+    /// Plays the first step of an answer's run that was just opened, on the stage if it fits.
+    pub(crate) fn play_answer(&mut self) {
+        self.play.arrive();
+        self.enter(Screen::Stage);
+        self.next_note();
     }
 
     /// Shows a lesson that the reader chose.

@@ -1,11 +1,11 @@
 //! Lessons and embedded runs on the stage.
 
 use crate::stage::wanted_write;
-use crate::state::choice::{Place, Tab};
+use crate::state::choice::{Place, Tab, Tool};
 use crate::state::intent::Press;
 use crate::state::msg::{LessonAsk, Msg};
 use crate::state::notice::Notice;
-use crate::state::plan::{Plan, shows};
+use crate::state::plan::{Outlook, Plan, shows};
 use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use raft::NodeId;
@@ -21,20 +21,34 @@ impl Store {
 
     /// Counts ahead how large the stage must be for the run that was opened.
     pub(crate) fn plan_stage(&mut self) {
-        self.staging.plan = match &self.embedded {
-            Some(embedded) if embedded.embed.has_stage => Plan::of(&self.scenario()),
-            Some(_) => None,
-            None => self.play.lesson().and_then(|lesson| Plan::of_lesson(&lesson.scenario)),
-        };
+        self.staging.presents_draft = false;
+        match &self.embedded {
+            Some(embedded) if embedded.embed.has_stage => {
+                self.staging.plan = Plan::of(&self.scenario());
+            }
+            Some(_) => self.staging.plan = None,
+            None => {
+                let outlook = self.play.lesson().and_then(|it| Outlook::of_lesson(&it.scenario));
+                self.staging.plan = outlook.map(|it| it.plan);
+                self.staging.has_candidate_lane = outlook.is_some_and(|it| it.has_candidate_lane);
+            }
+        }
     }
 
     /// True if the stage can show the open lesson as it is now.
     pub(crate) fn fits_stage(&self) -> bool {
+        let Some(lesson) = self.play.lesson() else { return false };
+        let own_comparison = lesson.scenario.teaching.comparison;
+        let has_other_comparison =
+            self.play.pair().is_some_and(|pair| Some(pair.comparison) != own_comparison);
+        // Next plays the lesson's own manual steps. Others are chosen in the lab.
+        let needs_pending_list = self.play.is_manual() && self.play.lesson_is_left();
         self.staging.plan.is_some()
             && self.editor.is_none()
             && self.embedded.is_none()
-            && self.play.lesson().is_some_and(|lesson| !lesson.is_closed)
-            && self.play.pair().is_none()
+            && !lesson.is_closed
+            && !has_other_comparison
+            && !needs_pending_list
             && shows(self.timeline().world())
     }
 
@@ -68,6 +82,12 @@ impl Store {
     }
 
     pub(crate) fn show_screen(&mut self, screen: Screen) -> Vec<Request> {
+        if core::mem::take(&mut self.staging.presents_draft) && screen != Screen::Present {
+            self.staging.presents_lab = false;
+            self.enter(Screen::Lab);
+            self.drawer.tool = Some(Tool::Text);
+            return vec![Request::Follow, Request::Focus(Place::Drawer)];
+        }
         self.enter(screen);
         self.staging.presents_lab = screen == Screen::Present && self.staging.screen == Screen::Lab;
         if self.staging.presents_lab {
@@ -138,12 +158,25 @@ impl Store {
         Msg::Act(act)
     }
 
+    /// Plays the current step again. A step that changes to the other run plays that from the first difference.
     pub(crate) fn replay(&mut self) {
-        if let Some(before) = self.play.lesson().and_then(|lesson| lesson.place.checked_sub(1)) {
-            let remark = self.play.go_to_note(before).or_else(|| self.play.arrive());
+        let Some(lesson) = self.play.lesson() else { return };
+        let place = lesson.place;
+        let Some(before) = place.checked_sub(1) else { return };
+        let changes_run = lesson.is_second_run_at(before) != lesson.is_second_run_at(place);
+        let remark = self.play.go_to_note(before).or_else(|| self.play.arrive());
+        self.notices.remark(remark);
+        if changes_run {
+            let remark = self.play.show_run_of(place);
             self.notices.remark(remark);
-            self.next_note();
+            if let Some(difference) = self.play.find_difference()
+                && difference < self.play.now()
+            {
+                self.seek(difference);
+                self.play.arrive();
+            }
         }
+        self.next_note();
     }
 
     /// The message for a presenter's remote; none at the first attempt to pass an open question.

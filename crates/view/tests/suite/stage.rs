@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use raft::NodeId;
-use scenario::{Language, lessons};
+use scenario::{Language, Marked, lessons};
 use sim::Time;
 use view::choice::{Theme, Tool};
 use view::embed::Embed;
@@ -41,18 +41,10 @@ fn press(store: &mut Store, number: u8) {
 }
 
 #[test]
-fn a_lesson_opens_in_the_lab_or_keeps_one_stage_to_its_end() {
-    for (lesson, number) in lessons::ALL.iter().zip(1..) {
+fn every_lesson_keeps_one_stage_to_its_end() {
+    for lesson in lessons::ALL {
         let mut store = open(lesson.name);
-        assert_eq!(
-            store.screen() == Screen::Lab,
-            matches!(number, 14 | 20..=25 | 27 | 29..),
-            "{}",
-            lesson.name
-        );
-        if store.screen() == Screen::Lab {
-            continue;
-        }
+        assert_eq!(store.screen(), Screen::Stage, "{}", lesson.name);
         let plan = told(&store).scene.stage.plan;
         for note in &lesson.scenario().notes {
             let Narration { scene, large, rest, .. } = told(&store);
@@ -77,7 +69,10 @@ fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
     assert_eq!(rings(&store)[..2], [None, Some(Ring::Asked)]);
     press(&mut store, 4);
     play(&mut store);
-    assert_eq!(rings(&store), [None, Some(Ring::Right), Some(Ring::Right), None, None]);
+    assert_eq!(
+        rings(&store),
+        [None, Some(Ring::Right), Some(Ring::Right), Some(Ring::Wrong), None]
+    );
     assert_eq!(told(&store).scene.stage.servers[3].note, "your answer");
 }
 
@@ -203,7 +198,7 @@ fn every_mark_of_a_lesson_points_at_something() {
             let marks = scenario
                 .teaching
                 .marks_at(note.moment)
-                .filter(|it| !matches!(it, scenario::Marked::Pin(_)))
+                .filter(|it| matches!(it, Marked::Entry(..) | Marked::Put(..) | Marked::Next(_)))
                 .count();
             if 0 < marks {
                 let servers = told(&after(lesson.name, step)).scene.stage.servers;

@@ -100,6 +100,7 @@ pub(super) fn present(store: &mut Store) {
     if store.scenario.draft.is_none() {
         store.play.go_to_note(0);
         store.show_screen(Screen::Present);
+        store.staging.presents_draft = true;
     }
 }
 

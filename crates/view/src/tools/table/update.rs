@@ -142,7 +142,7 @@ fn ask_about(store: &mut Store, server: NodeId, index: usize) {
     store.open_questions();
 }
 
-/// Opens the run that shows an answer, at its first note.
+/// Plays the run that shows an answer.
 fn show_claim(store: &mut Store, claim: Claim) {
     let edited = store.edited_script().map(Timeline::new);
     let Ok(question) = Question::of(edited.as_ref().unwrap_or(store.timeline())) else { return };
@@ -156,6 +156,7 @@ fn show_claim(store: &mut Store, claim: Claim) {
     } else {
         store.open_run(Opening::scenario(scenario));
     }
+    store.play_answer();
 }
 
 /// The run that shows a claim about an entry, with its title, its first note and its last note.

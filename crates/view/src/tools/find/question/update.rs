@@ -49,6 +49,7 @@ pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Request
             let Answer::Found(story) = &report.answer else { return None };
             let texts = texts(goal, story, report.is_shortest, store.language);
             store.open_branch(story.scenario(&texts, store.language));
+            store.play_answer();
         }
         SearchMsg::Figure8(is_later) => search_figure_8(store, is_later),
     }

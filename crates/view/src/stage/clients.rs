@@ -1,0 +1,82 @@
+//! The clients above the stage: what each server was asked, and what it replied.
+
+use super::step::Step;
+use crate::frame::{RequestState, client};
+use crate::state::store::Store;
+use raft::NodeId;
+use scenario::say;
+use sim::{ClientOperation, RequestLife, RequestStatus, Violation};
+
+/// The requests to one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientCard {
+    /// The server.
+    pub server: NodeId,
+    /// `put x 2`, or `8 requests`.
+    pub request: String,
+    /// `acknowledged`, or `3 acknowledged`.
+    pub outcome: String,
+    /// The state; of several requests, that of the first one that was not acknowledged.
+    pub state: RequestState,
+}
+
+/// The most ended requests that are looked at for one frame.
+const MAX_ENDED: usize = 200;
+
+/// One card for each server with a request that waits, has ended in this step, or is concerned by its violation.
+pub(super) fn cards(store: &Store, step: Step, violation: Option<Violation>) -> Vec<ClientCard> {
+    let world = store.timeline().world();
+    let ended = world.ended_from(world.ended().saturating_sub(MAX_ENDED));
+    let all: Vec<&RequestLife> = ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
+
+    let mut cards = Vec::new();
+    for server in world.all().iter() {
+        let mut shown: Vec<&RequestLife> = Vec::new();
+        let mut last = None;
+        for &request in all.iter().filter(|it| it.server == server) {
+            let is_current = match request.life {
+                RequestStatus::Pending | RequestStatus::Watching(_) => true,
+                RequestStatus::Settled { at, .. } => step.contains(at),
+            };
+            let is_concerned =
+                violation.zip(request.entry).is_some_and(|(a, b)| a.index == b.index);
+            if is_current || is_concerned {
+                // Requests share a card only while they overlap.
+                let has_ended_before = |earlier: &&RequestLife| matches!(earlier.life, RequestStatus::Settled { at, .. } if at < request.asked_at);
+                if shown.iter().all(has_ended_before) {
+                    shown.clear();
+                }
+                shown.push(request);
+            }
+            last = Some(request);
+        }
+        // The reader has not watched the second run, so the earlier replies of both can be compared here.
+        if shown.is_empty() && step.reveals_second_run {
+            shown.extend(last);
+        }
+        cards.extend(card(store, server, &shown));
+    }
+    cards
+}
+
+/// False for the requests of operators and of a client's library.
+const fn is_of_data(request: &RequestLife) -> bool {
+    !matches!(request.wish, ClientOperation::Change(_) | ClientOperation::Session)
+}
+
+fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<ClientCard> {
+    let mut views: Vec<_> = requests.iter().map(|it| client::view(store, it)).collect();
+    if views.len() <= 1 {
+        let view = views.pop()?;
+        let state = view.state;
+        return Some(ClientCard { server, request: view.text, outcome: view.outcome, state });
+    }
+    let done = views.iter().filter(|it| it.state == RequestState::Acknowledged).count();
+    let not_done = views.iter().find(|it| it.state != RequestState::Acknowledged);
+    Some(ClientCard {
+        server,
+        request: say!(store.language, "stage-requests", count = views.len()),
+        outcome: say!(store.language, "stage-requests-done", count = done),
+        state: not_done.map_or(RequestState::Acknowledged, |it| it.state),
+    })
+}

@@ -1,0 +1,74 @@
+//! The switch between the two runs of a lesson.
+
+use super::step::Step;
+use crate::frame::clock::span;
+use crate::frame::{Names, pair};
+use crate::text::words::Language;
+use playback::{Lesson, Playback};
+use raft::Term;
+use scenario::say;
+use sim::{Lead, Span, Time};
+
+/// One side of the switch.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunTab {
+    /// `Pre-vote off`.
+    pub name: String,
+    /// The first violated property, otherwise the time without a leader; or the step from which the run is shown.
+    pub summary: String,
+    /// True if the summary names a violation.
+    pub is_violated: bool,
+    /// True if the stage shows this run.
+    pub is_shown: bool,
+    /// True if the lesson keeps this run for a later step.
+    pub is_later: bool,
+    /// The times with a leader: its term, and their start and end in percent of the time so far.
+    pub leaders: Vec<(Term, [f32; 2])>,
+}
+
+/// The first and the second run, if there are two.
+pub(super) fn tabs(
+    play: &Playback,
+    lesson: &Lesson,
+    step: Step,
+    language: Language,
+) -> Option<[RunTab; 2]> {
+    let names = Names::of(play, language)?;
+    let runs = pair::runs(play)?;
+    let first_shown_at = lesson.first_note_of_second_run().unwrap_or(0);
+
+    let tab = |side: usize| {
+        let (branch, world) = runs[side];
+        let is_second = side == 1;
+        let is_shown = is_second == names.is_changed;
+        let is_later = is_second && !is_shown && lesson.place < first_shown_at;
+        let (mut leaders, leaderless) = leaders(branch.history().leads(), play.now());
+        let violation = step.first_violation(branch, world);
+        let summary = if is_later {
+            leaders.clear();
+            say!(language, "stage-later", step = first_shown_at + 1)
+        } else if let Some(violation) = violation {
+            language.part("property", violation.property.id(), 0).to_owned()
+        } else {
+            say!(language, "stage-leaderless", time = span(leaderless))
+        };
+        let is_violated = violation.is_some() && !is_later;
+        RunTab { name: names.whole(side), summary, is_violated, is_shown, is_later, leaders }
+    };
+    Some([tab(0), tab(1)])
+}
+
+/// The times with a leader up to `now`, and the sum of those without one.
+fn leaders(leads: &[Lead], now: Time) -> (Vec<(Term, [f32; 2])>, Span) {
+    let percent = |time: Time| 100.0 * time.0 as f32 / now.0.max(1) as f32;
+    let past = &leads[..leads.partition_point(|lead| lead.time <= now)];
+    let mut bars = Vec::new();
+    let mut leaderless = now.since(Time::ZERO);
+    for (position, lead) in past.iter().enumerate() {
+        let Some((_, term)) = lead.leader else { continue };
+        let end = past.get(position + 1).map_or(now, |next| next.time);
+        bars.push((term, [percent(lead.time), percent(end)]));
+        leaderless.0 -= end.since(lead.time).0;
+    }
+    (bars, leaderless)
+}

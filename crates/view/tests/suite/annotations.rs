@@ -1,0 +1,299 @@
+//! The switch, the clients, links, clusters and violations of the lesson view.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use raft::Index;
+use scenario::{Language, lessons};
+use view::choice::{Theme, Tool};
+use view::intent::Intent;
+use view::internal::{Annotations, Claim, Edit, Keystroke, Mark, Page, marks};
+use view::msg::{DrawerMsg, Msg};
+use view::stage::Screen;
+use view::store::Store;
+
+fn open(run: &str) -> Store {
+    Store::open("https://a.example/", run, Language::ENGLISH, Theme::Light)
+}
+
+fn play(store: &mut Store) {
+    for _ in 0..300 {
+        store.dispatch(Msg::Tick(100.0));
+    }
+}
+
+/// A lesson at this step, counted from 1, after playing there.
+fn at(name: &str, step: usize) -> Store {
+    let mut store = open(name);
+    for _ in 1..step {
+        store.dispatch(Msg::NextNote);
+        play(&mut store);
+    }
+    assert_eq!(store.playback().lesson().unwrap().place + 1, step);
+    store
+}
+
+fn annotations(store: &mut Store) -> Annotations {
+    let page = Page::of(store, false);
+    assert!(page.telling.is_some(), "it is in the lesson view");
+    page.annotations
+}
+
+fn is_second_run(store: &mut Store) -> bool {
+    annotations(store).runs.unwrap()[1].is_shown
+}
+
+fn cards(name: &str, step: usize) -> Vec<String> {
+    let cards = annotations(&mut at(name, step)).clients.unwrap();
+    cards.iter().map(|it| format!("{} {}: {}", it.server, it.request, it.outcome)).collect()
+}
+
+fn press(store: &mut Store, key: &str) {
+    let intent = Keystroke { key, store, is_embedded: false }.intent().unwrap();
+    store.dispatch(intent);
+}
+
+#[test]
+fn the_note_about_the_fix_shows_the_second_run_and_back_shows_the_first() {
+    let mut store = at("lossy-link", 5);
+    let [first, second] = annotations(&mut store).runs.unwrap();
+    assert!(first.is_shown && second.is_later && second.leaders.is_empty());
+    assert_eq!(second.summary, "Shown in step 6");
+
+    store.dispatch(Msg::NextNote);
+    play(&mut store);
+    let [first, second] = annotations(&mut store).runs.unwrap();
+    assert!(second.is_shown && store.playback().is_at_note());
+    assert_eq!([first.leaders.len(), second.leaders.len()], [3, 1]);
+    assert_eq!(store.timeline().world().servers()[2].node().current_term().0, 1);
+
+    store.dispatch(Msg::PreviousNote);
+    assert!(!is_second_run(&mut store));
+}
+
+#[test]
+fn both_tabs_know_their_leaders_as_soon_as_a_lesson_opens() {
+    for mark in ["", "mark second-run"] {
+        let head = "raft-scenario 1\nservers 3\ncompare heartbeat 20ms";
+        let mut store = open(&format!("{head}\nat 600ms\nnote Look.\n{mark}"));
+        let tabs = annotations(&mut store).runs.unwrap();
+        assert!(tabs.iter().all(|it| it.leaders.len() == 1), "{mark}: {tabs:?}");
+    }
+}
+
+#[test]
+fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the_run() {
+    let mut store = open(
+        "raft-scenario 1\nservers 3\ncompare heartbeat 20ms\nat 600ms put x 1\nat 700ms\nnote A.\n\
+         mark client\nat 800ms\nnote B.\nmark second-run\nat 900ms\nnote C.",
+    );
+    for expected in [1, 0] {
+        store.dispatch(Msg::NextNote);
+        play(&mut store);
+        for _ in 0..2 {
+            assert_eq!(annotations(&mut store).clients.unwrap().len(), expected);
+            store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+        }
+    }
+}
+
+#[test]
+fn playing_and_jumping_to_a_note_show_the_same_run() {
+    for lesson in lessons::ALL.iter().filter(|it| it.scenario().teaching.comparison.is_some()) {
+        let mut played = open(lesson.name);
+        let mut jumped = open(lesson.name);
+        let mut was_second = false;
+        for _ in 1..lesson.scenario().notes.len() {
+            played.dispatch(Msg::NextNote);
+            play(&mut played);
+            jumped.dispatch(Msg::NextNote);
+            jumped.dispatch(Msg::NextNote);
+            play(&mut jumped);
+            let digest = |store: &Store| store.timeline().world().digest();
+            assert_eq!(digest(&played), digest(&jumped), "{}", lesson.name);
+            was_second |= is_second_run(&mut played);
+        }
+        assert!(was_second, "{} never shows its second run", lesson.name);
+    }
+}
+
+#[test]
+fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
+    let mut store = at("vote-during-lease", 5);
+    let digest = store.timeline().world().digest();
+    let link = store.shared_link().unwrap();
+    assert_eq!(open(&link).timeline().world().digest(), digest);
+    assert!(is_second_run(&mut open(&link)));
+    assert!(!is_second_run(&mut open(link.strip_suffix(";second-run").unwrap())));
+
+    let visit = store.visit();
+    store.dispatch(Msg::OpenLesson("snapshots"));
+    store.return_to(&visit);
+    assert!(is_second_run(&mut store));
+    store.dispatch(Intent::Screen(Screen::Lab));
+    assert_eq!(store.timeline().world().digest(), digest);
+    let in_lab = open(&store.shared_link().unwrap());
+    assert_eq!((in_lab.screen(), in_lab.timeline().world().digest()), (Screen::Lab, digest));
+}
+
+#[test]
+fn the_second_run_returns_after_the_reader_has_left_the_lesson() {
+    let mut store = at("two-data-centres", 4);
+    let expected = at("two-data-centres", 6).timeline().world().digest();
+    store.dispatch(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(4).unwrap()).into()));
+    assert!(store.playback().lesson_is_left());
+    for _ in 0..2 {
+        store.dispatch(Msg::NextNote);
+        play(&mut store);
+    }
+    assert!(is_second_run(&mut store));
+    assert_eq!(store.timeline().world().digest(), expected);
+}
+
+#[test]
+fn replay_plays_the_second_run_from_the_first_difference() {
+    let mut store = at("power-cut", 5);
+    let end = store.timeline().world().digest();
+    store.dispatch(Intent::Replay);
+    assert!(is_second_run(&mut store) && store.timeline().now() < sim::Time::ms(500));
+    play(&mut store);
+    assert_eq!(store.timeline().world().digest(), end);
+    store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+    assert!(!is_second_run(&mut store));
+}
+
+#[test]
+fn a_violation_is_shown_in_its_step_and_never_beside_a_question() {
+    let title = |step| annotations(&mut at("power-cut", step)).violation.map(|[title, _]| title);
+    assert_eq!(title(1), None);
+    assert_eq!(title(2).unwrap(), "Violated: Durable commits");
+    assert_eq!(title(3), None, "it would answer the question");
+    assert!(title(4).is_some());
+    assert_eq!(title(5), None);
+    let [broken, fixed] = annotations(&mut at("power-cut", 5)).runs.unwrap();
+    assert!(broken.is_violated && !fixed.is_violated);
+}
+
+#[test]
+fn a_card_shows_a_request_while_it_waits_and_in_the_step_of_its_reply() {
+    assert_eq!(cards("why-consensus", 1), ["S1 put x 1: acknowledged"]);
+    assert_eq!(cards("why-consensus", 4), [""; 0], "new members are no client's request");
+    assert_eq!(cards("why-consensus", 6), ["S1 put x 5: pending", "S3 put x 6: acknowledged"]);
+    assert_eq!(cards("made-fast", 2), ["S1 8 requests: 8 acknowledged"]);
+    assert_eq!(cards("vote-during-lease", 4).len(), 2, "the stale read, and the write it missed");
+    assert_eq!(annotations(&mut open("snapshots")).clients, None);
+}
+
+#[test]
+fn a_card_merges_only_requests_that_overlap() {
+    assert_eq!(cards("forced-recovery", 1), ["S1 put y 2: acknowledged"]);
+}
+
+#[test]
+fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
+    let mut store = open("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
+    store.dispatch(Intent::Edit(Edit::OpenInitial));
+    store.dispatch(Intent::Edit(Edit::Show(Claim::Occurs)));
+    assert!(store.screen() == Screen::Stage && store.is_moving());
+    let notes = &store.playback().lesson().unwrap().scenario.notes;
+    let note = notes[2].text.read(Language::ENGLISH);
+    assert!(note.starts_with("S2 wins term 2. Its log ends at index 1, term 1."), "{note}");
+    assert!(note.contains("votes from S3 (empty log). No voter"), "{note}");
+    store.dispatch(Msg::Undo);
+    assert!(Page::of(&mut store, false).editor.is_some());
+}
+
+#[test]
+fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
+    let links = |acts: &str| {
+        let run = format!("raft-scenario 1\nservers 4\n{acts}\nat 50ms\nnote Look.");
+        let links = annotations(&mut open(&run)).links;
+        let faults = links.lines.into_iter().map(|it| it.fault.unwrap_or("works".to_owned()));
+        (faults.collect::<Vec<_>>().join(", "), links.legend.map(|[title, _]| title))
+    };
+    assert_eq!(links("at 1ms partition S1 S2 | S3 S4"), (String::new(), None));
+    assert_eq!(links("at 1ms cut S3->S1"), ("S3 → S1 cut".to_owned(), None));
+    assert!(links("at 1ms link S1<->S4 network loss 80%").0.ends_with("80%"));
+    let crossed = "at 1ms partition S1 S3 | S2 S4";
+    assert_eq!(links(crossed), ("works, works".to_owned(), Some("4 links are faulty".to_owned())));
+    assert_eq!(links("at 1ms partition S1 S4 | S2 S3\nat 2ms crash S1"), (String::new(), None));
+}
+
+#[test]
+fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
+    let known = annotations(&mut at("forced-recovery", 1)).commit_indexes;
+    assert_eq!([known[0], known[3], known[4]], [Index(3), Index(2), Index(2)]);
+    let page = Page::of(&mut at("forced-recovery", 5), false);
+    let clusters = page.annotations.clusters.unwrap().into_iter().map(|it| (it.name, it.columns));
+    assert_eq!(
+        clusters.collect::<Vec<_>>(),
+        [("Old cluster", 0..3), ("New cluster", 3..4), ("New cluster", 4..5)]
+    );
+    assert!(page.telling.unwrap().scene.stage.servers.iter().all(|it| it.note.is_empty()));
+}
+
+#[test]
+fn a_shortened_log_says_so_and_figure_7_is_whole() {
+    let heading = |name, step| {
+        let page = Page::of(&mut at(name, step), false);
+        let scene = page.telling.unwrap().scene;
+        marks(&scene, &page.annotations).into_iter().find_map(|mark| {
+            let Mark::Lane(None, [name, _]) = mark else { return None };
+            Some(name)
+        })
+    };
+    assert_eq!(heading("made-fast", 2).unwrap(), "Log");
+    assert_eq!(heading("made-fast", 4).unwrap(), "Log: last 8");
+    assert_eq!(heading("figure-7", 1).unwrap(), "Log");
+    let scene = Page::of(&mut open("figure-7"), false).telling.unwrap().scene;
+    let terms: Vec<String> = scene.stage.servers[2].log.iter().map(|it| scene.entry(it)).collect();
+    assert_eq!(terms, ["1", "1", "1", "4"]);
+}
+
+#[test]
+fn a_lesson_without_elections_has_no_lane_for_candidates() {
+    assert!(annotations(&mut open("why-consensus")).hides_candidate_lane);
+    assert!(!annotations(&mut open("split-votes")).hides_candidate_lane);
+}
+
+#[test]
+fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
+    let place = |store: &Store| store.playback().lesson().unwrap().place;
+    let mut store = at("figure-7", 4);
+    for key in [" ", "ArrowRight"] {
+        press(&mut store, key);
+        play(&mut store);
+        assert_eq!((place(&store), store.screen()), (4, Screen::Stage), "{key}");
+        press(&mut store, "ArrowLeft");
+        assert_eq!(place(&store), 3);
+    }
+    store.dispatch(Intent::Screen(Screen::Lab));
+    let record = store.timeline().record();
+    press(&mut store, "ArrowRight");
+    assert!(place(&store) == 3 && record < store.timeline().record(), "in the lab it steps");
+}
+
+#[test]
+fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
+    let mut store = open("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+    store.dispatch(Intent::PresentDraft);
+    assert_eq!(store.screen(), Screen::Present);
+    press(&mut store, "Escape");
+    assert!(Page::of(&mut store, false).draft.is_some());
+
+    store.dispatch(Intent::Screen(Screen::Present));
+    press(&mut store, "Escape");
+    assert_eq!(store.screen(), Screen::Stage);
+}
+
+#[test]
+fn no_note_tells_the_reader_to_press_a_key() {
+    for lesson in lessons::ALL {
+        for note in lesson.scenario().notes {
+            for language in Language::ALL {
+                let text = note.text.read(*language);
+                let mut words = text.split(|sign: char| !sign.is_ascii_alphanumeric());
+                assert!(!words.any(|word| word == "v"), "{text}");
+            }
+        }
+    }
+}
