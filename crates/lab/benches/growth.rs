@@ -15,10 +15,11 @@ struct Case {
     input: fn(usize) -> String,
 }
 
-const CASES: [Case; 8] = [
+const CASES: [Case; 9] = [
     Case { name: "commas in one line", command: "run", size: 100_000, input: commas },
     Case { name: "rules in one line", command: "run", size: 9_000, input: rules },
     Case { name: "rows of a table", command: "analyze", size: 180, input: rows },
+    Case { name: "words in a label", command: "analyze", size: 600, input: label },
     Case { name: "writes", command: "run", size: 999, input: writes },
     Case { name: "writes", command: "analyze", size: 100, input: writes },
     Case { name: "writes", command: "analyze", size: 999, input: writes },
@@ -48,6 +49,10 @@ fn rules(count: usize) -> String {
 
 fn rows(count: usize) -> String {
     "S1-S255: 1\n".repeat(count)
+}
+
+fn label(count: usize) -> String {
+    "a: ".repeat(count)
 }
 
 fn writes(count: usize) -> String {

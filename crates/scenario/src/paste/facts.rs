@@ -33,6 +33,9 @@ pub(super) struct Facts<'a> {
     pub(super) is_guess: bool,
 }
 
+/// The most tokens of a label that are read. The work grows with their square, and no table has as many.
+const MAX_LABEL: usize = 100;
+
 const PREFIXES: &str = "s n p r srv";
 const PLURALS: &str = "servers nodes peers replicas followers";
 const FOLLOWERS: &str = "follower f other 팔로워 跟随者";
@@ -94,7 +97,11 @@ impl<'a> Facts<'a> {
     }
 
     /// Reads a label.
-    pub(super) fn read_label(&mut self, all: &[Token<'a>]) {
+    pub(super) fn read_label(&mut self, mut all: &[Token<'a>]) {
+        if let Some(first_unread) = all.get(MAX_LABEL) {
+            self.ignored.push(first_unread.text);
+            all = &all[..MAX_LABEL];
+        }
         let is_plural = all.first().is_some_and(|it| it.is(PLURALS));
         // The tokens since the last name, and the position of the first role.
         let mut place = usize::from(is_plural);

@@ -67,12 +67,16 @@ fn is_cell(all: &[Token<'_>], place: usize) -> bool {
 
 /// The number of tokens in a line's label, and true if a separator follows them.
 fn label_length(all: &[Token<'_>]) -> (usize, bool) {
-    let depth = |place: usize| {
-        all[..place].iter().fold(0, |sum, it| sum + i32::from(it.is("(")) - i32::from(it.is(")")))
-    };
+    // The number of open parentheses before each token.
+    let mut depths = Vec::new();
+    let mut depth = 0;
+    for token in all {
+        depths.push(depth);
+        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+    }
     let is_value = |place: usize| all.get(place + 1).is_some_and(|it| it.kind == Kind::Argument);
     let find =
-        |marks| (0..all.len()).find(|it| all[*it].is(marks) && !is_value(*it) && depth(*it) <= 0);
+        |marks| (0..all.len()).find(|it| all[*it].is(marks) && !is_value(*it) && depths[*it] <= 0);
     let is_label = |end: &usize| {
         all[..*end].iter().any(|it| it.kind == Kind::Word || it.is("#"))
             && all[..*end].iter().filter(|it| it.kind == Kind::Number).count() < 2

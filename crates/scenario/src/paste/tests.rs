@@ -482,3 +482,10 @@ fn a_role_that_is_doubted_or_denied_needs_a_confirmation() {
         assert!(state == "log S1 1; log S2 1" && !doubts.is_empty(), "{remark}: {state}");
     }
 }
+
+#[test]
+fn a_label_that_is_too_long_to_be_read_whole_needs_a_confirmation() {
+    let table = |brackets: usize| format!("S1 {} leader: 1 1\nS2: 1", "()".repeat(brackets));
+    assert!(matches!(read(&table(10)), Pasted::Certain(_)));
+    assert!(!matches!(read(&table(100)), Pasted::Certain(_)));
+}
