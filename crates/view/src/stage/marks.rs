@@ -23,14 +23,14 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
     }
     let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
     // The word stands below the sender, because a message passes behind the servers.
-    if let Some(flight) = stage.flights.iter().find(|it| refusals.contains(&it.kind))
-        && let Some(sender) = stage.servers.iter_mut().find(|it| it.id == flight.id.from)
-        && sender.lane != Lane::Down
-    {
-        if !sender.note.is_empty() {
-            sender.note += " · ";
+    for server in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
+        let mut sent = stage.flights.iter().filter(|it| it.id.from == server.id);
+        if sent.any(|it| refusals.contains(&it.kind)) {
+            if !server.note.is_empty() {
+                server.note += " · ";
+            }
+            server.note += say!(language, "stage-refuses");
         }
-        sender.note += say!(language, "stage-refuses");
     }
 }
 
