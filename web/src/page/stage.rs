@@ -8,7 +8,7 @@ use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
 use crate::panel::pins::pinned;
 use crate::panel::question::{aims, verdict};
-use crate::panel::word::{told_with, word};
+use crate::panel::word::{with_glossary, word};
 use crate::scene::{AGAIN, glyph, scene};
 use scenario::internal::typography::colon;
 use scenario::{Word, say};
@@ -151,7 +151,7 @@ impl App {
         let described = if lesson.is_passing { None } else { Some(&telling.scene) };
         let told = |text: &str, words: &[Word]| {
             let between = |plain: &str| with_servers(plain, described);
-            told_with(&unbroken(text, language), words, language, &between)
+            with_glossary(&unbroken(text, language), words, language, &between)
         };
         let note = || {
             html! {

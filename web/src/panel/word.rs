@@ -32,11 +32,11 @@ pub(crate) fn named(id: &str, text: &str, language: Language) -> Html {
 
 /// A text in which the first of each of these words has its meaning.
 pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
-    told_with(text, words, language, &|plain| html! { { plain.to_owned() } })
+    with_glossary(text, words, language, &|plain| html! { { plain.to_owned() } })
 }
 
 /// The same with another way to draw the text between those words.
-pub(crate) fn told_with(
+pub(crate) fn with_glossary(
     text: &str,
     words: &[Word],
     language: Language,

@@ -5,7 +5,7 @@ use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use sim::{Server, World};
 
-/// Who voted for a leader that has just won, and why they could. Empty if it needed no other vote.
+/// The sentences about the voters of a leader that has just won, and their logs. Empty if it needed no other vote.
 pub(super) fn sentences(world: &World, leader: NodeId, language: Language) -> String {
     let Some(winner) = world.server(leader).map(Server::node) else { return String::new() };
     let term = winner.current_term();

@@ -13,7 +13,7 @@ use raft::Index;
 use scenario::{Marked, explain_violation, say};
 use sim::internal::last_commit_index;
 
-/// What is drawn in and around a [`Scene`]. The default adds nothing, as on the first screen.
+/// The additional marks in and around a [`Scene`]. The default adds nothing, as on the first screen.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Annotations {
     /// The commit index that each server knows, by column. Without them, an entry is filled once it is committed.
