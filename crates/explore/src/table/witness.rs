@@ -195,7 +195,8 @@ impl Driver {
             }
             let term = self.elect(leadership.leader, leadership.term)?;
             while (self.log(leadership.leader)?.last_index().0 as usize) < length {
-                let value = self.log(leadership.leader)?.last_index().next().0.to_string();
+                // Each write has a value of its own, so that conflicting entries look different.
+                let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
                 self.step(ClientAct::Put("x".into(), value, Target::Server(leadership.leader)))?;
             }
             for (follower, copied) in &leadership.copies {
