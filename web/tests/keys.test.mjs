@@ -285,3 +285,15 @@ test('on a phone several servers are chosen from the menu of one, and no button 
   await becomes(() => page.locator('.stage .server.is-frozen').count(), (count) => count === 5);
   await watched.assertClean();
 });
+
+test('the focus stays in the cluster when its button is replaced or disabled', async (t) => {
+  const watched = await openPage(here.browser, `${here.dist.url}#servers=5&seed=7&at=200ms`, { ready: '.panel.cluster .server' });
+  t.after(() => watched.close());
+  const { page } = watched;
+  for (const name of ['Crash the leader', 'Partition…']) {
+    await page.keyboard.press('Tab');
+    await page.getByRole('button', { name }).press('Enter');
+    await becomes(() => page.evaluate(() => document.activeElement.matches('.cluster :is(button, [tabindex]):not(:disabled)')), Boolean);
+  }
+  await watched.assertClean();
+});

@@ -9,7 +9,7 @@ use super::waiting::{Downloads, Waiting};
 use crate::dispatch::Dispatch;
 use crate::panel::logs::EDIT_LOGS;
 use crate::panel::{LOG_GRID, cluster, lesson, note, scrubber};
-use crate::ports::{self, Listener};
+use crate::ports::{self, KeyboardFocus, Listener};
 use crate::shell::Shell;
 use crate::tools::tool::Tools;
 use gloo_timers::callback::Timeout;
@@ -67,8 +67,8 @@ pub(crate) struct App {
     pub(super) digit: Option<(u8, f64)>,
     /// The timer of the next attempt to focus an element that is not drawn yet.
     pub(super) focus: Option<Timeout>,
-    /// True if the keyboard's focus was in the lesson view before the last message.
-    had_focus_on_stage: bool,
+    /// The keyboard's focus before the last message.
+    last_focus: Option<KeyboardFocus>,
     /// The timer after which the address is updated.
     pub(super) follow: Option<Timeout>,
     /// The listeners, which live as long as the page.
@@ -109,7 +109,7 @@ impl Component for App {
             is_embedded,
             digit: None,
             focus: None,
-            had_focus_on_stage: false,
+            last_focus: None,
             follow: None,
             _listeners: listeners,
             watch: None,
@@ -191,7 +191,7 @@ impl Component for App {
             self.watch = Some(Watch::new(&ctx.props().playground, measured));
         }
         self.mover.redrawn();
-        self.keep_focus_on_stage(ctx);
+        self.keep_focus(ctx);
         self.find_other(&ctx.props().playground);
         self.move_things();
         if !self.store.is_moving() {
@@ -228,8 +228,7 @@ impl App {
         let may_add_step = !self.is_embedded && intent.may_add_step();
         let before = if may_add_step { Some(self.store.visit()) } else { None };
         self.focus_opened_form(ctx, &intent);
-        self.had_focus_on_stage =
-            self.page.screen != Screen::Lab && ports::focus_is_within(":focus-visible");
+        self.last_focus = KeyboardFocus::now();
 
         let effects = self.store.dispatch(intent);
         if let Some(id) = deselected {
@@ -251,11 +250,13 @@ impl App {
         redraws
     }
 
-    /// Moves the keyboard's focus to the lesson's text if its control has gone, or was disabled.
-    fn keep_focus_on_stage(&mut self, ctx: &Context<Self>) {
-        if core::mem::take(&mut self.had_focus_on_stage)
-            && !ports::focus_is_within(":focus:not(:disabled)")
-        {
+    /// Moves the keyboard's focus if its control has gone, or was disabled: to the lesson's text, or to a
+    /// neighbour in its panel.
+    fn keep_focus(&mut self, ctx: &Context<Self>) {
+        let Some(last) = self.last_focus.take().filter(KeyboardFocus::is_lost) else { return };
+        if self.page.screen == Screen::Lab {
+            last.move_to_neighbour();
+        } else {
             self.focus(ctx, lesson::NOTE.to_owned(), 0);
         }
     }

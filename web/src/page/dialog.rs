@@ -71,7 +71,9 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
         }
     };
     let is_course = matches!(**dialog, Some(Dialog::Lessons(_)));
-    let dialog_class = classes!("dialog", is_course.then_some("is-course"));
+    let is_menu = matches!(**dialog, Some(Dialog::Menu));
+    let dialog_class =
+        classes!("dialog", is_course.then_some("is-course"), is_menu.then_some("is-menu"));
     html! {
         <dialog
             ref={element}
@@ -156,12 +158,6 @@ fn menu(props: &Props) -> Html {
         others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into()));
     html! {
         <>
-            <p class="hint">
-                { ports::VERSION }
-                { " · " }
-                { &props.raft }
-                if !is_log { { " · " }<code>{ &props.engine }</code> }
-            </p>
             <ul class="choices for-phones">
                 if !props.annex.is_foreign {
                     { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) }
@@ -186,6 +182,12 @@ fn menu(props: &Props) -> Html {
                     <a class="choice" href="#start">{ say!(language, "new-here") }</a>
                 </li>
             </ul>
+            <p class="hint">
+                { ports::VERSION }
+                { " · " }
+                { &props.raft }
+                if !is_log { { " · " }<code>{ &props.engine }</code> }
+            </p>
         </>
     }
 }

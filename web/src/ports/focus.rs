@@ -23,6 +23,38 @@ pub(crate) fn focus_is_within(selector: &str) -> bool {
     focused.is_some_and(|element| element.closest(selector).ok().flatten().is_some())
 }
 
+/// The control that had the keyboard's focus at some moment.
+pub(crate) struct KeyboardFocus {
+    control: Element,
+    panel: Option<Element>,
+}
+
+impl KeyboardFocus {
+    /// The focused control; none if a pointer has focused it.
+    pub(crate) fn now() -> Option<Self> {
+        let control = document().active_element()?;
+        if !control.matches(":focus-visible").ok()? {
+            return None;
+        }
+        let panel = control.closest(".panel").ok()?;
+        Some(Self { control, panel })
+    }
+
+    /// True if the control has gone or is disabled, and no other has the focus.
+    pub(crate) fn is_lost(&self) -> bool {
+        let is_disabled = self.control.matches(":disabled").unwrap_or_default();
+        (is_disabled || !self.control.is_connected()) && !focus_is_within(":focus:not(:disabled)")
+    }
+
+    /// Focuses the first button of the control's panel.
+    pub(crate) fn move_to_neighbour(&self) {
+        let Some(panel) = &self.panel else { return };
+        if let Ok(Some(button)) = panel.query_selector("button:not(:disabled)") {
+            focus(&button);
+        }
+    }
+}
+
 /// The possible state of a select element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Choosing {

@@ -23,8 +23,9 @@ pub(super) fn mark(mark: Mark, seat: Seat, radius: f64, count: Option<usize>) ->
     let far = SEAT * radius;
     let (x, y) = match seat {
         Seat::TopRight => (far, -far),
-        Seat::BottomRight => (far, far),
-        Seat::BottomLeft => (-far, far),
+        // These leave the term free.
+        Seat::BottomRight => (radius, far),
+        Seat::BottomLeft => (-radius, far),
     };
     let scale = (radius / DRAWN_FOR).clamp(0.5, 1.0);
     html! {

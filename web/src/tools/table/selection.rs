@@ -28,7 +28,14 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         html! {
             <label key={format!("{id}{name}")}>
                 <span>{ name }</span>
-                <input inputmode={mode} autocapitalize="off" spellcheck="false" {value} {onchange} />
+                <input
+                    type="text"
+                    inputmode={mode}
+                    autocapitalize="off"
+                    spellcheck="false"
+                    {value}
+                    {onchange}
+                />
             </label>
         }
     };
