@@ -22,7 +22,7 @@
     '.drawn + iframe:not(.ready) { position: absolute; inset: 0; height: 100%; opacity: 0; pointer-events: none }',
     '.drawn:not(:has(+ .ready, ~ p)) { display: block }',
     // A figure keeps its place under the player, so that the page does not move.
-    '@media screen { .figure:has(+ .ready) { display: block; float: left; width: 100%; margin-right: -100%; visibility: hidden } }',
+    '@media screen { .figure:has(+ .ready) { display: block; float: left; width: 100%; margin-right: -100%; visibility: hidden; opacity: 0 } }',
     ':host::after { content: ""; display: block; clear: both }',
     'button { padding: 0 16px; height: 36px; border: 0; border-radius: 18px; background: #1f5fbf; color: #fff; font: 600 14px system-ui; cursor: pointer }',
     'button::before { content: ""; display: inline-block; margin-right: 8px; border: solid transparent; border-width: 5px 0 5px 9px; border-left-color: #fff }',

@@ -8,6 +8,7 @@ use raft::Index;
 use scenario::{key, say};
 use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
+use view::internal::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
 use view::internal::{
     Annotations, Arrow, EntryMark, FlightMark, LinkLine, Mark, ServerMark, marks,
 };
@@ -85,6 +86,7 @@ pub(crate) fn scene(view: &Scene, annotations: &Annotations, notify: &Callback<P
         stage.plan.has_joint.then_some("has-joint"),
         annotations.clusters.as_ref().map(|_| "has-clusters"),
         annotations.hides_candidate_lane.then_some("has-two-lanes"),
+        (!annotations.commit_indexes.is_empty()).then_some("has-legend"),
         is_crowned.then_some("is-crowned")
     );
     html! {
@@ -242,9 +244,11 @@ fn column(
     let [mut face, mut labels, mut rows]: [Vec<Html>; 3] = Default::default();
     let mut role = "";
     let mut ring = None;
+    let mut has_left = false;
     let mut timer = Html::default();
     for part in parts {
         match part {
+            ServerMark::FormerPlace => has_left = true,
             ServerMark::Timer(share) => {
                 timer = html! {
                     <circle
@@ -261,18 +265,14 @@ fn column(
                 face.push(body(standing, core::mem::take(&mut timer)));
             }
             ServerMark::Crown => face.push(html! {
-                <path class="front-crown" transform="translate(0 -21) scale(1.6)" d={CROWN} />
+                <path class="front-crown" transform={CROWN_TRANSFORM} d={CROWN} />
             }),
             ServerMark::Name => {
-                let y = match actor.lane {
-                    Lane::Leader => "13",
-                    Lane::Candidate => "5",
-                    Lane::Follower | Lane::Down => "11",
-                };
+                let y = name_baseline(actor.lane);
                 face.push(html! { <text class="name" {y}>{ id.to_string() }</text> });
             }
             ServerMark::Term(term) => face.push(html! {
-                <text class="front-of-term" y="29">{ term }</text>
+                <text class="front-of-term" y={TERM_BASELINE}>{ term }</text>
             }),
             ServerMark::Down(label) => {
                 face.push(html! { <path class="front-cross" d="m-16-16 32 32m0-32-32 32" /> });
@@ -296,8 +296,6 @@ fn column(
         }
     }
     let press = notify.reform(move |_: MouseEvent| Press::Server(id));
-    let is_from_throne = |it: &Flight| it.id.from == id && it.ends[0].1 <= Lane::Leader.height();
-    let has_left = actor.lane != Lane::Leader && view.stage.flights.iter().any(is_from_throne);
     let column_class =
         classes!("front-column", at(actor.place()), role, has_left.then_some("has-left"));
     let server_class = classes!("front-server", term_class(actor.term), ring);
@@ -372,7 +370,7 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
 
 /// One of the votes that a candidate needs.
 fn vote(place: usize, needed: usize, is_there: bool) -> Html {
-    let x = place as i32 * 13 - needed as i32 * 13 / 2 + 2;
+    let x = vote_box_left(place, needed);
     let vote_class = classes!("vote", (!is_there).then_some("is-missing"));
     html! { <rect class={vote_class} x={x.to_string()} y="15" width="9" height="9" rx="2" /> }
 }

@@ -84,6 +84,50 @@ for (const width of [1280, 360]) {
   });
 }
 
+/** The middle of each server's name, entry, lane name and index, relative to an element. Runs in a page or a player. */
+function labelsOf(root) {
+  const origin = root.getBoundingClientRect();
+  const walker = document.createTreeWalker(root.querySelector('.scene') ?? root, window.NodeFilter.SHOW_TEXT);
+  const labels = [];
+  while (walker.nextNode()) {
+    const { data, parentElement } = walker.currentNode;
+    const range = document.createRange();
+    range.selectNode(walker.currentNode);
+    const { x, y, width, height } = range.getBoundingClientRect();
+    const isWanted = /^(S\d( down)?|x = \d|noop|Leader|Follower|Log|No leader)$/.test(data) && !parentElement.closest('.unseen');
+    const layout = parentElement.closest('.raft-wide, .raft-narrow');
+    const isHidden = width === 0 || (layout && window.getComputedStyle(layout).display === 'none');
+    if (isWanted && !isHidden) labels.push({ data, x: x + width / 2 - origin.x, y: y + height / 2 - origin.y });
+  }
+  return labels;
+}
+
+for (const width of [1280, 632, 390]) {
+  test(`the stage of the player lies on that of the picture, at ${width} pixels`, async (t) => {
+    const runs = ['cut-off-leader start=1.14s', 'three-roles start=612ms', 'forced-recovery start=1.1s', 'changing-members start=820ms'];
+    const { embeds } = await site(t, runs.map((it) => block(`panels=stage src=lesson/${it}`)).join(''), { width, reducedMotion: 'reduce' });
+    for (const [place, run] of runs.entries()) {
+      const embed = embeds.nth(place);
+      await embed.scrollIntoViewIfNeeded();
+      const pictured = await embed.locator('> svg').evaluate(labelsOf);
+      await embed.evaluate((it) => it.state());
+      const player = embed.frameLocator('iframe').locator('.embed:has(.scene)');
+      const played = await player.evaluate(labelsOf);
+      const isNear = (one, other) => one.data === other.data && Math.hypot(one.x - other.x, one.y - other.y) < 4;
+      assert.ok(pictured.length >= 5, run);
+      assert.deepEqual(pictured.filter((it) => !played.some((other) => isNear(it, other))), [], run);
+    }
+  });
+}
+
+test('a moving picture has legible text on a phone, clear of the Play button', async (t) => {
+  const { embeds } = await site(t, block(`${LESSON} moving end=1.2s`), { width: 360 });
+  const button = await embeds.getByRole('button').boundingBox();
+  const boxes = await embeds.locator('.raft-narrow .raft-moves text').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  assert.ok(boxes.length > 10);
+  assert.deepEqual(boxes.filter((it) => it.height < 10 || button.y < it.bottom), []);
+});
+
 test('a player that is taller than its picture grows only off screen or after a click in it', async (t) => {
   const panels = ['cluster,rules', 'why', 'cluster height=300'];
   const { page, embeds, state } = await site(t, `${panels.map((it) => block(`${LESSON} panels=${it}`)).join('')}<p style="height: 3000px">`, { height: 1200 });

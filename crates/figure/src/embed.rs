@@ -2,8 +2,8 @@
 
 use crate::error::Error;
 use crate::options::{MOVING, Options, embed_line, percent_encode};
-use picture::internal::{Responsive, drawable, responsive};
-use picture::{Passage, Picture};
+use picture::Passage;
+use picture::internal::{Responsive, responsive};
 use view::embed::Embed;
 use view::frame::Frame;
 use view::msg::Msg;
@@ -106,15 +106,16 @@ impl Figure {
         let store = open(run, &embed, language).map_err(Error::of_block)?;
         let link = store.link().ok();
         let stage = embed.has_stage().then(|| Plan::of(&store.scenario())).flatten();
-        let animation = figure.options.get(MOVING).map(|_| animate(run, &store, &embed, stage));
+        let animation = figure.options.get(MOVING).map(|_| passage(run, &store, &embed));
         let animation = animation.transpose().map_err(Error::of_block)?;
         let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
         let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
         let href = href.as_deref();
-        let animation = animation.as_deref();
+        let animation = animation.as_ref().map(|(run, passage)| (run, *passage));
         let height = figure.options.height().map_err(Error::of_block)?;
+        let options = Responsive { stage, theme: embed.theme, href, height, animation };
         figure.picture =
-            responsive(&store, Responsive { stage, theme: embed.theme, href, height, animation });
+            responsive(&store, options).map_err(|why| Error::of_block(why.to_string()))?;
         figure.link = if text.is_some() { link } else { None };
         if figure.options.get("title").is_none() {
             figure.title = Frame::of(&store).header.title;
@@ -184,16 +185,13 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
     Frame::of(&store).notice.filter(|it| it.is_error).map_or(Ok(store), |it| Err(it.text))
 }
 
-/// The picture that plays from the embed's start to its end.
-fn animate(run: &str, store: &Store, embed: &Embed, stage: Option<Plan>) -> Result<String, String> {
+/// The run of a moving picture, and its part from the embed's start to its end.
+fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), String> {
     let from = store.timeline().now();
     let until = embed.end().filter(|end| from < *end);
     let example = format!("{}s", from.0 / 1_000_000 + 2);
     let until =
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
-    let panels = drawable(embed.panels(), false);
-    let picture = Picture { panels, theme: embed.theme, ..Picture::default() };
     let store = picture::open(run, Some(from), store.language())?;
-    let svg = picture.play_on(&store, Passage { from, until, slower: embed.slower() }, stage);
-    svg.map_err(|why| why.to_string())
+    Ok((store, Passage { from, until, slower: embed.slower() }))
 }

@@ -15,6 +15,8 @@ const HEIGHT: f64 = 268.0;
 const DRAWN_FOR: f64 = 31.0;
 /// The part of the drawing with the messages.
 pub(crate) const FLIGHTS: &str = "flights";
+/// The part of an animation with the election timeouts.
+pub(crate) const TIMERS: &str = "timers";
 /// A message is lost halfway; from here on it is crossed out.
 pub(crate) const CROSSED_FROM: f32 = 0.44;
 /// The distance of the marks' places from the centre, in either direction, as a share of the
@@ -43,6 +45,7 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, motion: &Motion, width: f64) {
         pen.part(view.id.to_string());
         server(pen, view, &ring, motion);
     }
+    pen.part(TIMERS);
     pen.part(FLIGHTS);
     for moving in &motion.messages {
         message(pen, moving, &ring);
@@ -324,7 +327,8 @@ fn labels(pen: &mut Pen, view: &ServerView, ring: &Ring, place: Point, language:
 fn seats(pen: &mut Pen, view: &ServerView, radius: f64) {
     let far = SEAT * radius;
     let inbox = view.frozen.map(|_| Mark::Inbox);
-    let seats = [(view.clock, far, -far), (view.disk, far, far), (inbox, -far, far)];
+    // The lower ones leave the term free.
+    let seats = [(view.clock, far, -far), (view.disk, radius, far), (inbox, -radius, far)];
     for (mark, x, y) in seats {
         let Some(mark) = mark else { continue };
         let shape = shapes::inside(MARKS, &format!("mark-{}", mark.id()));

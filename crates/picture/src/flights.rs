@@ -41,10 +41,17 @@ struct Flight {
 #[derive(Debug, PartialEq)]
 struct Timeout {
     server: NodeId,
-    place: Point,
+    dial: Dial,
     colour: &'static str,
     /// The times of its begin and end.
     runs: (Time, Time),
+}
+
+/// The circle on which a server's election timeout runs.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Dial {
+    pub(crate) centre: Point,
+    pub(crate) radius: f64,
 }
 
 /// Takes in what is there now.
@@ -73,7 +80,7 @@ impl Flights {
     pub(crate) fn see(
         &mut self,
         world: &World,
-        place: &dyn Fn(NodeId) -> Option<Point>,
+        dial: &dyn Fn(NodeId) -> Option<Dial>,
         staged: &[(MessageId, Look)],
         now: Time,
     ) {
@@ -91,7 +98,7 @@ impl Flights {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
                 look: staged.map_or_else(plain, |(_, look)| look.clone()),
-                ends: (place(flight.id.from)?, place(flight.id.to)?),
+                ends: (dial(flight.id.from)?.centre, dial(flight.id.to)?.centre),
                 sent: (flight.sent_at, flight.arrives_at),
             })
         });
@@ -105,7 +112,7 @@ impl Flights {
             let (server, term) = (server.node().id(), server.node().current_term());
             Some(Timeout {
                 server,
-                place: place(server)?,
+                dial: dial(server)?,
                 colour: palette.term(term).line,
                 runs: running.runs(Timer::Election)?,
             })
@@ -113,8 +120,8 @@ impl Flights {
         see(&mut self.timeouts, now, running);
     }
 
-    /// Everything with its animations. What is there at the end stays there.
-    pub(crate) fn draw(&self, pace: Pace, radius: f64) -> String {
+    /// The messages with their animations. What is there at the end stays there.
+    pub(crate) fn messages(&self, pace: Pace, radius: f64) -> String {
         let mut carriers: Vec<Carrier<'_>> = Vec::new();
         let is_seen = |seen: &&Seen<Flight>| pace.place(seen.span.0) != pace.place(seen.span.1);
         for seen in self.messages.iter().filter(is_seen) {
@@ -123,15 +130,14 @@ impl Flights {
                 None => carriers.push(Carrier(vec![seen])),
             }
         }
-        let carried = carriers.iter().map(|carrier| carrier.draw(self.palette, pace, radius));
-        self.arcs(pace, radius) + &carried.collect::<String>()
+        carriers.iter().map(|carrier| carrier.draw(self.palette, pace, radius)).collect()
     }
 
     /// One arc for each server and colour, which grows with every timeout.
-    fn arcs(&self, pace: Pace, radius: f64) -> String {
-        let mut arcs: Vec<((NodeId, Point, &str), String, String)> = Vec::new();
+    pub(crate) fn arcs(&self, pace: Pace) -> String {
+        let mut arcs: Vec<((NodeId, Dial, &str), String, String)> = Vec::new();
         for Seen { what, span: (begin, end), is_there } in &self.timeouts {
-            let name = (what.server, what.place, what.colour);
+            let name = (what.server, what.dial, what.colour);
             let place = arcs.iter().position(|(known, _, _)| *known == name).unwrap_or_else(|| {
                 arcs.push((name, "100".into(), "0".into()));
                 arcs.len() - 1
@@ -153,19 +159,15 @@ impl Flights {
                 places.push_str(&format!(";{until}"));
             }
         }
-        let arc = |((_, place, colour), values, places): (
-            (NodeId, Point, &str),
-            String,
-            String,
-        )| {
+        let arc = |((_, dial, colour), values, places): ((NodeId, Dial, &str), String, String)| {
             let (values, places) = match places.ends_with(";1") {
                 true => (values, places),
                 false => (values + ";100", places + ";1"),
             };
             format!(
                 "<circle r=\"{}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"3.6\" pathLength=\"100\" stroke-dasharray=\"100\" stroke-dashoffset=\"100\" transform=\"{} rotate(-90)\"><animate attributeName=\"stroke-dashoffset\" values=\"{values}\" keyTimes=\"{places}\" {}/></circle>",
-                radius.px(),
-                translate(place),
+                dial.radius.px(),
+                translate(dial.centre),
                 pace.timing(),
             )
         };

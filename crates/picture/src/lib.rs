@@ -13,6 +13,7 @@
     reason = "places in a picture are floats; nothing of a run depends on them"
 )]
 
+mod bare;
 mod cluster;
 #[cfg(feature = "command")]
 mod command;
@@ -42,6 +43,7 @@ pub use png::png;
 /// Items for our own crates, which can change at any time.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::bare::{BareStage, adaptive_colours};
     pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
 }
 
@@ -53,6 +55,7 @@ use view::frame::{Frame, Motion};
 use view::geometry::Round;
 use view::geometry::text_width;
 use view::internal::Pinned;
+use view::internal::measures::figure;
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -100,8 +103,8 @@ impl Picture {
     /// The widest that there is.
     pub const WIDEST: f64 = 1_600.0;
     /// The distance between the edges and the drawing.
-    pub(crate) const MARGIN: f64 = 14.0;
-    const TITLE: f64 = 38.0;
+    pub(crate) const MARGIN: f64 = figure::MARGIN as f64;
+    const TITLE: f64 = figure::TITLE_HEIGHT as f64;
 
     /// Checks that a picture can have all its panels.
     ///

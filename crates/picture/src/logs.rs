@@ -1,7 +1,7 @@
 //! The logs: a table of servers and indexes.
 
 use crate::Picture;
-use crate::pen::{Pen, cut};
+use crate::pen::{Pen, cut, lines};
 use raft::{Index, Term};
 use scenario::say;
 use sim::RoleKind;
@@ -96,6 +96,35 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, width: f64) {
     pen.part("logs end");
     pen.raw("</g>");
     pen.down(HEAD + ROW * logs.rows.len() as f64 + 6.0);
+    legend(pen, &logs.rows, width);
+}
+
+/// Explains the marks that occur in the table.
+fn legend(pen: &mut Pen, rows: &[LogRow], width: f64) {
+    const SIZE: f64 = 11.0;
+    let language = pen.language();
+    let cells = || rows.iter().flat_map(|row| row.cells.iter().flatten());
+    let mut parts = Vec::new();
+    if cells().any(|cell| !cell.is_committed) {
+        parts.push(say!(language, "scene.logs-dashed").to_owned());
+    }
+    if cells().any(|cell| cell.conflicts) {
+        parts.push(say!(language, "legend-red", meaning = say!(language, "legend-conflict")));
+    }
+    if rows.iter().any(|row| row.next_index.is_some()) {
+        parts.push("▲\u{a0}nextIndex · ◆\u{a0}matchIndex".to_owned());
+    }
+    pen.part("logs legend");
+    let muted = pen.palette().muted;
+    for line in lines(&parts.join(" · "), width - 2.0 * Picture::MARGIN, SIZE) {
+        let y = (pen.height() + 7.0).px();
+        pen.element(
+            "text",
+            &format!("x=\"14\" y=\"{y}\" font-size=\"11\" fill=\"{muted}\""),
+            &line,
+        );
+        pen.down(14.0);
+    }
 }
 
 fn name(pen: &mut Pen, row: &LogRow, y: f64) {

@@ -3,11 +3,11 @@
 //! It plays wherever a picture may stand: in documentation, in issues, on a page that forbids
 //! scripts. Where nothing shall move, it is the first moment.
 
-use crate::flights::Flights;
+use crate::flights::{Dial, Flights};
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
-use crate::stage::{Look, Room, Staged};
+use crate::stage::{Look, Staged, TIMER_RADIUS};
 use crate::{NoPicture, Picture, cluster, in_words, logs, palette, pins, whole};
 use scenario::Text;
 use sim::Time;
@@ -24,7 +24,7 @@ use view::store::Store;
 const MAX: usize = 1_500;
 
 /// The style of a picture for readers who want nothing to move, and for paper.
-const STILL: &str = "@media \
+pub(crate) const STILL: &str = "@media \
      print,(prefers-reduced-motion:reduce){.raft-moves{display:none}.raft-stands{display:inline}}";
 
 /// The part of a run that a moving picture shows.
@@ -83,34 +83,11 @@ impl Picture {
         passage: Passage,
         stage: Option<Plan>,
     ) -> Result<String, NoMotion> {
-        self.check().map_err(NoMotion::Panel)?;
-        if self.panels.contains(&Panel::Timeline) {
-            return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
-        }
-        let (palette, Passage { from, until, slower }) = (Palette::of(self.theme), passage);
-        let pace = Pace::new(from, until, slower * store.slower_between(from, until));
-        let mut scenes = Scenes::new(self, store, passage, stage);
-        let first = view::internal::panels(&scenes.store);
-        let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
-        let begin = Motion::of(&scenes.store).clock;
-        scenes.play()?;
-        let radius =
-            scenes.room().map_or(cluster::ring(&first, scenes.picture.width).radius, Room::radius);
-        let moved = scenes.flights.draw(pace, radius);
-        let moves = scenes.parts.develop(pace, (cluster::FLIGHTS, &moved));
-        let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
-        let captions = if has_captions { scenes.captions() } else { Vec::new() };
-        let (text, below) = draw_captions(&captions, &scenes, palette, pace);
-        let (first_told, _) =
-            draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
-        let drawing = format!(
-            "<g class=\"raft-stands\" display=\"none\">{still}{first_told}</g><g class=\"raft-moves\">{moves}{text}</g>"
-        );
-        let when = format!("{begin}–{}", Motion::of(&scenes.store).clock);
-        let sentences = captions.into_iter().map(|(_, caption)| caption);
-        let lines: Vec<String> = core::iter::once(in_words(&first)).chain(sentences).collect();
-        let size = (scenes.picture.width, scenes.height + below + 10.0);
-        let svg = whole(&first, palette, (&when, &lines.join(" ")), &drawing, size);
+        let Animation { drawing, height, first, when, description } =
+            self.animate(store, passage, stage)?;
+        let palette = Palette::of(self.theme);
+        let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), height + 10.0);
+        let svg = whole(&first, palette, (&when, &description), &drawing, size);
         let (svg, dark) = match self.theme {
             Theme::System => {
                 let follows = svg.replacen(palette.name, palette::FOLLOWS, 1);
@@ -120,6 +97,64 @@ impl Picture {
         };
         Ok(svg.replacen("</desc>", &format!("</desc><style>{STILL}{dark}</style>"), 1))
     }
+
+    /// The animated panels and their captions, below the space for the title.
+    pub(crate) fn animate(
+        &self,
+        store: &Store,
+        passage: Passage,
+        stage: Option<Plan>,
+    ) -> Result<Animation, NoMotion> {
+        self.check().map_err(NoMotion::Panel)?;
+        if self.panels.contains(&Panel::Timeline) {
+            return Err(NoMotion::Panel(NoPicture(Panel::Timeline)));
+        }
+        let palette = Palette::of(self.theme);
+        let Passage { from, until, slower } = passage;
+        let pace = Pace::new(from, until, slower * store.slower_between(from, until));
+        let mut scenes = Scenes::new(self, store, passage, stage);
+        let first = view::internal::panels(&scenes.store);
+        let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
+        let begin = Motion::of(&scenes.store).clock;
+        scenes.play()?;
+
+        let width = scenes.picture.width;
+        let radius = match stage {
+            Some(plan) => Staged::of(&scenes.store, plan).room(width).radius(),
+            None => cluster::ring(&first, width).radius,
+        };
+        let messages = scenes.flights.messages(pace, radius);
+        let arcs = scenes.flights.arcs(pace);
+        let moves =
+            scenes.parts.develop(pace, &[(cluster::FLIGHTS, &messages), (cluster::TIMERS, &arcs)]);
+        let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
+        let captions = if has_captions { scenes.captions() } else { Vec::new() };
+        let (text, below) = draw_captions(&captions, &scenes, palette, pace);
+        let (first_caption, _) =
+            draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
+        let sentences = captions.into_iter().map(|(_, caption)| caption);
+        let description: Vec<String> = [in_words(&first)].into_iter().chain(sentences).collect();
+        Ok(Animation {
+            drawing: format!(
+                "<g class=\"raft-stands\" display=\"none\">{still}{first_caption}</g><g class=\"raft-moves\">{moves}{text}</g>"
+            ),
+            height: scenes.height + below,
+            first,
+            when: format!("{begin}–{}", Motion::of(&scenes.store).clock),
+            description: description.join(" "),
+        })
+    }
+}
+
+/// The contents of a moving picture. It needs the style `STILL`.
+pub(crate) struct Animation {
+    pub(crate) drawing: String,
+    pub(crate) height: f64,
+    /// The first moment.
+    first: Frame,
+    /// The first and the last time.
+    pub(crate) when: String,
+    description: String,
 }
 
 /// A run, drawn record by record.
@@ -180,19 +215,18 @@ impl Scenes {
         pen
     }
 
-    fn room(&self) -> Option<Room> {
-        self.stage.map(|plan| Room { width: self.picture.width, columns: plan.columns })
-    }
-
     /// Takes in the messages and timers of this moment.
     fn see(&mut self, frame: &Frame, now: Time) {
         let ring = cluster::ring(frame, self.picture.width);
-        let stage = self.room().zip(self.stage.map(|plan| Staged::of(&self.store, plan)));
-        let place = |id| match &stage {
+        let staged = self.stage.map(|plan| Staged::of(&self.store, plan));
+        let stage = staged.map(|it| (it.room(self.picture.width), it));
+        let dial = |id| match &stage {
             Some((room, Staged { scene, .. })) => {
-                scene.stage.servers.iter().find(|it| it.id == id).map(|it| room.place(it))
+                let actor = scene.stage.servers.iter().find(|it| it.id == id)?;
+                let radius = TIMER_RADIUS * room.unit(actor.lane);
+                Some(Dial { centre: room.place(actor), radius })
             }
-            None => ring.place(id),
+            None => Some(Dial { centre: ring.place(id)?, radius: ring.radius }),
         };
         let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut looks = Vec::new();
@@ -203,7 +237,7 @@ impl Scenes {
                 }
             }
         }
-        self.flights.see(self.store.timeline().world(), &place, &looks, now);
+        self.flights.see(self.store.timeline().world(), &dial, &looks, now);
     }
 
     /// Draws every record up to the end.
@@ -294,5 +328,5 @@ fn draw_captions(
         }
         parts.add(*at, pen.into_parts());
     }
-    (parts.develop(pace, ("", "")), 18.0 * max as f64 + 6.0)
+    (parts.develop(pace, &[]), 18.0 * max as f64 + 6.0)
 }

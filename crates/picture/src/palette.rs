@@ -72,11 +72,11 @@ const LIGHT: Palette = Palette {
         colours("#009e73", "#007f5c", "#d5efe6"),
         colours("#a6559d", "#98498f", "#f1e1ee"),
         colours("#8a6d00", "#7d6200", "#f2ead0"),
-        colours("#003f73", "#003f73", "#d9eaf6"),
-        colours("#7f2f00", "#7f2f00", "#fce4d6"),
-        colours("#00523b", "#00523b", "#d5efe6"),
-        colours("#5b2354", "#5b2354", "#f1e1ee"),
-        colours("#4a3a00", "#4a3a00", "#f2ead0"),
+        colours("#4636a8", "#4636a8", "#e3e0f8"),
+        colours("#4d6b00", "#4d6b00", "#e4efc9"),
+        colours("#9c1750", "#9c1750", "#fadde8"),
+        colours("#00606b", "#00606b", "#d2eef1"),
+        colours("#6b4226", "#6b4226", "#ebdfd4"),
     ],
 };
 
@@ -101,11 +101,11 @@ const DARK: Palette = Palette {
         colours("#3fcfa3", "#3fcfa3", "#133d31"),
         colours("#d79bd0", "#d79bd0", "#412a3f"),
         colours("#e0c04c", "#e0c04c", "#3d3514"),
-        colours("#b4dcf7", "#b4dcf7", "#17344a"),
-        colours("#ffc9a3", "#ffc9a3", "#4a2a16"),
-        colours("#a9ecd5", "#a9ecd5", "#133d31"),
-        colours("#f0cfec", "#f0cfec", "#412a3f"),
-        colours("#f3e3a0", "#f3e3a0", "#3d3514"),
+        colours("#b3a9ff", "#b3a9ff", "#2c2850"),
+        colours("#b5d96a", "#b5d96a", "#2c3814"),
+        colours("#ff9fc4", "#ff9fc4", "#4a2032"),
+        colours("#7fdbe6", "#7fdbe6", "#12393e"),
+        colours("#d9b99b", "#d9b99b", "#3b2e23"),
     ],
 };
 
@@ -207,9 +207,10 @@ mod tests {
     #[test]
     fn no_two_of_ten_terms_in_sight_look_the_same() {
         for theme in [Theme::Light, Theme::Dark] {
-            let lines: std::collections::BTreeSet<&str> =
-                (1..=10).map(|term| Palette::of(theme).term(Term(term)).line).collect();
-            assert_eq!(lines.len(), 10);
+            let colours = (1..=10).map(|term| Palette::of(theme).term(Term(term)));
+            let all: std::collections::BTreeSet<&str> =
+                colours.flat_map(|it| [it.line, it.tint]).collect();
+            assert_eq!(all.len(), 20);
         }
     }
 
@@ -242,17 +243,15 @@ mod tests {
         for (name, pick) in picks {
             assert_eq!((pick(&LIGHT).to_owned(), pick(&DARK).to_owned()), token(name), "{name}");
         }
-        let names = ["none", "0", "1", "2", "3", "4"].map(|name| [name; 3]);
-        let second =
-            [["5", "5", "0"], ["6", "6", "1"], ["7", "7", "2"], ["8", "8", "3"], ["9", "9", "4"]];
-        for (place, [line, solid, tint]) in names.into_iter().chain(second).enumerate() {
+        let names = ["none", "0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
+        for (place, name) in names.into_iter().enumerate() {
             let (light, dark) = (LIGHT.terms[place], DARK.terms[place]);
             let both =
                 |pick: fn(Colours) -> &'static str| (pick(light).to_owned(), pick(dark).to_owned());
-            let solid = if 5 < place { format!("term-{solid}") } else { format!("solid-{solid}") };
-            assert_eq!(both(|it| it.line), token(&format!("term-{line}")));
+            let solid = if 5 < place { format!("term-{name}") } else { format!("solid-{name}") };
+            assert_eq!(both(|it| it.line), token(&format!("term-{name}")));
             assert_eq!(both(|it| it.solid), token(&solid));
-            assert_eq!(both(|it| it.tint), token(&format!("tint-{tint}")));
+            assert_eq!(both(|it| it.tint), token(&format!("tint-{name}")));
         }
     }
 }

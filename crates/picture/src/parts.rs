@@ -114,12 +114,15 @@ impl Parts {
         }
     }
 
-    /// The drawing. `moved` stands in the place of the part with this name.
-    pub(crate) fn develop(&self, pace: Pace, (name, moved): (&str, &str)) -> String {
+    /// The drawing. Each of `replaced` is the name of a part, and the markup that stands in its place.
+    pub(crate) fn develop(&self, pace: Pace, replaced: &[(&str, &str)]) -> String {
         let mut drawing = String::new();
         for part in &self.parts {
+            if let Some((_, markup)) = replaced.iter().find(|(name, _)| part.name == *name) {
+                drawing.push_str(markup);
+                continue;
+            }
             match &part.looks[..] {
-                _ if part.name == name => drawing.push_str(moved),
                 [(_, look)] => drawing.push_str(look),
                 looks => drawing.push_str(&changing(looks, pace)),
             }
@@ -172,7 +175,7 @@ mod tests {
             parts.add(Time::ms(ms), drawing(look));
         }
         let pace = Pace::new(Time(0), Time::ms(3_000), 1.0);
-        let text = parts.develop(pace, ("", ""));
+        let text = parts.develop(pace, &[]);
         assert_eq!((text.matches("<x/>").count(), text.matches("<b/>").count()), (1, 1), "{text}");
         assert!(text.contains("values=\"visible;hidden;visible\" keyTimes=\"0;.2;.4\""), "{text}");
         assert!(text.contains("values=\"hidden;visible;hidden\" keyTimes=\"0;.2;.4\""), "{text}");

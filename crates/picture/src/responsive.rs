@@ -3,22 +3,25 @@
 //! It has a wide and a narrow layout, of which a container query shows one. Its height is fixed, so that the player can
 //! take its place without moving the page. Where a policy forbids its style, it stays wide and light.
 
-use crate::palette::{Palette, dark_rules};
+use crate::bare::adaptive_colours;
+use crate::moving::{NoMotion, Passage, STILL};
+use crate::palette::Palette;
 use crate::pen::{Pen, escaped, lines};
 use crate::{FONTS, Picture, in_words, paragraph};
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
+use view::internal::measures::figure;
 use view::stage::Plan;
 use view::store::Store;
 
 /// The class of the picture.
 pub const FIGURE_CLASS: &str = "raft-figure";
 /// The widths of the layouts.
-const WIDE: f64 = 640.0;
-const NARROW: f64 = 340.0;
-/// The widest container with the narrow layout. The player changes its layout at the same width.
-const BREAKPOINT: u32 = 560;
+const WIDE: f64 = figure::WIDE as f64;
+const NARROW: f64 = figure::NARROW as f64;
+/// The widest container with the narrow layout.
+const BREAKPOINT: u32 = figure::BREAKPOINT as u32;
 const TITLE_LINE: f64 = 20.0;
 /// The height of the last row, which has the time and room for a Play button.
 const FOOTER: f64 = 48.0;
@@ -51,30 +54,28 @@ pub struct Responsive<'a> {
     pub href: Option<&'a str>,
     /// A fixed height, at which the drawing is cut off like the player.
     pub height: Option<u32>,
-    /// An animated SVG, which is shown in place of both layouts.
-    pub animation: Option<&'a str>,
+    /// The run outside an embed, and the part of it that the picture plays.
+    pub animation: Option<(&'a Store, Passage)>,
 }
 
 /// Draws the moment that an embedded store shows.
-#[must_use]
-pub fn responsive(store: &Store, options: Responsive) -> String {
-    let Responsive { stage, theme, href, height, animation } = options;
+///
+/// # Errors
+/// The reason why the animation cannot be drawn.
+pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion> {
+    let Responsive { theme, href, height, animation, .. } = options;
     let frame = view::internal::panels(store);
     let palette = Palette::of(theme);
-    let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
-    let [(wide, wide_height), (narrow, narrow_height)] =
-        [WIDE, NARROW].map(|width| layout(store, panels, stage, theme, width));
+    let (wide, wide_height) = layout(store, &frame, options, WIDE)?;
+    let (narrow, narrow_height) = layout(store, &frame, options, NARROW)?;
     let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
     let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
     let description = escaped(&in_words(&frame));
-    let still = || {
-        palette.painted(&format!(
-            "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
-             <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
-            palette.panel, palette.line,
-        ))
-    };
-    let drawing = animation.map_or_else(still, fitted);
+    let drawing = palette.painted(&format!(
+        "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
+         <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
+        palette.panel, palette.line,
+    ));
     // The routers of VitePress and MkDocs Material fail on an SVG link, and leave an HTML link with a target alone.
     let (role, content) = match href.map(escaped) {
         Some(href) => (
@@ -88,17 +89,14 @@ pub fn responsive(store: &Store, options: Responsive) -> String {
     };
     // Pictures on one page share their styles, so a rule with heights needs a class of its own.
     let size = format!("raft-{wide_height}-{narrow_height}");
-    let (colours, style) = match theme {
-        Theme::System => {
-            let both = |light: &str, dark: &str| format!("light-dark({light},{dark})");
-            (
-                "is-adaptive",
-                format!("@media screen{{{}}}", dark_rules(&content, "is-adaptive", both)),
-            )
-        }
+    let (colours, mut style) = match theme {
+        Theme::System => ("is-adaptive", adaptive_colours(&content, "is-adaptive")),
         Theme::Light | Theme::Dark => (palette.name, String::new()),
     };
-    format!(
+    if animation.is_some() {
+        style += STILL;
+    }
+    Ok(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
          height=\"{wide_height}\" role=\"{role}\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">\
          <title>{title}</title><desc>{description}</desc><style>\
@@ -110,52 +108,65 @@ pub fn responsive(store: &Store, options: Responsive) -> String {
          @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
         frame.language.code(),
-    )
-}
-
-/// An SVG document as a child that fills its parent's width.
-fn fitted(svg: &str) -> String {
-    let (before, rest) = svg.split_once(" width=").unwrap_or((svg, ""));
-    let after = rest.split_once(" role=").map_or("", |it| it.1);
-    format!("{before} preserveAspectRatio=\"xMidYMin\" role={}", after.trim_end())
+    ))
 }
 
 fn title(frame: &Frame) -> &str {
     Some(frame.header.title.as_str()).filter(|it| !it.is_empty()).unwrap_or("Raft")
 }
 
-/// One layout, as an SVG that is centred in a wider parent and shrinks in a narrower one, and its height.
-fn layout(
-    store: &Store,
-    panels: &[Panel],
-    stage: Option<Plan>,
-    theme: Theme,
-    width: f64,
-) -> (String, u32) {
+/// The panels of a layout, below the space for its title.
+struct Body {
+    drawing: String,
+    height: f64,
+    /// The time, or the first and the last one.
+    when: String,
+}
+
+fn body(store: &Store, frame: &Frame, options: Responsive, width: f64) -> Result<Body, NoMotion> {
+    let Responsive { stage, theme, animation, .. } = options;
+    let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
-    let (mut body, frame) = picture.body(store, stage);
-    let palette = body.palette();
+    if let Some((run, passage)) = animation {
+        let it = picture.animate(run, passage, stage)?;
+        return Ok(Body { drawing: it.drawing, height: it.height, when: it.when });
+    }
+
+    let (mut pen, frame) = picture.body(store, stage);
+    let palette = pen.palette();
     if let Some(broken) = &frame.broken {
         let text = format!("✗ {}: {}", broken.title, broken.says);
-        paragraph(&mut body, &text, palette.danger, width);
+        paragraph(&mut pen, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
     if let Some(lesson) = frame.lesson.as_ref().filter(|it| has_note && !it.note.is_empty()) {
-        paragraph(&mut body, &lesson.note, palette.accent, width);
+        paragraph(&mut pen, &lesson.note, palette.accent, width);
     }
+    Ok(Body { height: pen.height(), drawing: pen.into_text(), when: Motion::of(store).clock })
+}
 
+/// One layout, as an SVG that is centred in a wider parent and shrinks in a narrower one, and its height.
+fn layout(
+    store: &Store,
+    frame: &Frame,
+    options: Responsive,
+    width: f64,
+) -> Result<(String, u32), NoMotion> {
+    let body = body(store, frame, options, width)?;
+    let palette = Palette::of(options.theme);
+    let has_stage = options.stage.is_some();
     let mut pen = Pen::new(palette, frame.language);
-    let title = lines(title(&frame), width - 2.0 * Picture::MARGIN, 15.0);
+    let title = lines(title(frame), width - 2.0 * Picture::MARGIN, 15.0);
     for line in &title {
         let y = (pen.height() + 25.0).px();
         let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
         pen.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
         pen.down(TITLE_LINE);
     }
-    let spare = spare_height(&frame, stage.is_some(), width == NARROW);
-    let top = pen.height() - TITLE_LINE + spare / 2.0;
-    let height = (top + body.height() + spare / 2.0 + FOOTER).ceil();
-    pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.into_text()));
+    let spare = spare_height(frame, has_stage, width == NARROW);
+    let top = pen.height() - TITLE_LINE;
+    let height = (top + body.height + spare + FOOTER).ceil();
+    pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
     let settings = match &lines(&frame.header.raft, width - FOOTER_RESERVE, 12.0)[..] {
         [first, _, ..] => format!("{first} …"),
         _ => frame.header.raft.clone(),
@@ -165,12 +176,12 @@ fn layout(
     pen.element(
         "text",
         &format!("x=\"{x}\" y=\"{y}\" text-anchor=\"end\" fill=\"{fill}\""),
-        &format!("{settings} · {}", Motion::of(store).clock),
+        &format!("{settings} · {}", body.when),
     );
     let view = format!(
         "viewBox=\"0 0 {width} {height}\" height=\"{height}\" preserveAspectRatio=\"xMidYMin\""
     );
-    (format!("<svg {view}>{}</svg>", pen.into_text()), height as u32)
+    Ok((format!("<svg {view}>{}</svg>", pen.into_text()), height as u32))
 }
 
 /// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
@@ -187,8 +198,9 @@ fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
         (true, [-44.0, -10.0]),
         (embed.has_controls, [44.0, 54.0]),
         (!has_stage, [24.0, 32.0]),
+        (has_stage, [8.0, 14.0]),
         (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
-        (has(Panel::Tab(Tab::Logs)), [32.0, 14.0]),
+        (has(Panel::Tab(Tab::Logs)), [20.0, -20.0]),
         (has_note, [50.0, 56.0]),
         (has_note && has_question, [56.0, 32.0]),
         (has(Panel::Timeline), [8.0, 8.0]),

@@ -54,7 +54,10 @@ fn edge(pen: &mut Pen, line: &EdgeLine, taken: &EdgeView) {
     let describe = |part| language.part("edge", taken.edge.id(), part).replace(BREAK, "\n");
     let is_short = line.is_short && !describe(1).is_empty();
     let between = if is_short && line.may_break { '\n' } else { ' ' };
-    let label = format!("{}{between}×{}", describe(usize::from(is_short)), taken.count);
+    let mut label = describe(usize::from(is_short));
+    if 0 < taken.count {
+        label = format!("{label}{between}×{}", taken.count);
+    }
     let label = if line.may_break { label } else { join(label.lines()) };
     let (stroke, ink, width, weight) = match taken.lit {
         Some(term) => (palette.term(term).line, palette.term(term).solid, 2.4, 700),

@@ -10,7 +10,7 @@
 //! `text`. The module `start` is the first screen, with its own state and messages. `stage`
 //! computes the simplified view as a resolution-independent `Scene`. `stage/drawing.rs` lists its
 //! marks as closed enums, which `web/src/scene.rs` and `picture/src/stage` both match in full
-//! (`each_mark_changes_the_picture`).
+//! (`each_mark_changes_the_picture`). Both take their layout from `stage/measures.rs`.
 //!
 //! The store's fields are private. State changes go through `Store::dispatch`, apart from
 //! `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools` and
@@ -86,10 +86,11 @@ pub mod internal {
     pub use crate::page::{Page, panels};
     pub use crate::route::{Location, Route};
     pub use crate::stage::annotations::Annotations;
-    pub use crate::stage::clients::ClientCard;
+    pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
     pub use crate::stage::links::{LinkLine, Links};
+    pub use crate::stage::measures;
     pub use crate::stage::narration::captioned;
     pub use crate::stage::runs::RunTab;
     pub use crate::stage::texts::server_names;
@@ -97,7 +98,7 @@ pub mod internal {
     pub use crate::state::past::HistoryStep;
     pub use crate::state::store::{Effect, Toolbox};
     pub use crate::state::tool_id::ToolGroup;
-    pub use crate::text::file_name;
+    pub use crate::text::{file_name, sources};
     pub use crate::tools::find::question::answers::Answers;
     pub use crate::tools::find::question::state::SearchMsg;
     pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};

@@ -163,9 +163,11 @@ fn console(store: &Store) -> Vec<Stamped<Note>> {
     lines[before(store.window.from).max(end.saturating_sub(MAX_LINES))..end].to_vec()
 }
 
-/// True if the tracks do not show all of the run: it has branches or notes, or reaches beyond their window.
+/// True if the run has branches or notes, or is long enough for the tracks to scroll. The last does not depend on
+/// where they have scrolled to, or a click on the overview could remove it.
 fn has_overview(store: &Store) -> bool {
-    let is_outside = Time::ZERO < store.window.from || store.window.to() < store.play.known_end();
+    let can_scroll =
+        Time::ZERO < store.window.from || store.window.length.0 / 2 < store.play.known_end().0;
     let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-    is_outside || has_notes || 1 < store.timeline().branches().len() || store.play.log().is_some()
+    can_scroll || has_notes || 1 < store.timeline().branches().len() || store.play.log().is_some()
 }

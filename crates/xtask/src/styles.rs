@@ -5,7 +5,7 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 24] = [
+const FILES: [&str; 26] = [
     "tokens",
     "layout",
     "controls",
@@ -14,6 +14,7 @@ const FILES: [&str; 24] = [
     "timeline",
     "start",
     "front",
+    "measures",
     "scene",
     "painted",
     "drawer",
@@ -27,6 +28,7 @@ const FILES: [&str; 24] = [
     "embed",
     "telling",
     "annotations",
+    "figure",
     "manual",
     "editor",
     "download",

@@ -3,6 +3,7 @@
 
 use super::app::App;
 use super::notice::notice;
+use super::stage_parts::clients;
 use crate::dispatch::Dispatch;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
@@ -41,7 +42,11 @@ impl App {
         }
         let has_why = embed.panels.contains(&Panel::Tab(Tab::Why));
         let has_logs = embed.panels.contains(&Panel::Tab(Tab::Logs));
-        let class = classes!("embed", embed.is_readonly.then_some("is-readonly"));
+        let class = classes!(
+            "embed",
+            embed.is_readonly.then_some("is-readonly"),
+            self.page.telling.is_some().then_some("has-stage")
+        );
         let raft = |place: u8| {
             let header = &frame.header;
             let class = classes!("badge", (!header.is_standard).then_some("is-modified"));
@@ -111,6 +116,9 @@ impl App {
                 <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">
                     { &narration.large }
                 </h2>
+                if let Some(row) = &self.page.annotations.clients {
+                    { clients(row, &narration.scene) }
+                }
                 { scene(&narration.scene, &self.page.annotations, &self.dispatch.reform(Intent::Press)) }
             </div>
         }

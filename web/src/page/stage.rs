@@ -5,7 +5,7 @@ use super::header::preferences;
 use super::notice::notice;
 use super::stage_parts::{clients, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
-use crate::panel::lesson::{NOTE, onward, read_next, steps, write_it};
+use crate::panel::lesson::{NOTE, onward, steps, write_it};
 use crate::panel::pins::pinned;
 use crate::panel::question::{aims, verdict};
 use crate::panel::word::{with_glossary, word};
@@ -16,6 +16,7 @@ use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
 use view::internal::Edit;
+use view::internal::sources::further_reading;
 use view::msg::{LessonAsk, Msg};
 use view::stage::{Narration, Screen, unbroken};
 use yew::prelude::*;
@@ -26,7 +27,6 @@ impl App {
         let language = self.page.frame.language;
         let dispatch = &self.dispatch;
         let annotations = &self.page.annotations;
-        let is_asking = lesson.question.as_ref().is_some_and(|it| it.is_open);
         let edit_logs = Intent::Edit(Edit::OpenInitial);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
@@ -49,9 +49,7 @@ impl App {
                 <main>
                     <div class="front-play">
                         if let Some(tabs) = &annotations.runs { { runs(tabs, language, dispatch) } }
-                        if let Some(cards) = &annotations.clients {
-                            { clients(cards, &telling.scene, is_asking) }
-                        }
+                        if let Some(row) = &annotations.clients { { clients(row, &telling.scene) } }
                         { scene(&telling.scene, annotations, &dispatch.reform(Intent::Press)) }
                         { self.below(lesson) }
                     </div>
@@ -211,7 +209,9 @@ impl App {
                     <p class="telling-above">{ say!(language, "lesson-left") }</p>
                 }
                 if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
-                    <p class="telling-above is-aside">{ read_next(&lesson.section, language) }</p>
+                    <p class="telling-above is-aside">
+                        { further_reading(&lesson.section, language) }
+                    </p>
                 }
             </div>
         }

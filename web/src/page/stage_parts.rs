@@ -7,11 +7,11 @@ use crate::panel::term_class;
 use crate::scene::{at, percent};
 use raft::Term;
 use scenario::say;
-use view::internal::{ClientCard, RunTab, server_names};
+use view::internal::{ClientCard, Clients, RunTab, server_names};
 use view::msg::{DrawerMsg, Msg};
 use view::shapes::CLIENT;
 use view::stage::{Lane, Scene};
-use view::words::{Language, parts};
+use view::words::Language;
 use yew::prelude::*;
 
 /// The switch between the two runs of a lesson.
@@ -52,9 +52,8 @@ fn leader(&(term, [start, end]): &(Term, [f32; 2])) -> Html {
 }
 
 /// The row of the clients, each above the server that it asks.
-pub(super) fn clients(cards: &[ClientCard], scene: &Scene, is_asking: bool) -> Html {
-    let language = scene.language;
-    let [name, caption] = parts(say!(language, "stage-client-lane"));
+pub(super) fn clients(clients: &Clients, scene: &Scene) -> Html {
+    let Clients { name, caption, cards, idle } = clients;
     let icon = || html! { <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg> };
     let card = |card: &ClientCard| {
         let class = classes!(at(usize::from(card.server.number()) - 1), outcome_class(card.state));
@@ -67,20 +66,13 @@ pub(super) fn clients(cards: &[ClientCard], scene: &Scene, is_asking: bool) -> H
             </li>
         }
     };
-    let is_all_down = scene.stage.servers.iter().all(|it| it.lane == Lane::Down);
-    // That nobody can be asked may be the answer to a question.
-    let idle = if is_all_down && !is_asking {
-        say!(language, "stage-no-server")
-    } else {
-        say!(language, "stage-no-request")
-    };
     let class = format!("client-row of-{}", scene.stage.plan.columns);
     html! {
         <div {class}>
             <p><b>{ name }</b><i>{ caption }</i></p>
             <ul>
                 if cards.is_empty() {
-                    <li key={idle} class="is-idle">{ icon() }<b>{ idle }</b></li>
+                    <li key={*idle} class="is-idle">{ icon() }<b>{ *idle }</b></li>
                 } else {
                     { for cards.iter().map(card) }
                 }

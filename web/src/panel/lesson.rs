@@ -11,6 +11,7 @@ use scenario::{Word, say};
 use std::rc::Rc;
 use view::frame::LessonView;
 use view::intent::Intent;
+use view::internal::sources::further_reading;
 use view::internal::{Edit, Pinned};
 use view::internal::{SearchMsg, figure_8_title};
 use view::msg::Msg;
@@ -112,7 +113,7 @@ impl Drawing for Lesson {
                     if let Some(task) = &lesson.goal { { goal(task, *language, dispatch) } }
                     if !lesson.section.is_empty() && lesson.goal.as_ref().is_none_or(|goal| goal.reached.is_some()) {
                         <p key={lesson.section.clone()} class="section">
-                            { read_next(&lesson.section, *language) }
+                            { further_reading(&lesson.section, *language) }
                         </p>
                     }
                     if lesson.is_last && *has_initial_logs {
@@ -152,14 +153,6 @@ pub(crate) fn steps(lesson: &LessonView) -> Html {
         html! { <i {class} /> }
     };
     html! { <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p> }
-}
-
-/// The section to read next, of the paper or of the thesis.
-pub(crate) fn read_next(section: &str, language: Language) -> String {
-    match section.strip_prefix("thesis ") {
-        Some(section) => say!(language, "read-next-thesis", section = section),
-        None => say!(language, "read-next", section = section),
-    }
 }
 
 /// To the next note; at the last, to the next lesson, or on with the run.

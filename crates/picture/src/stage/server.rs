@@ -1,219 +1,185 @@
 //! One column of the stage as SVG: a server, and its log below.
 
-use crate::pen::{Pen, cut};
+use super::label::Label;
+use super::log::Log;
+use super::room::{Room, em};
+use crate::pen::{Pen, lines};
 use sim::RoleKind;
-use view::geometry::{Point, Round, translate};
-use view::internal::{EntryMark, ServerMark};
+use view::geometry::{Point, Round, path, translate};
+use view::internal::ServerMark;
+use view::internal::measures::{
+    self, CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
+};
 use view::shapes::CROWN;
-use view::stage::{Actor, EntryView, Lane, Ring, Scene};
+use view::stage::{Actor, Lane, Ring, Scene};
 
-/// The height of a row of the logs.
-pub(super) const ROW: f64 = 24.0;
+/// The radius of a server's timer, in the square of 100 in which the server is drawn.
+pub(crate) const TIMER_RADIUS: f64 = 47.0;
 
-pub(super) fn write(pen: &mut Pen, at: Point, fill: &str, look: &str, text: &str) {
-    if !text.is_empty() {
-        let place = format!("x=\"{}\" y=\"{}\"", at.x.px(), at.y.px());
-        pen.element("text", &format!("{place} fill=\"{fill}\" {look}"), text);
-    }
-}
-
-/// Draws a server around `centre`, and its log from `top` down.
+/// Draws a server and its log.
 pub(super) fn column(
     pen: &mut Pen,
     scene: &Scene,
-    (actor, parts): (&Actor, &[ServerMark<'_>]),
-    (centre, radius): (Point, f64),
-    (top, width): (f64, f64),
+    actor: &Actor,
+    parts: &[ServerMark<'_>],
+    room: Room,
 ) {
     let palette = pen.palette();
     let colours = palette.term(actor.term);
-    let is_leader = actor.lane == Lane::Leader;
-    let ink = if is_leader { palette.on_solid } else { palette.ink };
-    let mut log = Pen::new(palette, scene.language);
-    let mut row = Point::new(centre.x, top);
+    let ink = if actor.lane == Lane::Leader { palette.on_solid } else { palette.ink };
+    let centre = room.place(actor);
+    let half = 50.0 * room.unit(actor.lane);
+    let small = em(if room.layout.is_narrow { 0.7 } else { 0.8 });
+    let mut face = Pen::new(palette, scene.language);
+    let mut labels = Pen::new(palette, scene.language);
+    let mut log = Log::new(Pen::new(palette, scene.language), actor, room);
+    let mut timer = String::new();
     pen.part(format!("server {}", actor.id));
-    let place = translate(centre);
-    let scale = (radius / 24.0).fine();
-    pen.raw(&format!("<g transform=\"{place} scale({scale})\" text-anchor=\"middle\">"));
-    let below = |y| Point::new(0.0, y);
+    rail(pen, actor, room);
+
     for part in parts {
         match part {
-            ServerMark::Timer(share) => {
-                let length = (f64::from(*share) * core::f64::consts::TAU * 24.0).px();
-                pen.raw(&format!(
-                    "<circle r=\"24\" fill=\"none\" stroke=\"{}\" stroke-width=\"3.6\" \
-                     stroke-dasharray=\"{length} 151\" transform=\"rotate(-90)\"/>",
-                    colours.line
-                ));
-            }
-            ServerMark::Body(role) => body(pen, actor, *role),
-            ServerMark::Crown => pen.raw(&format!(
-                "<path d=\"{CROWN}\" fill=\"{ink}\" transform=\"translate(0 -16)\"/>"
+            ServerMark::FormerPlace => former_place(pen, centre.x, room),
+            ServerMark::Timer(share) => timer = arc(*share, colours.line),
+            ServerMark::Body(role) => body(&mut face, actor, *role),
+            ServerMark::Crown => face.raw(&format!(
+                "<path d=\"{CROWN}\" fill=\"{ink}\" transform=\"{CROWN_TRANSFORM}\"/>"
             )),
             ServerMark::Name => {
-                let y = if actor.lane == Lane::Candidate { 2.0 } else { 6.0 };
-                write(
-                    pen,
-                    below(y),
-                    ink,
-                    "font-size=\"16\" font-weight=\"700\"",
-                    &actor.id.to_string(),
-                );
+                let y = name_baseline(actor.lane);
+                let look = format!("y=\"{y}\" fill=\"{ink}\" font-size=\"30\" font-weight=\"700\"");
+                face.element("text", &look, &actor.id.to_string());
             }
-            ServerMark::Term(term) => write(pen, below(19.0), ink, "font-size=\"10\"", term),
-            ServerMark::Down(label) => {
-                pen.raw(&format!(
-                    "<path d=\"m-4-4 8 8m0-8-8 8\" stroke=\"{}\" stroke-width=\"2\"/>",
+            ServerMark::Term(term) => {
+                let look = format!(
+                    "y=\"{TERM_BASELINE}\" fill=\"{ink}\" font-size=\"{SMALL_STAGE_TERM_SIZE}\""
+                );
+                face.element("text", &look, term);
+            }
+            ServerMark::Down(text) => {
+                face.raw(&format!(
+                    "<path d=\"m-16-16 32 32m0-32-32 32\" stroke=\"{}\" stroke-width=\"7\" stroke-linecap=\"round\"/>",
                     palette.muted
                 ));
-                write(pen, below(-16.0), palette.muted, "", label);
+                let at = Point::new(centre.x, centre.y - 1.1 * half - 0.7 * small);
+                Label::new(palette.muted, small).bold().centred().write(&mut labels, at, text);
             }
-            ServerMark::Votes(votes, boxes) => {
-                for place in 0..*boxes {
-                    let x = (place as f64 * 6.5 - *boxes as f64 * 3.25 + 1.0).px();
-                    let fill = if place < *votes { colours.solid } else { "none" };
-                    pen.raw(&format!(
-                        "<rect x=\"{x}\" y=\"7\" width=\"4.5\" height=\"4.5\" rx=\"1\" \
-                         fill=\"{fill}\" stroke=\"{}\"/>",
-                        colours.solid
-                    ));
+            ServerMark::Votes(votes, boxes) => vote_boxes(&mut face, *votes, *boxes, colours.solid),
+            ServerMark::Ring(it) => ring(&mut face, *it),
+            ServerMark::Note(note) => {
+                let label = Label::new(palette.muted, small).bold().centred();
+                for (row, line) in lines(note, room.column_width(), small).iter().enumerate() {
+                    let y = centre.y + half + small * (row as f64 + 0.9);
+                    label.write(&mut labels, Point::new(centre.x, y), line);
                 }
             }
-            ServerMark::Ring(it) => ring(pen, *it, if is_leader { 33 } else { 29 }),
-            ServerMark::Note(note) => write(pen, below(40.0), palette.muted, "", note),
-            ServerMark::Entry(it, details) => {
-                row.y += entry(&mut log, scene, (it, details), row, width)
-            }
-            ServerMark::EmptyRow => {
-                cell(&mut log, row, (width, ROW), &format!("fill=\"{}\"", palette.empty));
-                row.y += ROW;
-            }
-            ServerMark::NextIndex(place, label, is_beside) => {
-                let at = Point::new(centre.x - width / 2.0, top + ROW * *place as f64);
-                log.raw(&format!(
-                    "<path d=\"M0 4l8 6.5L0 17Z\" fill=\"{}\" transform=\"{}\"/>",
-                    palette.accent,
-                    translate(at)
-                ));
-                let label = if *is_beside { String::new() } else { cut(label, width - 11.0, 12.0) };
-                write(&mut log, Point::new(at.x + 11.0, at.y + 15.0), palette.accent, "", &label);
-            }
+            ServerMark::Entry(it, details) => log.entry(scene, it, details),
+            ServerMark::EmptyRow => log.empty_row(),
+            ServerMark::NextIndex(row, text, is_beside) => log.next_index(*row, text, *is_beside),
         }
     }
-    pen.raw("</g>");
+
+    pen.raw(&format!(
+        "<g transform=\"{} scale({})\" text-anchor=\"middle\">{}{timer}</g>{}",
+        translate(centre),
+        room.unit(actor.lane).fine(),
+        face.into_text(),
+        labels.into_text()
+    ));
     pen.part(format!("log {}", actor.id));
     pen.raw(&log.into_text());
 }
 
-fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
-    let palette = pen.palette();
-    let colours = pen.palette().term(actor.term);
-    let (shape, fill, line, dashes) = match role {
-        RoleKind::Leader => ("circle r=\"29\"", colours.solid, colours.line, "none"),
-        RoleKind::Candidate => ("circle r=\"21\"", colours.tint, colours.line, "5 3"),
-        RoleKind::PreCandidate => ("circle r=\"21\"", colours.tint, colours.line, "1.5 3"),
-        RoleKind::Follower => ("circle r=\"21\"", colours.tint, colours.line, "none"),
-        RoleKind::Learner => (
-            "rect x=\"-19\" y=\"-19\" width=\"38\" height=\"38\" rx=\"6\"",
-            colours.tint,
-            colours.line,
-            "none",
-        ),
-        RoleKind::Down => ("circle r=\"10\"", palette.panel, palette.muted, "5 3"),
-    };
+/// Draws the dotted line from a server to its log.
+fn rail(pen: &mut Pen, actor: &Actor, room: Room) {
+    let from = room.place(actor);
+    let line = path(&[from, Point::new(from.x, room.y(measures::LOGS))]);
     pen.raw(&format!(
-        "<{shape} fill=\"{fill}\" stroke=\"{line}\" stroke-width=\"1.5\" stroke-dasharray=\"{dashes}\"/>"
+        "<path d=\"{line}\" stroke=\"{}\" stroke-dasharray=\"1 2\"/>",
+        pen.palette().strong
     ));
 }
 
-fn ring(pen: &mut Pen, ring: Ring, radius: u8) {
+fn former_place(pen: &mut Pen, x: f64, room: Room) {
+    let palette = pen.palette();
+    let [x, y, radius] =
+        [x, room.y(room.layout.middle(Lane::Leader)), room.radius()].map(Round::px);
+    pen.raw(&format!(
+        "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" fill=\"{}\" stroke=\"{}\" stroke-dasharray=\"1 2\"/>",
+        palette.panel, palette.muted
+    ));
+}
+
+/// The part of the election timeout that has passed.
+fn arc(share: f32, colour: &str) -> String {
+    let length = (f64::from(share) * core::f64::consts::TAU * TIMER_RADIUS).px();
+    format!(
+        "<circle r=\"47\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"6\" stroke-linecap=\"round\" \
+         stroke-dasharray=\"{length} 296\" transform=\"rotate(-90)\"/>"
+    )
+}
+
+fn body(pen: &mut Pen, actor: &Actor, role: RoleKind) {
+    let palette = pen.palette();
+    let colours = palette.term(actor.term);
+    let track = match role {
+        RoleKind::Leader => Some((colours.line, "2.5")),
+        RoleKind::Candidate | RoleKind::PreCandidate | RoleKind::Follower => {
+            Some((palette.line, "6"))
+        }
+        RoleKind::Learner | RoleKind::Down => None,
+    };
+    if let Some((colour, width)) = track {
+        pen.raw(&format!(
+            "<circle r=\"47\" fill=\"{}\" stroke=\"{colour}\" stroke-width=\"{width}\"/>",
+            palette.panel
+        ));
+    }
+    let (fill, line, stroke) = match role {
+        RoleKind::Leader => (colours.solid, "none", ""),
+        RoleKind::Candidate => {
+            (colours.tint, colours.line, " stroke-width=\"3\" stroke-dasharray=\"8 5\"")
+        }
+        RoleKind::PreCandidate => (
+            colours.tint,
+            colours.line,
+            " stroke-width=\"3\" stroke-dasharray=\".1 8\" stroke-linecap=\"round\"",
+        ),
+        RoleKind::Follower | RoleKind::Learner => {
+            (colours.tint, colours.line, " stroke-width=\"2\"")
+        }
+        RoleKind::Down => {
+            (palette.panel, palette.muted, " stroke-width=\"4\" stroke-dasharray=\"9 9\"")
+        }
+    };
+    let shape = if role == RoleKind::Learner {
+        "rect x=\"-38\" y=\"-38\" width=\"76\" height=\"76\" rx=\"12\""
+    } else {
+        "circle r=\"42\""
+    };
+    pen.raw(&format!("<{shape} fill=\"{fill}\" stroke=\"{line}\"{stroke}/>"));
+}
+
+fn vote_boxes(pen: &mut Pen, votes: usize, boxes: usize, colour: &str) {
+    for place in 0..boxes {
+        let x = vote_box_left(place, boxes);
+        let fill = if place < votes { colour } else { "none" };
+        pen.raw(&format!(
+            "<rect x=\"{x}\" y=\"15\" width=\"9\" height=\"9\" rx=\"2\" fill=\"{fill}\" \
+             stroke=\"{colour}\" stroke-width=\"1.8\"/>"
+        ));
+    }
+}
+
+fn ring(pen: &mut Pen, ring: Ring) {
     let colour = match ring {
         Ring::Asked => pen.palette().accent,
         Ring::Right => pen.palette().ok,
         Ring::Wrong => pen.palette().danger,
     };
-    pen.raw(&format!(
-        "<circle r=\"{radius}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"2.5\"/>"
-    ));
+    let look = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"5\"");
+    pen.raw(&format!("<circle r=\"58\" {look}/>"));
     if ring == Ring::Right {
-        pen.raw(&format!(
-            "<path d=\"m24-30 4 4 7-9\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"2.5\"/>"
-        ));
+        pen.raw(&format!("<path d=\"m48-58 8 8 14-18\" {look}/>"));
     }
-}
-
-/// Draws a box below this point.
-fn cell(pen: &mut Pen, at: Point, (width, height): (f64, f64), look: &str) {
-    let [x, y, w, h] = [at.x - width / 2.0, at.y, width, height - 3.0].map(Round::px);
-    pen.raw(&format!("<rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"4\" {look}/>"));
-}
-
-/// Draws an entry below this point, and returns its height.
-fn entry(
-    pen: &mut Pen,
-    scene: &Scene,
-    (saved, details): (&EntryView, &[EntryMark]),
-    at: Point,
-    width: f64,
-) -> f64 {
-    let palette = pen.palette();
-    let colours = pen.palette().term(saved.term);
-    let height = ROW * saved.covers.max(1) as f64;
-    let mut fill = colours.tint;
-    let mut line = colours.line;
-    let mut dashes = "none";
-    let mut text = scene.entry(saved);
-    let mut look = "";
-    let mut is_striped = false;
-    // A narrow cell shows the term as a number in its corner.
-    let mut number = String::new();
-    for detail in details {
-        match detail {
-            EntryMark::Uncommitted => (fill, dashes) = (palette.panel, "4 3"),
-            EntryMark::OnlyTerm => fill = colours.tint,
-            EntryMark::Unsynced => is_striped = true,
-            EntryMark::Conflicting => {
-                (line, look) = (palette.danger, " text-decoration=\"line-through\"")
-            }
-            EntryMark::Highlighted => {
-                let look =
-                    format!("fill=\"none\" stroke=\"{}\" stroke-width=\"2\"", palette.accent);
-                cell(pen, Point::new(at.x, at.y - 1.5), (width + 3.0, height + 3.0), &look);
-            }
-            EntryMark::Term(term) => {
-                let with_term = format!("{text} · {term}");
-                if 90.0 < width && cut(&with_term, width, 12.0) == with_term {
-                    text = with_term;
-                } else {
-                    number = saved.term.0.to_string();
-                }
-            }
-        }
-    }
-    let border = format!("stroke=\"{line}\" stroke-dasharray=\"{dashes}\"");
-    cell(
-        pen,
-        at,
-        (width, height),
-        &format!("fill=\"{}\" {border}", if is_striped { palette.panel } else { fill }),
-    );
-    if is_striped {
-        let stripes = "l-8 19m16-19".repeat(((width - 12.0) / 8.0) as usize);
-        let start = translate(Point::new(at.x - width / 2.0 + 11.0, at.y + 1.0));
-        pen.raw(&format!(
-            "<path d=\"M0 0{stripes}\" transform=\"{start}\" stroke=\"{}\" stroke-width=\"4\"/>",
-            colours.tint
-        ));
-    }
-    let middle = Point::new(at.x, at.y + height / 2.0 + 3.0);
-    write(
-        pen,
-        middle,
-        palette.ink,
-        &format!("text-anchor=\"middle\"{look}"),
-        &cut(&text, width, 12.0),
-    );
-    let corner = Point::new(at.x + width / 2.0 - 2.0, at.y + 8.0);
-    write(pen, corner, palette.muted, "text-anchor=\"end\" font-size=\"8\"", &number);
-    height
 }

@@ -1,10 +1,12 @@
 use super::*;
+use crate::palette::Palette;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
-use sim::{Edge, MessageId, MessageKind, RoleKind};
+use sim::{MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
-use view::frame::Moving;
-use view::stage::{Button, EntryView, Kind, Members, Place, Ring};
+use view::frame::{Moving, RequestState};
+use view::internal::{ClientCard, Clients, Cluster, LinkLine};
+use view::stage::{Button, EntryView, Kind, Lane, Members, Place, Ring};
 
 /// A leader, a candidate and a follower with one entry each, and one message.
 fn scene() -> Scene {
@@ -31,9 +33,6 @@ type Change = (&'static str, fn(&mut Scene));
 
 const CHANGES: &[Change] = &[
     ("nothing", |_| {}),
-    ("wins", |it| it.stage.taken = Some(Edge::WinsElection)),
-    ("campaigns", |it| it.stage.taken = Some(Edge::StartsElection)),
-    ("steps down", |it| it.stage.taken = Some(Edge::LeaderStepsDown)),
     ("lost", |it| it.stage.flights[0].is_doomed = true),
     ("wrong", |it| it.stage.flights[0].is_wrong = true),
     ("label", |it| it.stage.flights[0].label = "no".into()),
@@ -50,6 +49,7 @@ const CHANGES: &[Change] = &[
     ("answer", |it| (it.stage.first, it.answers) = (Some(Index(1)), vec![(Index(2), 0)])),
     ("hint", |it| it.hint = "choose".into()),
     ("members", |it| it.members = vec![Members { name: "Old", all: Vec::new(), sum: "1".into() }]),
+    ("former place", |it| it.stage.servers[0].lane = Lane::Follower),
     ("timer", |it| it.stage.servers[2].waited = Some(0.77)),
     ("learner", |it| it.stage.servers[2].standing = RoleKind::Learner),
     ("pre-candidate", |it| it.stage.servers[1].standing = RoleKind::PreCandidate),
@@ -74,6 +74,17 @@ fn line(fault: Option<&str>) -> Vec<LinkLine> {
     vec![LinkLine { ends: [(10.0, 10.0), (50.0, 50.0)], control: (30.0, 30.0), fault }]
 }
 
+fn clients(states: &[RequestState]) -> Option<Clients> {
+    let card = |state: &RequestState| ClientCard {
+        server: NodeId::new(1).expect("a server"),
+        request: "put x 1".into(),
+        outcome: "…".into(),
+        state: *state,
+    };
+    let cards = states.iter().map(card).collect();
+    Some(Clients { name: "Client".into(), caption: String::new(), cards, idle: "no request" })
+}
+
 const ANNOTATION_CHANGES: &[AnnotationChange] = &[
     ("commit indexes", |it| it.commit_indexes = vec![Index(0); 3]),
     ("shortened", |it| it.is_shortened = true),
@@ -81,6 +92,10 @@ const ANNOTATION_CHANGES: &[AnnotationChange] = &[
     ("faulty link", |it| it.links.lines = line(Some("cut"))),
     ("link legend", |it| it.links.legend = Some(["3 cut".into(), "others".into()])),
     ("cluster", |it| it.clusters = Some(vec![Cluster { name: "Old", columns: 0..2 }])),
+    ("two lanes", |it| it.hides_candidate_lane = true),
+    ("idle client", |it| it.clients = clients(&[])),
+    ("pending request", |it| it.clients = clients(&[RequestState::Pending])),
+    ("acknowledged request", |it| it.clients = clients(&[RequestState::Acknowledged])),
 ];
 
 #[test]

@@ -136,14 +136,14 @@ fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
     let (picture, stage) = (Picture::default(), view::stage::Plan::of(&store.scenario()));
     let still = picture.draw_on(&store, stage).unwrap();
     assert!(still.contains(">x = 9 is on S3, S4 and S5") && still.contains(">Candidate<"));
-    assert_eq!(still.matches(">x = 9 · term 2<").count(), 3);
+    assert_eq!(still.matches(">x = 9<").count(), 3);
     let passage = Passage { from: Time::ms(700), until: at, slower: 20.0 };
     let moving = picture.play_on(&store, passage, stage).unwrap();
-    assert!(moving.contains(">x = 9 · term 2<") && moving.contains("<animateMotion"));
+    assert!(moving.contains(">x = 9<") && moving.contains("<animateMotion"));
 }
 
 #[test]
-fn an_animated_stage_has_the_captions_of_its_lanes_and_the_word_for_a_refusal() {
+fn an_animated_stage_has_the_names_of_its_lanes_and_the_word_for_a_refusal() {
     let text = "scenario/raft-scenario 1\nservers 3\nseed 7\nnetwork latency 10ms\nat 0ms timeout S1\n\
         at 0ms timeout S2\nat 15ms\nnote S2 has voted for itself.\n";
     let store = open(text, Some(Time::ms(19)), Language::ENGLISH).unwrap();
@@ -151,7 +151,7 @@ fn an_animated_stage_has_the_captions_of_its_lanes_and_the_word_for_a_refusal() 
     let still = picture().draw_on(&store, stage).unwrap();
     let svg = picture().play_on(&store, passage(0, 40), stage).unwrap();
     let moving = svg.split("raft-moves\">").nth(1).unwrap();
-    for text in [">asks for", " · rejects<"] {
+    for text in [">Candidate<", " · rejects<"] {
         assert!(still.contains(text) && moving.contains(text), "{text}");
     }
 }

@@ -6,7 +6,7 @@ use crate::format::parse::{Parsed, outline, parse_for_warnings};
 use crate::language::Language;
 use crate::model::expect::{Claim, Fact};
 use crate::model::scenario::Scenario;
-use crate::say;
+use crate::{Marked, say};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -58,8 +58,23 @@ pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
         readings.iter().map(|(line, reading)| (*line, reading.say(language))).collect();
     all.extend(about_initial_state(&initial, &scenario, language));
     all.extend(about_expectations(&scenario, language));
+    all.extend(about_second_run(text, &scenario, language));
     sim::ascend(&mut all, |it| it.0);
     all
+}
+
+/// The doubt about `mark second-run` in a lesson without a comparison.
+fn about_second_run(text: &str, scenario: &Scenario, language: Language) -> Option<LineWarning> {
+    let teaching = &scenario.teaching;
+    if teaching.comparison.is_some() || !teaching.has_mark(&Marked::SecondRun) {
+        return None;
+    }
+    let is_mark = |line: &str| {
+        let line = line.trim_start().to_ascii_lowercase();
+        line.starts_with("mark") && line.contains("second-run")
+    };
+    let (number, _) = (1..).zip(text.lines()).find(|(_, line)| is_mark(line))?;
+    Some((number, say!(language, "warn-no-second-run").to_string()))
 }
 
 fn about_initial_state(

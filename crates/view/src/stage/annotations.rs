@@ -1,6 +1,6 @@
 //! The values of the stage for which the released [`Scene`] has no place.
 
-use super::clients::{self, ClientCard};
+use super::clients::Clients;
 use super::clusters::{self, Cluster};
 use super::links::Links;
 use super::logs;
@@ -8,7 +8,6 @@ use super::runs::{self, RunTab};
 use super::scene::Scene;
 use super::step::Step;
 use crate::state::store::Store;
-use playback::Playback;
 use raft::Index;
 use scenario::{Marked, explain_violation, say};
 use sim::internal::last_commit_index;
@@ -27,7 +26,7 @@ pub struct Annotations {
     /// True if the lesson has no use for the Candidate lane.
     pub hides_candidate_lane: bool,
     /// The requests of this step, if the lesson has a row for them.
-    pub clients: Option<Vec<ClientCard>>,
+    pub clients: Option<Clients>,
     /// The two runs of a lesson with a comparison.
     pub runs: Option<[RunTab; 2]>,
     /// The violation of this step: its title and its sentence.
@@ -35,35 +34,46 @@ pub struct Annotations {
 }
 
 impl Annotations {
-    /// The annotations of an embed or a picture.
+    /// The annotations of an embed or a picture, which follow the time.
     #[must_use]
-    pub fn of_run(play: &Playback, scene: &Scene) -> Self {
-        let world = play.timeline().world();
+    pub fn of_figure(store: &Store, scene: &Scene) -> Self {
+        let mut annotations = Self::of_run(store, scene);
+        if let Some(lesson) = store.play.lesson()
+            && lesson.scenario.teaching.has_mark(&Marked::Client)
+        {
+            let step = Step::at(lesson, store.play.now());
+            annotations.clients = Some(Clients::of(store, scene, step, None));
+        }
+        annotations
+    }
+
+    fn of_run(store: &Store, scene: &Scene) -> Self {
+        let timeline = store.timeline();
+        let world = timeline.world();
         Self {
             commit_indexes: world.servers().iter().map(last_commit_index).collect(),
             is_shortened: logs::is_shortened(world, scene.stage.plan),
             links: Links::of(world, &scene.stage, scene.language),
-            clusters: clusters::of(play.timeline(), scene.language),
+            clusters: clusters::of(timeline, scene.language),
             ..Self::default()
         }
     }
 
-    /// The annotations of the page's scene, which for a lesson has more than the run.
+    /// The annotations of the page's scene, which in the lesson view follow its steps.
     pub(crate) fn of(store: &Store, scene: &Scene) -> Self {
         let play = &store.play;
         let language = store.language;
-        let mut annotations = Self::of_run(play, scene);
-        let Some(lesson) = play.lesson() else { return annotations };
-        if store.embedded.is_some() {
-            return annotations;
-        }
+        let (Some(lesson), None) = (play.lesson(), &store.embedded) else {
+            return Self::of_figure(store, scene);
+        };
 
+        let mut annotations = Self::of_run(store, scene);
         let step = Step::of(play, lesson);
         let violation = step.violation(play);
         annotations.hides_candidate_lane = !store.staging.has_candidate_lane;
         annotations.runs = runs::tabs(play, lesson, step, language);
         if lesson.scenario.teaching.has_mark(&Marked::Client) {
-            annotations.clients = Some(clients::cards(store, step, violation));
+            annotations.clients = Some(Clients::of(store, scene, step, violation));
         }
         if let Some(violation) = violation {
             let property = language.part("property", violation.property.id(), 0);

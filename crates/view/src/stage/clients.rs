@@ -1,11 +1,47 @@
 //! The clients above the stage: what each server was asked, and what it replied.
 
+use super::lane::Lane;
+use super::scene::Scene;
 use super::step::Step;
 use crate::frame::{RequestState, client};
 use crate::state::store::Store;
+use crate::text::words::parts;
 use raft::NodeId;
 use scenario::say;
 use sim::{ClientOperation, RequestLife, RequestStatus, Violation};
+
+/// The row of the clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Clients {
+    /// `Client`.
+    pub name: String,
+    /// The line below the name.
+    pub caption: String,
+    /// The requests, from left to right.
+    pub cards: Vec<ClientCard>,
+    /// The text in the place of the cards while there are none.
+    pub idle: &'static str,
+}
+
+impl Clients {
+    pub(super) fn of(
+        store: &Store,
+        scene: &Scene,
+        step: Step,
+        violation: Option<Violation>,
+    ) -> Self {
+        let language = scene.language;
+        let [name, caption] = parts(say!(language, "stage-client-lane"));
+        let is_all_down = scene.stage.servers.iter().all(|it| it.lane == Lane::Down);
+        // That nobody can be asked may be the answer to a question.
+        let idle = if is_all_down && !step.is_asking {
+            say!(language, "stage-no-server")
+        } else {
+            say!(language, "stage-no-request")
+        };
+        Self { name, caption, cards: cards(store, step, violation), idle }
+    }
+}
 
 /// The requests to one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,13 +56,12 @@ pub struct ClientCard {
     pub state: RequestState,
 }
 
-/// The most ended requests that are looked at for one frame.
-const MAX_ENDED: usize = 200;
-
 /// One card for each server with a request that waits, has ended in this step, or is concerned by its violation.
-pub(super) fn cards(store: &Store, step: Step, violation: Option<Violation>) -> Vec<ClientCard> {
+fn cards(store: &Store, step: Step, violation: Option<Violation>) -> Vec<ClientCard> {
     let world = store.timeline().world();
-    let ended = world.ended_from(world.ended().saturating_sub(MAX_ENDED));
+    let needs_earlier = violation.is_some() || step.reveals_second_run;
+    let first = if needs_earlier { 0 } else { world.ended_before(step.start()) };
+    let ended = world.ended_from(first);
     let all: Vec<&RequestLife> = ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
 
     let mut cards = Vec::new();

@@ -73,6 +73,8 @@ pub enum FlightMark<'a> {
 /// A part of a server's column.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ServerMark<'a> {
+    /// The place in the Leader lane from which a former leader sent what is still in flight.
+    FormerPlace,
     /// The share of the election timeout that has passed.
     Timer(f32),
     /// The body, which is square for a learner and dotted for a pre-candidate.
@@ -244,6 +246,11 @@ fn server<'a>(scene: &Scene, annotations: &Annotations, actor: &'a Actor) -> Vec
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
+    let is_from_leader =
+        |it: &Flight| it.id.from == actor.id && it.ends[0].1 <= Lane::Leader.height();
+    if actor.lane != Lane::Leader && stage.flights.iter().any(is_from_leader) {
+        all.push(ServerMark::FormerPlace);
+    }
     if let Some(share) = actor.waited {
         all.push(ServerMark::Timer(share));
     }

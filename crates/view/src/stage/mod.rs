@@ -15,6 +15,8 @@ mod lane;
 pub(crate) mod links;
 mod logs;
 mod marks;
+#[doc(hidden)]
+pub mod measures;
 mod members;
 pub(crate) mod narration;
 pub(crate) mod runs;

@@ -13,7 +13,7 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Index;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
-use scenario::{Aim, Marked, Note, Pin, Word, say};
+use scenario::{Aim, Choice, Marked, Note, Pin, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,14 +103,14 @@ impl Narration {
     /// True if the large sentence is so long that it is set smaller.
     #[must_use]
     pub fn is_long(&self) -> bool {
-        // About 56 Latin letters.
-        31.5 < crate::geometry::text_width(&self.large, 1.0)
+        super::measures::is_long(&self.large)
     }
 
     fn narrate(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
         let language = self.scene.language;
         let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
         let asked = asked.map_or("", |it| it.text.read(language));
+        self.scene.hides_majority = asks_for_votes_later(lesson);
         if let Some(question) = &view.question {
             self.ring(question);
         }
@@ -118,7 +118,7 @@ impl Narration {
             self.large = question.text.clone();
             self.rest = view.note.clone();
             // Nothing may give the answer away.
-            self.scene.hides_majority = self.scene.answers.is_empty()
+            self.scene.hides_majority |= self.scene.answers.is_empty()
                 && question.answers.iter().any(|it| it.label.parse::<u64>().is_ok());
             let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
             for entry in entries {
@@ -187,6 +187,17 @@ impl Narration {
             }
         }
     }
+}
+
+/// True if a later question asks for a number of votes, which the stage must not show before.
+fn asks_for_votes_later(lesson: &Lesson) -> bool {
+    let Some(vote) = Word::named("vote") else { return false };
+    let later = lesson.place + 1..lesson.scenario.notes.len();
+    later.filter_map(|place| lesson.question_at(place)).any(|question| {
+        let is_number = question.answers.iter().any(|it| matches!(it.choice, Choice::Number(_)));
+        let mut languages = Language::ALL.iter().copied();
+        is_number && languages.any(|it| vote.find(question.text.read(it), it).is_some())
+    })
 }
 
 /// The key and the value that the open goal wants committed, if there is a leader that lacks them.

@@ -3,6 +3,7 @@
 use super::cluster::{Actor, Ring, Stage};
 use super::lane::Lane;
 use super::members::Members;
+use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::plan::{Plan, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
@@ -95,6 +96,7 @@ impl Scene {
         let has_several_clusters = !sim::internal::recoveries(world).is_empty();
         let has_borders = cuts(world).is_some();
         let led = stage.leader().map(|leader| leader.term);
+        let terms: Vec<u64> = stage.servers.iter().map(|it| it.term.0).collect();
         for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
             let id = actor.id;
             let is_alone = !world.all().iter().any(|to| to != id && world.connects(id, to));
@@ -113,8 +115,12 @@ impl Scene {
                 ""
             };
             note.clone_into(&mut actor.note);
+            let is_ahead = led.is_some_and(|led| led < actor.term);
+            let has_ambiguous_colour = terms.iter().any(|term| {
+                *term != actor.term.0 && *term % TERM_COLOURS == actor.term.0 % TERM_COLOURS
+            });
             if actor.lane == Lane::Candidate
-                || actor.lane == Lane::Follower && led.is_some_and(|led| led < actor.term)
+                || actor.lane == Lane::Follower && (is_ahead || has_ambiguous_colour)
             {
                 let term = say!(language, "scene.term", term = actor.term.0);
                 actor.note = if note.is_empty() { term } else { format!("{note} · {term}") };

@@ -11,7 +11,7 @@ pub(super) struct Step {
     /// The time of the last note that showed its violations. A note with a question leaves them to the next.
     violations_after: Option<Time>,
     /// True if a question is shown, whose answer a new violation could give away.
-    is_asking: bool,
+    pub(super) is_asking: bool,
     /// True if the note is the first one about the second run.
     pub(super) reveals_second_run: bool,
 }
@@ -29,6 +29,18 @@ impl Step {
             reveals_second_run: !is_past_note
                 && lesson.first_note_of_second_run() == Some(lesson.place),
         }
+    }
+
+    /// The step that leads to this time, for a figure, whose reader turns no steps.
+    pub(super) fn at(lesson: &Lesson, now: Time) -> Self {
+        let mut times = lesson.scenario.notes.iter().map(|note| note.moment.at);
+        let after = times.rfind(|at| *at < now);
+        Self { after, violations_after: after, is_asking: false, reveals_second_run: false }
+    }
+
+    /// The time at which the step begins.
+    pub(super) fn start(self) -> Time {
+        self.after.unwrap_or(Time::ZERO)
     }
 
     /// True if something at this past time belongs to the step.

@@ -1,7 +1,7 @@
 //! The size of the stage for a whole run, and which runs it can show.
 
 use raft::{Index, NodeId, Payload};
-use scenario::{Aim, Language, Marked, Scenario, Word};
+use scenario::{Aim, Claim, Language, Marked, Scenario, Word};
 use sim::internal::{ActKind, switches_manual};
 use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
 
@@ -146,10 +146,13 @@ fn is_of_clocks(act: &Act) -> bool {
         && act.said().is_some_and(|(verb, _)| verb.name != "align")
 }
 
-/// True if a note or a mark names something that only a log with indexes shows.
+/// True if a note, a mark or a violation names something that only a log with indexes shows.
 fn speaks_of_indexes(scenario: &Scenario) -> bool {
     let mut marks = scenario.teaching.marks.iter();
-    !scenario.script.settings.start.is_empty()
+    // The sentence about a violation names an index.
+    let is_violated = scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
+    is_violated
+        || !scenario.script.settings.start.is_empty()
         || marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
         || mentions(scenario, &["index", "noop", "joint", "snapshot"])
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod decimal;
 pub(crate) mod fields;
+pub mod sources;
 pub(crate) mod words;
 
 use scenario::Scenario;

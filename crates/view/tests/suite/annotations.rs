@@ -42,7 +42,7 @@ fn is_second_run(store: &mut Store) -> bool {
 }
 
 fn cards(name: &str, step: usize) -> Vec<String> {
-    let cards = annotations(&mut at(name, step)).clients.unwrap();
+    let cards = annotations(&mut at(name, step)).clients.unwrap().cards;
     cards.iter().map(|it| format!("{} {}: {}", it.server, it.request, it.outcome)).collect()
 }
 
@@ -89,7 +89,7 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
         store.dispatch(Msg::NextNote);
         play(&mut store);
         for _ in 0..2 {
-            assert_eq!(annotations(&mut store).clients.unwrap().len(), expected);
+            assert_eq!(annotations(&mut store).clients.unwrap().cards.len(), expected);
             store.dispatch(Msg::Drawer(DrawerMsg::Turn));
         }
     }
@@ -296,4 +296,66 @@ fn no_note_tells_the_reader_to_press_a_key() {
             }
         }
     }
+}
+
+#[test]
+fn the_last_step_about_reads_shows_the_read_that_waited() {
+    assert_eq!(cards("stale-read", 3), ["S1 get x = 1 (local): stale"]);
+    assert_eq!(cards("stale-read", 6), ["S1 get x (ReadIndex): rejected, no leader known"]);
+}
+
+fn embedded(query: &str, run: &str) -> Store {
+    let options = view::embed::Embed::of(query).unwrap();
+    Store::embedded("https://a.example/", run, options, Language::ENGLISH)
+}
+
+#[test]
+fn an_embed_draws_the_client_of_its_moment() {
+    let mut store = embedded("?embed&panels=stage&start=1.14s", "lesson/cut-off-leader");
+    let cards = annotations(&mut store).clients.unwrap().cards;
+    let texts: Vec<_> = cards.iter().map(|it| format!("{}: {}", it.request, it.outcome)).collect();
+    assert_eq!(texts, ["put x 7: pending", "put x 9: acknowledged"]);
+}
+
+#[test]
+fn an_embed_of_the_first_run_never_shows_the_note_about_the_second() {
+    let mut store = embedded("?embed&panels=lesson&start=5.3s", "lesson/lossy-link");
+    let note = Page::of(&mut store, false).frame.lesson.clone().unwrap().note;
+    assert!(note.starts_with("S3 won again"), "{note}");
+}
+
+#[test]
+fn a_merged_card_counts_every_request() {
+    let puts = "at 400ms put x 1\n".repeat(250);
+    let mut store =
+        open(&format!("raft-scenario 1\nservers 3\nseed 7\n{puts}at 2s\nnote A.\nmark client"));
+    assert_eq!(annotations(&mut store).clients.unwrap().cards[0].request, "250 requests");
+}
+
+#[test]
+fn the_steps_before_a_question_about_votes_do_not_show_the_majority() {
+    let hides = |step| {
+        Page::of(&mut at("clean-election", step), false).telling.unwrap().scene.hides_majority
+    };
+    assert_eq!([1, 2, 3, 4, 5].map(hides), [true, true, true, true, false]);
+}
+
+#[test]
+fn followers_whose_terms_share_a_colour_name_them() {
+    let mut store =
+        open("raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.");
+    let servers = Page::of(&mut store, false).telling.unwrap().scene.stage.servers;
+    let notes: Vec<_> = servers.iter().map(|it| it.note.as_str()).collect();
+    assert_eq!(notes, ["term 2", "term 12", ""]);
+}
+
+#[test]
+fn a_second_run_without_a_comparison_gets_a_warning() {
+    let warnings = |setting: &str| {
+        let text = format!("raft-scenario 1\nservers 3\n{setting}\nnote A.\nMark second-run\n");
+        scenario::internal::static_warnings(&text, Language::ENGLISH)
+    };
+    let [(line, text)] = &warnings("seed 7")[..] else { panic!("expected one warning") };
+    assert!(*line == 5 && text.contains("compare"), "{line}: {text}");
+    assert_eq!(warnings("compare raft pre-vote on"), []);
 }

@@ -7,6 +7,7 @@ mod history;
 mod lessons;
 mod log;
 mod manual;
+mod measures;
 mod painted;
 mod pair;
 mod pins;

@@ -160,19 +160,11 @@ fn the_acts_of_a_step_are_named_one_at_a_time() {
 }
 
 #[test]
-fn terms_stores_and_clients_are_shown_where_the_text_speaks_of_them() {
+fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
     let note =
         |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note.clone();
     assert_eq!(note("back-from-isolation", 1, 2), "term 6");
     assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
-    let reply =
-        |step| view::internal::Pinned::of(&after("stale-read", step)).unwrap().cards[0].clone();
-    assert!(reply(2).text.contains("get x = 1"));
-    assert_eq!(
-        reply(5).ends,
-        "C1 → S1",
-        "the note is about the read that waited, not the last one"
-    );
 }
 
 #[test]

@@ -1,0 +1,51 @@
+//! The stage without a title or a sentence, for a page that has its own text.
+
+use crate::FONTS;
+use crate::palette::{Palette, dark_rules};
+use crate::pen::Pen;
+use crate::stage::draw_bare;
+use view::choice::Theme;
+use view::geometry::Round;
+use view::internal::Annotations;
+use view::stage::Scene;
+
+/// The distance between the edges and the drawing, above and below it.
+const PADDING: f64 = 12.0;
+
+/// A light picture of a scene.
+#[derive(Clone, Debug)]
+pub struct BareStage {
+    /// The elements inside its `svg`.
+    drawing: String,
+    /// The width in pixels.
+    pub width: f64,
+    /// The height in pixels.
+    pub height: f64,
+}
+
+impl BareStage {
+    /// Draws a scene at this width.
+    #[must_use]
+    pub fn new(scene: &Scene, annotations: &Annotations, width: f64) -> Self {
+        let palette = Palette::of(Theme::Light);
+        let mut pen = Pen::new(palette, scene.language);
+        pen.down(PADDING);
+        draw_bare(&mut pen, scene, annotations, width);
+        let height = (pen.height() + PADDING).ceil();
+        Self { drawing: palette.painted(&pen.into_text()), width, height }
+    }
+
+    /// The `svg` element, with these additional attributes.
+    #[must_use]
+    pub fn element(&self, attributes: &str) -> String {
+        let view = format!("viewBox=\"0 0 {} {}\"", self.width.px(), self.height.px());
+        format!("<svg {attributes} {view} font-family=\"{FONTS}\">{}</svg>", self.drawing)
+    }
+}
+
+/// The style with which the light pictures in this markup follow the page's colours, inside elements of this class.
+#[must_use]
+pub fn adaptive_colours(markup: &str, class: &str) -> String {
+    let both = |light: &str, dark: &str| format!("light-dark({light},{dark})");
+    format!("@media screen{{{}}}", dark_rules(markup, class, both))
+}

@@ -1,0 +1,111 @@
+//! The texts on the stage.
+
+use crate::pen::{Pen, cut};
+use view::geometry::{Anchor, Point, Round, text_width};
+
+/// The smallest font size.
+pub(super) const SMALLEST: f64 = 10.0;
+/// The factors by which a bold word and code are wider than plain text.
+const BOLD_WIDTH: f64 = 1.2;
+const CODE_WIDTH: f64 = 1.08;
+const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
+
+/// The look of a text.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Label {
+    colour: &'static str,
+    size: f64,
+    anchor: Anchor,
+    is_bold: bool,
+    is_code: bool,
+    is_struck: bool,
+    /// The colour of an outline, which keeps lines away from the letters.
+    outline: Option<&'static str>,
+}
+
+impl Label {
+    pub(super) const fn new(colour: &'static str, size: f64) -> Self {
+        Self {
+            colour,
+            size,
+            anchor: Anchor::Start,
+            is_bold: false,
+            is_code: false,
+            is_struck: false,
+            outline: None,
+        }
+    }
+
+    pub(super) const fn anchored(self, anchor: Anchor) -> Self {
+        Self { anchor, ..self }
+    }
+
+    pub(super) const fn centred(self) -> Self {
+        self.anchored(Anchor::Middle)
+    }
+
+    pub(super) const fn bold(self) -> Self {
+        Self { is_bold: true, ..self }
+    }
+
+    pub(super) const fn code(self) -> Self {
+        Self { is_code: true, is_bold: true, ..self }
+    }
+
+    pub(super) const fn struck(self) -> Self {
+        Self { is_struck: true, ..self }
+    }
+
+    pub(super) const fn outlined(self, colour: &'static str) -> Self {
+        Self { outline: Some(colour), ..self }
+    }
+
+    /// The estimated width of a text.
+    pub(super) fn width(self, text: &str) -> f64 {
+        let factor = if self.is_code {
+            CODE_WIDTH
+        } else if self.is_bold {
+            BOLD_WIDTH
+        } else {
+            1.0
+        };
+        text_width(text, self.size * factor)
+    }
+
+    /// Writes a text whose middle is at the height of this point.
+    pub(super) fn write(self, pen: &mut Pen, at: Point, text: &str) {
+        if text.is_empty() {
+            return;
+        }
+        let x = at.x.px();
+        let y = (at.y + 0.35 * self.size).px();
+        let mut look = format!(
+            "x=\"{x}\" y=\"{y}\" fill=\"{}\" font-size=\"{}\"",
+            self.colour,
+            self.size.px()
+        );
+        if self.anchor != Anchor::Start {
+            look += &format!(" text-anchor=\"{}\"", self.anchor.svg());
+        }
+        if self.is_bold {
+            look += " font-weight=\"700\"";
+        }
+        if self.is_code {
+            look += &format!(" font-family=\"{CODE_FONTS}\"");
+        }
+        if self.is_struck {
+            look += " text-decoration=\"line-through\"";
+        }
+        if let Some(colour) = self.outline {
+            look += &format!(" stroke=\"{colour}\" stroke-width=\"5\" paint-order=\"stroke\"");
+        }
+        pen.element("text", &look, text);
+    }
+
+    /// Writes a text within this width: smaller if that is enough, otherwise with an ellipsis.
+    pub(super) fn write_within(self, pen: &mut Pen, at: Point, text: &str, width: f64) {
+        let fitting = self.size * width / self.width(text).max(1.0);
+        let size = fitting.clamp(SMALLEST.min(self.size), self.size);
+        Self { size, ..self }.write(pen, at, &cut(text, width, size));
+    }
+}

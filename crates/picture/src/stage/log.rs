@@ -1,0 +1,182 @@
+//! The logs on the stage, with their indexes, their brackets and their legend.
+
+use super::label::{Label, SMALLEST};
+use super::room::{MARGIN, Room, em};
+use crate::pen::{Pen, lines};
+use raft::Index;
+use view::geometry::{Anchor, Point, Round, translate};
+use view::internal::measures::LEGEND_HEIGHT;
+use view::internal::{Cluster, EntryMark};
+use view::stage::{Actor, EntryView, Lane, Scene};
+
+/// The log of one server, which is drawn row by row.
+pub(super) struct Log {
+    pen: Pen,
+    room: Room,
+    /// The left edge of its entries.
+    left: f64,
+    next_row: usize,
+    is_dimmed: bool,
+}
+
+impl Log {
+    pub(super) fn new(pen: Pen, actor: &Actor, room: Room) -> Self {
+        let left = room.column_middle(actor.place()) - room.entry_width() / 2.0;
+        Self { pen, room, left, next_row: 0, is_dimmed: actor.lane == Lane::Down }
+    }
+
+    pub(super) fn into_text(self) -> String {
+        let text = self.pen.into_text();
+        if self.is_dimmed { format!("<g opacity=\".72\">{text}</g>") } else { text }
+    }
+
+    /// Draws a box over so many rows from the next one, larger by `outset` on each side.
+    fn cell(&mut self, rows: usize, outset: f64, look: &str) {
+        let (top, height) = self.room.rows(self.next_row, rows);
+        let width = self.room.entry_width();
+        let [x, y, width, height] =
+            [self.left - outset, top - outset, width + 2.0 * outset, height + 2.0 * outset]
+                .map(Round::px);
+        self.pen.raw(&format!(
+            "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\" {look}/>"
+        ));
+    }
+
+    pub(super) fn empty_row(&mut self) {
+        self.cell(1, 0.0, &format!("fill=\"{}\"", self.pen.palette().empty));
+        self.next_row += 1;
+    }
+
+    pub(super) fn entry(&mut self, scene: &Scene, entry: &EntryView, details: &[EntryMark]) {
+        let palette = self.pen.palette();
+        let colours = palette.term(entry.term);
+        let rows = entry.covers.max(1);
+        let mut fill = colours.tint;
+        let mut line = colours.line;
+        let mut dashes = "";
+        let mut is_striped = false;
+        let mut is_struck = false;
+        let mut term = None;
+        for detail in details {
+            match detail {
+                EntryMark::Uncommitted => {
+                    fill = palette.panel;
+                    dashes = " stroke-dasharray=\"4 3\"";
+                }
+                EntryMark::OnlyTerm => fill = colours.tint,
+                EntryMark::Unsynced => {
+                    fill = palette.panel;
+                    is_striped = true;
+                }
+                EntryMark::Conflicting => {
+                    line = palette.danger;
+                    is_struck = true;
+                }
+                EntryMark::Highlighted => {
+                    let accent = palette.accent;
+                    let look = format!("fill=\"none\" stroke=\"{accent}\" stroke-width=\"1.6\"");
+                    self.cell(rows, 1.8, &look);
+                }
+                EntryMark::Term(text) => term = Some(text.clone()),
+            }
+        }
+        self.cell(rows, -0.5, &format!("fill=\"{fill}\" stroke=\"{line}\"{dashes}"));
+        if is_striped {
+            self.stripes(colours.tint);
+        }
+        if self.room.entry_width() <= em(6.4) && term.is_some() {
+            term = Some(entry.term.0.to_string());
+        }
+        self.text(&scene.entry(entry), term.as_deref(), rows, is_struck);
+        self.next_row += rows;
+    }
+
+    fn stripes(&mut self, colour: &str) {
+        let (top, height) = self.room.rows(self.next_row, 1);
+        let down = (height - 4.0).px();
+        let count = ((self.room.entry_width() - 12.0) / 8.0) as usize;
+        let stripes = format!("l-8 {down}m16-{down}").repeat(count);
+        let start = translate(Point::new(self.left + 11.0, top + 2.0));
+        self.pen.raw(&format!(
+            "<path d=\"M0 0{stripes}\" transform=\"{start}\" stroke=\"{colour}\" stroke-width=\"4\"/>"
+        ));
+    }
+
+    /// Writes an entry's command: alone in the middle, or on the left with its term on the right.
+    fn text(&mut self, command: &str, term: Option<&str>, rows: usize, is_struck: bool) {
+        let palette = self.pen.palette();
+        let width = self.room.entry_width();
+        let (top, height) = self.room.rows(self.next_row, rows);
+        let y = top + height / 2.0;
+        let size = if term.is_some() { (0.19 * width).clamp(SMALLEST, em(0.9)) } else { em(0.9) };
+        let mut label = Label::new(palette.ink, size).code();
+        if is_struck {
+            label = label.struck();
+        }
+        let Some(term) = term else {
+            let at = Point::new(self.left + width / 2.0, y);
+            return label.centred().write_within(&mut self.pen, at, command, width - 2.0);
+        };
+        let padding = 0.05 * width;
+        let colour = if self.is_dimmed { palette.ink } else { palette.muted };
+        let small = Label::new(colour, SMALLEST.max(0.85 * size)).anchored(Anchor::End);
+        let rest = width - 2.0 * padding - small.width(term);
+        label.write_within(&mut self.pen, Point::new(self.left + padding, y), command, rest);
+        small.write(&mut self.pen, Point::new(self.left + width - padding, y), term);
+    }
+
+    /// Points at the row from which the leader sends.
+    pub(super) fn next_index(&mut self, row: usize, text: &str, is_beside: bool) {
+        let accent = self.pen.palette().accent;
+        let (top, height) = self.room.rows(row, 1);
+        let x = if is_beside { self.left - 5.0 } else { self.left };
+        let at = Point::new(x, top + height / 2.0);
+        self.pen.raw(&format!(
+            "<path d=\"M0-6l9 6-9 6Z\" fill=\"{accent}\" transform=\"{}\"/>",
+            translate(at)
+        ));
+        if !is_beside {
+            let label = Label::new(accent, em(0.8)).bold();
+            let width = self.room.entry_width() - 12.0;
+            label.write_within(&mut self.pen, Point::new(at.x + 12.0, at.y), text, width);
+        }
+    }
+}
+
+pub(super) fn indexes(pen: &mut Pen, rows: &[(Index, Option<usize>)], room: Room) {
+    let palette = pen.palette();
+    let x = room.left() + (room.column_width() / 2.0 - em(5.2)).max(0.0) - em(0.6);
+    for (row, (index, answer)) in rows.iter().enumerate() {
+        let (top, height) = room.rows(row, 1);
+        let colour = if answer.is_some() { palette.accent } else { palette.muted };
+        let at = Point::new(x, top + height / 2.0);
+        Label::new(colour, em(0.8)).centred().write(pen, at, &index.0.to_string());
+    }
+}
+
+/// Draws a bracket below the logs of one cluster.
+pub(super) fn cluster(pen: &mut Pen, cluster: &Cluster, room: Room) {
+    let ink = pen.palette().ink;
+    let size = em(0.75);
+    let left = room.left() + room.column_width() * cluster.columns.start as f64 + 3.0;
+    let width = room.column_width() * cluster.columns.len() as f64 - 6.0;
+    let top = room.logs_bottom() + 3.0;
+    let [x, y, across] = [left, top, width].map(Round::px);
+    pen.raw(&format!(
+        "<path d=\"M{x} {y}v5h{across}v-5\" fill=\"none\" stroke=\"{ink}\" stroke-width=\"1.5\"/>"
+    ));
+    let label = Label::new(ink, size).bold().centred();
+    for (row, line) in lines(cluster.name, width, size).iter().enumerate() {
+        let y = top + 8.0 + 1.1 * size * (row as f64 + 0.5);
+        label.write(pen, Point::new(left + width / 2.0, y), line);
+    }
+}
+
+/// Writes the name of the logs and the meaning of a dashed entry, below them.
+pub(super) fn legend(pen: &mut Pen, [name, caption]: &[String; 2], room: Room) {
+    let palette = pen.palette();
+    let y = room.legend_top() + em(LEGEND_HEIGHT) * 0.6;
+    Label::new(palette.ink, em(0.72)).bold().write(pen, Point::new(MARGIN + 2.0, y), name);
+    let label = Label::new(palette.muted, em(0.72)).anchored(Anchor::End);
+    label.write(pen, Point::new(room.width - MARGIN, y), caption);
+}

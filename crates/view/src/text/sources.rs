@@ -1,0 +1,40 @@
+//! The sources in a lesson's `see` line.
+
+use scenario::{Language, say};
+
+/// The sources of a `see` line, which separates them with semicolons.
+pub fn split(line: &str) -> impl Iterator<Item = &str> {
+    line.split(';').map(str::trim).filter(|it| !it.is_empty())
+}
+
+/// One source in words. `§5.4` is a section of the paper, and `thesis §6.3` one of the thesis.
+#[must_use]
+pub fn name(source: &str, language: Language) -> String {
+    if let Some(section) = source.strip_prefix("thesis ") {
+        say!(language, "source-thesis", section = section)
+    } else if source.starts_with(|sign: char| sign == '§' || sign.is_ascii_digit()) {
+        say!(language, "source-paper", section = source)
+    } else {
+        source.to_owned()
+    }
+}
+
+/// `Further reading: the Raft paper, §8; Ongaro's thesis, §6.4`.
+#[must_use]
+pub fn further_reading(line: &str, language: Language) -> String {
+    let names: Vec<String> = split(line).map(|it| name(it, language)).collect();
+    say!(language, "read-next", sources = names.join("; "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_bare_section_is_credited_to_the_paper() {
+        assert_eq!(
+            further_reading("§8; thesis §6.4;Howard §3.3;", Language::ENGLISH),
+            "Further reading: the Raft paper, §8; Ongaro's thesis, §6.4; Howard §3.3"
+        );
+    }
+}
