@@ -24,7 +24,7 @@ const query = new URLSearchParams(location.search);
 const isFramed = window.parent !== window;
 if (query.has('embed')) root.dataset.embed = '';
 // A host's own policy may have blocked the inline script, which sets this too.
-if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || isFramed) root.dataset.waits = '';
+if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || isFramed) root.dataset.waits ??= '';
 
 const url = (/** @type {string} */ file) => new URL(file, document.baseURI).href;
 

@@ -31,8 +31,11 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - uses: actions/configure-pages@v6
-      - run: cargo xtask build
+      - id: pages
+        uses: actions/configure-pages@v6
+      - run: cargo xtask build --url "$SITE_URL"
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

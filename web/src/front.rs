@@ -211,6 +211,9 @@ impl Component for Front {
                             <span><b>{ course }</b><i>{ lessons }</i></span>
                             <span aria-hidden="true">{ "→" }</span>
                         </a>
+                        <a class="front-articles" href={ports::course_folder(language)}>
+                            { say!(language, "scene.articles") }
+                        </a>
                     </nav>
                 </main>
             </div>

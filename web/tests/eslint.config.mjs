@@ -50,7 +50,7 @@ export default [
     linterOptions: { reportUnusedDisableDirectives: 'error' },
   },
   {
-    files: ['web/{own,editor}/*.js', 'web/{loader,parts,thread}.js'],
+    files: ['web/{own,editor,course}/*.js', 'web/{loader,parts,thread}.js'],
     languageOptions: {
       globals: Object.fromEntries([
         'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',

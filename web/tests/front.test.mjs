@@ -33,6 +33,8 @@ const FLIGHTS = '<svg aria-hidden="true" class="front-flights"></svg>';
 const atFirst = (page) => page.evaluate(() => {
   const front = document.querySelector('.front').cloneNode(true);
   front.classList.add('is-painted');
+  // The build of the course adds this address.
+  front.querySelector('.front-articles').removeAttribute('href');
   front.querySelector('.front-flights').replaceChildren();
   for (const one of front.querySelectorAll('.front-arc')) one.removeAttribute('stroke-dasharray');
   for (const one of front.querySelectorAll('*')) one.normalize();

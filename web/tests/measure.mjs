@@ -1,4 +1,4 @@
-// Prints what the page costs in a real Chromium: from navigation to the first leader, the script
+// Prints what the page costs in a real Chromium: from navigation to the first leader, the
 // time of each frame while playing, and the engine's speed in wasm beside the native one. It judges
 // nothing.
 
@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
+import { quantileOf, traceFrames } from './support/frames.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
 import { searching } from './support/searching.mjs';
@@ -56,53 +57,27 @@ async function navigation(browser, url) {
   }
 }
 
-/**
- * The script time of each frame: its animation callback and the microtasks that follow, in time of
- * the thread, which a busy machine does not stretch.
- */
-async function frames(browser, url, seconds) {
-  const watched = await openPage(browser, url, { width: 1366, height: 650 });
-  const { page } = watched;
-  // A link stands still until it is played.
-  if (new URL(url).hash !== '#lab') await page.keyboard.press(' ');
-  const session = await page.context().newCDPSession(page);
-  const events = [];
-  session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
-  const complete = new Promise((done) => session.once('Tracing.tracingComplete', done));
-  await session.send('Tracing.start', {
-    transferMode: 'ReportEvents',
-    traceConfig: { includedCategories: ['devtools.timeline', 'v8.execute', 'disabled-by-default-v8.gc'] },
-  });
-  await page.waitForTimeout(seconds * 1_000);
-  await session.send('Tracing.end');
-  await complete;
-  await watched.close();
-  return scriptPerFrame(events);
-}
-
-function scriptPerFrame(events) {
-  const fired = events.filter((event) => event.name === 'FireAnimationFrame' && event.ph === 'X');
-  const { pid, tid } = fired[0] ?? {};
-  const scripts = events.filter(
-    (event) =>
-      event.ph === 'X' &&
-      event.pid === pid &&
-      event.tid === tid &&
-      ['FireAnimationFrame', 'RunMicrotasks', 'FunctionCall', 'TimerFire'].includes(event.name),
-  );
-  scripts.sort((a, b) => a.ts - b.ts || b.dur - a.dur);
-  const outermost = [];
-  let end = 0;
-  for (const event of scripts) {
-    if (event.ts < end) continue;
-    outermost.push(event);
-    end = event.ts + event.dur;
+/** The whole cost of a frame while a run plays, for each build in turn. */
+async function frames(browser, urls) {
+  const rows = [];
+  for (const [name, fragment, width, height, slower] of [
+    ['5 servers', '#lab', 1366, 650, 1],
+    ['25 servers', CROWD, 1366, 650, 1],
+    ['phone, 5 servers', '#lab', 390, 844, 4],
+    ['phone, 25 servers', CROWD, 390, 844, 4],
+  ]) {
+    for (const [build, url] of urls.entries()) {
+      const { page, context } = await openPage(browser, url + fragment, { width, height, silence: 1_500 });
+      await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: slower });
+      // A link stands still until it is played.
+      if (fragment !== '#lab') await page.keyboard.press(' ');
+      const all = await traceFrames(page, () => page.waitForTimeout(8_000));
+      await context.close();
+      const medians = Object.keys(all[0]).map((part) => [part, round(quantileOf(all, part, 0.5), 1)]);
+      rows.push({ name, build, ...Object.fromEntries(medians), p99: round(quantileOf(all, 'total', 0.99), 1), frames: all.length });
+    }
   }
-  const starts = fired.map((event) => event.ts).sort((a, b) => a - b);
-  return starts.slice(0, -1).map((start, at) => {
-    const within = outermost.filter((event) => start <= event.ts && event.ts < starts[at + 1]);
-    return within.reduce((sum, event) => sum + (event.tdur ?? event.dur), 0) / 1_000;
-  });
+  return rows;
 }
 
 async function wasm(browser, work, ms) {
@@ -208,18 +183,22 @@ async function editing(browser, url) {
 
 const browser = await launch();
 // Another build, to compare with: DIST=/its/folder.
-const dist = await serveDist(process.env.DIST);
+const folders = [DIST, process.env.DIST].filter(Boolean);
+const hosts = await Promise.all(folders.map((folder) => serveDist(folder)));
+const dist = hosts.at(-1);
+// `node measure.mjs loading frames` takes only these two.
+const isWanted = (part) => process.argv.length === 2 || process.argv.includes(part);
 try {
-  console.table(await loading(browser, [DIST, process.env.DIST].filter(Boolean)));
+  if (isWanted('loading')) console.table(await loading(browser, folders));
+  if (isWanted('frames')) console.table(await frames(browser, hosts.map((host) => host.url)));
+  if (isWanted('others')) await others();
+} finally {
+  await browser.close();
+  await Promise.all(hosts.map((host) => host.close()));
+}
+
+async function others() {
   await navigation(browser, dist.lab);
-  for (const [servers, fragment] of [[5, '#lab'], [25, CROWD]]) {
-    const spent = await frames(browser, dist.url + fragment, 10);
-    console.log(
-      `script per frame while playing, ${servers} servers: median ${round(median(spent))} ms, ` +
-        `p99 ${round(quantile(spent, 0.99))} ms, most ${round(Math.max(...spent))} ms ` +
-        `(${spent.length} frames)`,
-    );
-  }
   await editing(browser, dist.url);
   for (const { rule, ms } of await finding(browser, dist.lab)) {
     console.log(`first run that breaks without ${rule}: ${ms} ms`);
@@ -230,7 +209,4 @@ try {
   console.log('ms behind a log that grows by 1,000 lines a second:', await following(browser, dist.lab));
   console.table(await wrong(browser, dist.url));
   await engine(browser);
-} finally {
-  await browser.close();
-  await dist.close();
 }

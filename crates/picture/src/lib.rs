@@ -44,6 +44,8 @@ pub use png::png;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::bare::{BareStage, adaptive_colours};
+    #[cfg(feature = "png")]
+    pub use crate::png::{Fonts, png_with_fonts};
     pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
 }
 

@@ -52,7 +52,37 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     if let Some(mono) = mono {
         Arc::make_mut(&mut options.fontdb).set_monospace_family(mono);
     }
-    let tree = Tree::from_str(svg, &options).map_err(|why| why.to_string())?;
+    render(svg, scale, &options)
+}
+
+/// The fonts for a picture that must be the same on every machine.
+#[derive(Clone, Copy, Debug)]
+pub struct Fonts<'a> {
+    /// The font files.
+    pub files: &'a [&'a [u8]],
+    /// The family among them for text.
+    pub sans: &'a str,
+    /// The family for code.
+    pub code: &'a str,
+}
+
+/// The picture `svg` as PNG, drawn with these fonts alone.
+///
+/// # Errors
+/// That it would be too large, or that it is no SVG.
+pub fn png_with_fonts(svg: &str, fonts: Fonts<'_>) -> Result<Vec<u8>, String> {
+    let mut options = Options::default();
+    let known = Arc::make_mut(&mut options.fontdb);
+    for file in fonts.files {
+        known.load_font_data(file.to_vec());
+    }
+    known.set_sans_serif_family(fonts.sans);
+    known.set_monospace_family(fonts.code);
+    render(svg, 1.0, &options)
+}
+
+fn render(svg: &str, scale: f32, options: &Options) -> Result<Vec<u8>, String> {
+    let tree = Tree::from_str(svg, options).map_err(|why| why.to_string())?;
     let (width, height) = (tree.size().width() * scale, tree.size().height() * scale);
     if !(1.0..=MAX).contains(&width) || !(1.0..=MAX).contains(&height) {
         return Err(format!("expected at most {MAX} × {MAX} pixels, found {width} × {height}"));

@@ -11,6 +11,8 @@ const LOG: &str = "data-log=\"";
 const LOG_NAME: &str = "data-log-name=\"";
 /// The link for whoever looks at the file where no script runs, such as in a phone's preview.
 const ELSEWHERE: &str = "class=\"elsewhere\" href=\"";
+/// The attributes that lead to the static pages of the course, which one file lacks.
+const COURSE: [&str; 2] = [" data-course=\"course/\"", " href=\"course/en/\""];
 /// The mark of a page that does not begin with the first screen.
 const WAITS: &str = "<html data-waits=\"\" ";
 
@@ -39,6 +41,9 @@ pub fn kind(file: &str) -> &'static str {
 #[must_use]
 pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) -> String {
     let mut page = without_preloads(page).replace("'self'", "data:");
+    for attribute in COURSE {
+        page = page.replacen(attribute, "", 1);
+    }
     for (file, address) in contents {
         page = page.replace(&format!("\"{file}\""), &format!("\"{address}\""));
     }

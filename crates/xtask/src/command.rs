@@ -3,6 +3,7 @@
 use crate::measure::Part;
 use crate::page::Profile;
 use crate::screenshots::Screenshots;
+use crate::site;
 use crate::test::{Request, Step};
 
 /// The default port of the page.
@@ -17,8 +18,8 @@ pub(crate) enum Command {
     Help,
     /// Fetches the missing tools, and nothing more.
     Setup,
-    /// Builds the page into `dist/` for publication.
-    Build,
+    /// Builds the page and the course into `dist/` for publication.
+    Build(site::Options),
     /// Builds the npm packages and the archives into `target/package`.
     Package,
     /// Installs `raft-lab` with the page.
@@ -50,7 +51,7 @@ impl Command {
         match word.as_str() {
             "help" | "--help" | "-h" => Ok(Command::Help),
             "setup" => nothing_more("setup", &rest).map(|()| Command::Setup),
-            "build" => nothing_more("build", &rest).map(|()| Command::Build),
+            "build" => site::Options::parse(&rest).map(Command::Build),
             "package" => nothing_more("package", &rest).map(|()| Command::Package),
             "install" => nothing_more("install", &rest).map(|()| Command::Install),
             "sites" => nothing_more("sites", &rest).map(|()| Command::Sites),
@@ -73,7 +74,9 @@ impl Command {
 pub(crate) fn help() -> String {
     let mut text = String::from(
         "cargo xtask setup            installs the tools to build and test the page
-cargo xtask build            builds the page into dist/ for publishing
+cargo xtask build            builds the page and the course into dist/
+      --url ADDRESS          adds a sitemap and preview images for this address
+      --brotli               adds a .br copy of each file
 cargo xtask package          builds the npm packages and the archives
 cargo xtask install          installs raft-lab together with the page
 cargo xtask sites            builds and tests all example documentation sites

@@ -21,6 +21,7 @@ mod run;
 mod screenshots;
 mod serve;
 mod setup;
+mod site;
 mod split;
 mod styles;
 mod test;
@@ -57,7 +58,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
     match command {
         Command::Help => print!("{}", command::help()),
         Command::Setup => setup::everything()?,
-        Command::Build => page::build(page::Profile::Release)?,
+        Command::Build(options) => site::build(&options)?,
         Command::Package => package::build()?,
         Command::Styles => styles::write()?,
         Command::Offline => {

@@ -2,7 +2,7 @@
 
 use crate::page::{self, Profile};
 use crate::run::{self, cargo};
-use crate::{Outcome, project, report, setup};
+use crate::{Outcome, project, report, setup, site};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -67,7 +67,7 @@ pub(crate) fn measure(parts: &[Part]) -> Outcome {
     let mut failures = Vec::new();
     if parts.iter().any(|part| !matches!(part, Part::Benches | Part::Peers)) {
         report::heading("build");
-        page::build(Profile::Release)?;
+        site::build(&site::Options::default())?;
     }
     for part in parts {
         report::heading(&format!("{}: {}", part.name(), part.about()));

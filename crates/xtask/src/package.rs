@@ -2,7 +2,7 @@
 //! of `raft-lab`.
 
 use crate::page::{self, Profile};
-use crate::{Outcome, notices, project, report, run, setup};
+use crate::{Outcome, notices, project, report, run, setup, site};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::{env, thread};
@@ -49,7 +49,7 @@ pub(crate) fn install() -> Outcome {
     run::succeed(install.arg("--root").arg(&root))?;
     let page = root.join(LAB_PAGE);
     empty(&page)?;
-    copy(&project::dist(), &page)?;
+    site::copy_player(&page)?;
     report::note(&format!("installed raft-lab and its page in {}", root.display()));
     Ok(())
 }
@@ -60,7 +60,7 @@ fn player() -> Outcome {
     let player = packages.join("player");
     empty(&player)?;
     written_files("web/player", &player)?;
-    copy(&project::dist(), &player.join("page"))?;
+    site::copy_player(&player.join("page"))?;
     bindings("figure", &player.join(ENGINE))?;
     setup::node()?;
     for package in [&player, &folder()] {
@@ -69,7 +69,7 @@ fn player() -> Outcome {
     }
     let name = format!("raft-playground-{}", env!("CARGO_PKG_VERSION"));
     empty(&packages.join(&name))?;
-    copy(&project::dist(), &packages.join(&name))?;
+    site::copy_player(&packages.join(&name))?;
     archive(&name)
 }
 
@@ -97,24 +97,8 @@ fn lab() -> Outcome {
     fs::copy(&built, folder.join("bin").join(&program)).map_err(failed)?;
     run::succeed(run::program(&built).arg("generate").arg(folder.join("share")))?;
     notices::write("raft-lab", "host-tuple", &folder)?;
-    copy(&project::dist(), &folder.join(LAB_PAGE))?;
+    site::copy_player(&folder.join(LAB_PAGE))?;
     archive(&name)
-}
-
-/// Copies a folder with all that is in it.
-fn copy(from: &Path, to: &Path) -> Outcome {
-    let failed = |why: std::io::Error| format!("{}: {why}", to.display());
-    fs::create_dir_all(to).map_err(failed)?;
-    for entry in fs::read_dir(from).map_err(failed)?.flatten() {
-        let place = entry.path();
-        let copied = to.join(entry.file_name());
-        if place.is_dir() {
-            copy(&place, &copied)?;
-        } else {
-            fs::copy(&place, &copied).map_err(failed)?;
-        }
-    }
-    Ok(())
 }
 
 fn engine() -> Outcome {

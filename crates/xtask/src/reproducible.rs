@@ -77,11 +77,18 @@ fn compare(copy: &Path) -> Outcome {
     Ok(())
 }
 
-/// The names of the files in a folder, sorted.
-fn files(folder: &PathBuf) -> Outcome<Vec<String>> {
+/// The paths of the files in a folder and its subfolders, sorted.
+fn files(folder: &Path) -> Outcome<Vec<String>> {
     let entries = fs::read_dir(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
-    let name = |entry: fs::DirEntry| entry.file_name().to_string_lossy().into_owned();
-    let mut names: Vec<String> = entries.flatten().map(name).collect();
+    let mut names = Vec::new();
+    for entry in entries.flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if entry.path().is_dir() {
+            names.extend(files(&entry.path())?.iter().map(|inner| format!("{name}/{inner}")));
+        } else {
+            names.push(name);
+        }
+    }
     names.sort();
     Ok(names)
 }

@@ -5,7 +5,7 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 26] = [
+const FILES: [&str; 27] = [
     "tokens",
     "layout",
     "controls",
@@ -13,6 +13,7 @@ const FILES: [&str; 26] = [
     "panels",
     "timeline",
     "start",
+    "skeleton",
     "front",
     "measures",
     "scene",

@@ -39,7 +39,11 @@ impl Handle {
     /// Sets the text, if it changed.
     pub(crate) fn text(&mut self, text: &str) {
         if self.is_news(TEXT, text) {
-            self.element.set_text_content(Some(text));
+            // A new node would make the browser check every `:has()` rule around it.
+            match self.element.first_child() {
+                Some(node) => node.set_node_value(Some(text)),
+                None => self.element.set_text_content(Some(text)),
+            }
             self.remember(TEXT, text.to_owned());
         }
     }

@@ -2,6 +2,7 @@
 
 use super::document::{document, find, window};
 use view::visit::Visit;
+use view::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlElement, Url};
 
@@ -95,4 +96,10 @@ pub(crate) fn beside(file: &str) -> String {
 pub(crate) fn program() -> String {
     let script = find("script[data-js]");
     beside(&script.and_then(|it| it.get_attribute("data-js")).unwrap_or_default())
+}
+
+/// The folder with the course's static pages in this language, relative to the page; none in a build without them.
+pub(crate) fn course_folder(language: Language) -> Option<String> {
+    let folder = document().document_element()?.get_attribute("data-course")?;
+    Some(format!("{folder}{}/", language.code()))
 }

@@ -124,7 +124,8 @@ test('the command serves the page, and copies it without overwriting other files
   await assert.rejects(shell('npx raft-playground copy docs', folder), /expected a new or empty folder/);
   assert.equal(await readFile(join(folder, 'docs/index.html'), 'utf8'), 'mine');
   await shell('npx raft-playground copy raft && touch raft/page-0123456789ab.css raft/mine.raft && npx raft-playground copy raft', folder);
-  assert.deepEqual((await readdir(join(folder, 'raft'))).sort(), [...await readdir(path('dist')), 'mine.raft'].sort());
+  assert.deepEqual((await readdir(join(folder, 'raft'))).sort(), [...await readdir(path('dist')), 'mine.raft'].filter((name) => name !== 'course').sort());
+  assert.doesNotMatch(await readFile(join(folder, 'raft/index.html'), 'utf8'), /course\//);
 
   const server = spawn('node', ['node_modules/.bin/raft-playground', 'serve', '--port', '0'], { cwd: folder });
   t.after(() => server.kill());

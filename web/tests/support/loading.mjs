@@ -2,30 +2,39 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { DIST, servePages } from './server.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const TYPES = { html: 'text/html; charset=utf-8', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', txt: 'text/plain', json: 'application/json' };
 
+const SHARED = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
+const ARTICLE = 'course/en/cut-off-leader.html';
+
 /** Bits per second, the time of a round trip in ms, and how many times slower the processor is. The default is the first screen. */
 const READERS = [
   { name: '1.6 Mbit/s, 150 ms', bits: 1.6e6, latency: 150, slower: 1 },
   { name: '1.6 Mbit/s, 150 ms, processor four times slower', bits: 1.6e6, latency: 150, slower: 4 },
-  { name: '1.6 Mbit/s, 150 ms, share link', bits: 1.6e6, latency: 150, slower: 1, fragment: '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8' },
+  { name: '1.6 Mbit/s, 150 ms, share link', bits: 1.6e6, latency: 150, slower: 1, fragment: SHARED },
+  { name: '1.6 Mbit/s, 150 ms, share link, Brotli', bits: 1.6e6, latency: 150, slower: 1, fragment: SHARED, encoding: 'br' },
+  { name: '1.6 Mbit/s, 150 ms, lesson link', bits: 1.6e6, latency: 150, slower: 1, fragment: '#lesson/cut-off-leader' },
+  { name: '1.6 Mbit/s, 150 ms, lesson page', bits: 1.6e6, latency: 150, slower: 1, fragment: ARTICLE },
   { name: '9 Mbit/s, 60 ms', bits: 9e6, latency: 60, slower: 1 },
   { name: 'no limit', bits: -8, latency: 0, slower: 1 },
 ];
 
-/** The files of a build, compressed as GitHub Pages does it. */
-async function compressed(folder) {
+/** The files of a build, compressed with gzip as on GitHub Pages, or with Brotli. */
+async function compressed(folder, encoding) {
   const pages = {};
-  for (const name of await readdir(folder)) {
+  for (const name of await readdir(folder, { recursive: true })) {
     const type = TYPES[name.split('.').pop()];
-    const body = gzipSync(await readFile(join(folder, name)));
-    if (type) pages[`/${name}`] = { type, body, headers: { 'content-encoding': 'gzip', 'cache-control': 'max-age=600' } };
+    const isUnused = /own|quickjs|exercises\.wasm/.test(name) || (name.startsWith('course/') && name !== ARTICLE);
+    if (!type || isUnused) continue;
+    const bytes = await readFile(join(folder, name));
+    const body = encoding === 'br' ? brotliCompressSync(bytes) : gzipSync(bytes);
+    pages[`/${name}`] = { type, body, headers: { 'content-encoding': encoding, 'cache-control': 'max-age=600' } };
   }
-  return servePages({ ...pages, '/': pages['/index.html'] });
+  return { hasCourse: `/${ARTICLE}` in pages, ...await servePages({ ...pages, '/': pages['/index.html'] }) };
 }
 
 /** When the first paint was, when something first moved, and when the program was there and hears a press. */
@@ -33,7 +42,7 @@ function watch() {
   const look = () => {
     const moves = document.querySelector('.is-painted, .seats')?.getAnimations({ subtree: true })[0]?.startTime;
     if (moves) window.movedAt ??= moves;
-    if (document.querySelector('.front:not(.is-painted), [data-name=messages] > *')) {
+    if (document.querySelector('.front:not(.is-painted), [data-name=messages] > *, .steps .from-here')) {
       window.readyAt ??= performance.now();
       window.movedAt ??= window.readyAt;
     } else requestAnimationFrame(look);
@@ -53,7 +62,7 @@ async function load(browser, url, { bits, latency, slower, fragment = '' }) {
   await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
   await page.addInitScript(watch);
   await page.goto(url + fragment);
-  await page.waitForFunction(() => window.readyAt, undefined, { timeout: 60_000 });
+  await page.waitForFunction(() => window.readyAt && performance.getEntriesByName('first-contentful-paint').length, undefined, { timeout: 60_000 });
   const times = await page.evaluate(() => {
     const [paint] = performance.getEntriesByName('first-contentful-paint');
     const shifts = new window.PerformanceObserver(() => {});
@@ -72,9 +81,11 @@ async function load(browser, url, { bits, latency, slower, fragment = '' }) {
  * @param {string[]} folders
  */
 export async function loading(browser, folders = [DIST]) {
-  const hosts = await Promise.all(folders.map(compressed));
+  const serve = (encoding) => Promise.all(folders.map((folder) => compressed(folder, encoding)));
+  const served = { gzip: await serve('gzip'), br: await serve('br') };
   const rows = [];
   for (const reader of READERS) {
+    const hosts = served[reader.encoding ?? 'gzip'].filter((host) => host.hasCourse || reader.fragment !== ARTICLE);
     const rounds = hosts.map(() => []);
     for (let round = 0; round < ROUNDS; round += 1) {
       for (const [build, host] of hosts.entries()) rounds[build].push(await load(browser, host.url, reader));
@@ -85,6 +96,6 @@ export async function loading(browser, folders = [DIST]) {
       rows.push({ name: reader.name, build, paint: median(0), moves: median(1), ready: median(2), shift });
     }
   }
-  await Promise.all(hosts.map((host) => host.close()));
+  await Promise.all([...served.gzip, ...served.br].map((host) => host.close()));
   return rows;
 }

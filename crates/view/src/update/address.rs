@@ -24,6 +24,8 @@ const EDIT: &str = "edit";
 const ENTRY: &str = "entry";
 /// The word that shows the second run of a lesson.
 const SECOND_RUN: &str = "second-run";
+/// The start of a word that opens a lesson at a step, counted from 1.
+const STEP: &str = "step.";
 /// The start of a word that starts a search.
 const SEARCH: &str = "search";
 
@@ -122,13 +124,15 @@ impl Store {
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
     pub fn show_words(&mut self, words: &[String]) {
-        if words.iter().all(|word| word.starts_with(PIN) || word == SECOND_RUN) {
+        let fits_stage =
+            |word: &String| word.starts_with(PIN) || word.starts_with(STEP) || word == SECOND_RUN;
+        if words.iter().all(fits_stage) {
             self.enter(Screen::Stage);
         }
         let mut pins: Option<Vec<Pin>> = None;
         for word in words.iter().filter(|word| *word != LAB) {
             let word = word.as_str();
-            if self.show_table_word(word) {
+            if self.show_table_word(word) || self.show_step(word) {
                 continue;
             }
             if word == SECOND_RUN && self.play.pair().is_some_and(|pair| !pair.is_changed) {
@@ -161,6 +165,17 @@ impl Store {
         if let Some(pins) = pins {
             self.play.set_pins(pins);
         }
+    }
+
+    /// Goes to the step that `step.3` names. True if the open lesson has it.
+    fn show_step(&mut self, word: &str) -> bool {
+        let number = word.strip_prefix(STEP).and_then(|it| it.parse::<usize>().ok());
+        let steps = self.play.lesson().map_or(0, |it| it.scenario.notes.len());
+        let Some(number) = number.filter(|it| (1..=steps).contains(it)) else { return false };
+        self.play.arrive();
+        let remark = self.play.go_to_note(number - 1);
+        self.notices.remark(remark);
+        true
     }
 
     /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask, or starts
@@ -268,6 +283,17 @@ mod tests {
             assert!(notice.text.contains(&format!("“{word}”")), "{}", notice.text);
             assert_eq!(store.shown(), ["S2"]);
             assert_eq!(store.timeline().world().servers().len(), 3);
+        }
+    }
+
+    #[test]
+    fn a_lesson_opens_at_a_step_with_the_run_of_that_step() {
+        let store = open("lesson/lossy-link;step.6");
+        assert_eq!((store.screen(), store.timeline().now()), (Screen::Stage, sim::Time::ms(5_200)));
+        assert!(store.play.is_at_note() && store.play.pair().unwrap().is_changed);
+        assert_eq!(open("lesson/lossy-link;step.2;lab").screen(), Screen::Lab);
+        for run in ["lesson/lossy-link;step.7", "lesson/lossy-link;step.0", "servers=3;step.1"] {
+            assert!(Frame::of(&open(run)).notice.unwrap().text.contains("“step."), "{run}");
         }
     }
 

@@ -13,8 +13,8 @@ const LIMIT: &str = "--test-timeout=900000";
 
 /// The end of the name of a file with tests.
 const SUFFIX: &str = ".test.mjs";
-/// The files about what only the release page has: downloads, a service worker's list and a size.
-const OF_RELEASE_PAGE: [&str; 3] = ["downloads", "offline", "size"];
+/// The files about what only the release page has: the course, downloads, a service worker's list and a size.
+const OF_RELEASE_PAGE: [&str; 4] = ["course", "downloads", "offline", "size"];
 
 /// Runs these files in Chromium. The release page has been built by its own step.
 pub(super) fn page(files: &[PathBuf], profile: Profile, counts: &mut Counts) -> Outcome {

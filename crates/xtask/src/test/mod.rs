@@ -19,9 +19,8 @@ pub(crate) use count::Counts;
 pub(crate) use request::Request;
 pub(crate) use step::Step;
 
-use crate::page::{self, Profile};
 use crate::reproducible::SecondBuild;
-use crate::{Outcome, cycles, package, report, setup};
+use crate::{Outcome, cycles, package, report, setup, site};
 use plan::Plan;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -103,7 +102,7 @@ fn run(
         Step::Others => native::others(counts)?,
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,
-        Step::Page => page::build(Profile::Release)?,
+        Step::Page => site::build(&site::Options::default())?,
         Step::Browser => browser::page(&plan.files, plan.profile(), counts)?,
         Step::Package => package::from_dist()?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,

@@ -122,7 +122,7 @@ impl Step {
             Step::Clippy => "no warning, natively and for the page",
             Step::Smoke => "each feature once, in Chromium, on the development page",
             Step::ToolLints => "no warning in the programs that build the page",
-            Step::Page => "builds the release page into dist/",
+            Step::Page => "builds the release page and the course into dist/",
             Step::Browser => "the tests of the page in Chromium",
             Step::Tools => "fetches what the steps after it need",
             Step::Released => "programs written against the last release compile",

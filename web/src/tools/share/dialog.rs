@@ -150,6 +150,7 @@ pub(crate) fn share(
                 { one_file(page, language, dispatch) }
             } else {
                 { link }
+                if shared == Shared::Link { { article(sharing, language, dispatch) } }
                 if MAX_LINK_LENGTH < said.len() && shared != Shared::Html {
                     { long_link(said.len(), (&picture.name, text), language) }
                 }
@@ -184,6 +185,25 @@ pub(crate) fn share(
             <span class="unseen" role="status">
                 { if copied { say!(language, "copied") } else { "" } }
             </span>
+        </div>
+    }
+}
+
+/// The address of the lesson's static page, if this build has one.
+fn article(sharing: Sharing, language: Language, dispatch: &Dispatch) -> Html {
+    let (Some(folder), Some(lesson)) = (ports::course_folder(language), sharing.lesson) else {
+        return Html::default();
+    };
+    let address = ports::beside(&format!("{folder}{lesson}.html"));
+    let label = say!(language, "share-article");
+    let onclick = copies(&address, ".article input", None, dispatch);
+    html! {
+        <div class="article">
+            <span>{ label }</span>
+            <div class="with-button">
+                <input aria-label={label} type="text" readonly=true value={address} />
+                <button {onclick}>{ say!(language, "share-copy-address") }</button>
+            </div>
         </div>
     }
 }

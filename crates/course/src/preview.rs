@@ -1,0 +1,58 @@
+//! The images that chats and search engines show for a page. All languages share them, so they have no sentence.
+
+use crate::Outcome;
+use crate::lesson::{Lesson, Step};
+use picture::Palette;
+use picture::internal::{BareStage, Fonts, png_with_fonts};
+use scenario::Language;
+use view::choice::Theme;
+use view::internal::measures::figure::WIDE;
+
+pub(crate) const WIDTH: u32 = 1_200;
+pub(crate) const HEIGHT: u32 = 630;
+/// The height of the line with the product's name.
+const HEADER: f64 = 78.0;
+const MARGIN: f64 = 30.0;
+
+/// The image of a lesson, with this text in its corner. It shows the step in which most happens.
+pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
+    let detail = |step: &&Step| stage(step, f64::from(WIDE)).element("").len();
+    let step = lesson.steps.iter().max_by_key(detail).ok_or("expected a lesson with a note")?;
+
+    let room = f64::from(HEIGHT) - HEADER - MARGIN / 2.0;
+    let scale = (room / stage(step, f64::from(WIDE)).height).min(1.7);
+    let width = f64::from(WIDTH) - 2.0 * MARGIN;
+    let place = format!("x=\"{MARGIN}\" y=\"{HEADER}\" width=\"{width}\" height=\"{room}\"");
+    let drawing = stage(step, width / scale).element(&place);
+    let Palette { panel, ink, muted, .. } = Palette::of(Theme::Light);
+    let svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" font-family=\"sans-serif\">\
+         <rect width=\"100%\" height=\"100%\" fill=\"{panel}\"/>\
+         <text x=\"52\" y=\"64\" font-size=\"36\" font-weight=\"700\" fill=\"{ink}\">Raft Playground</text>\
+         <text x=\"1148\" y=\"64\" font-size=\"28\" text-anchor=\"end\" fill=\"{muted}\">{corner}</text>{drawing}</svg>"
+    );
+    let files = [dejavu::sans::regular(), dejavu::sans::bold(), dejavu::sans_mono::bold()];
+    png_with_fonts(&svg, Fonts { files: &files, sans: "DejaVu Sans", code: "DejaVu Sans Mono" })
+}
+
+/// The image of the playground and of the indexes.
+pub(crate) fn of_playground() -> Outcome<Vec<u8>> {
+    of_lesson(&Lesson::play("newer-leader", Language::ENGLISH)?, "")
+}
+
+fn stage(step: &Step, width: f64) -> BareStage {
+    BareStage::new(&step.scene, &step.annotations, width)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_preview_has_the_size_that_chats_expect_and_draws_its_text() {
+        let lesson = Lesson::play("split-votes", Language::ENGLISH).unwrap();
+        let image = of_lesson(&lesson, "4 / 31").unwrap();
+        assert_eq!(image[16..24], [1_200_u32.to_be_bytes(), 630_u32.to_be_bytes()].concat());
+        assert!(image != of_lesson(&lesson, "").unwrap());
+    }
+}

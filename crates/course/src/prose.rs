@@ -1,0 +1,70 @@
+//! The sentences of a note.
+
+use maud::{Markup, html};
+use scenario::internal::typography::{reading_length, sentence_end};
+use view::internal::server_names;
+use view::shapes::TERM_COLOURS;
+use view::stage::{Lane, Scene, unbroken};
+
+/// The first sentence, and the rest with the space before it.
+pub(crate) fn first_sentence(note: &str) -> (&str, &str) {
+    note.split_at(sentence_end(note))
+}
+
+/// The note after a question, as the answer and the rest. The answer is its first sentence, or two after a bare
+/// "No." A note that has nothing more is both.
+pub(crate) fn answer_and_rest(note: &str) -> (&str, &str) {
+    /// The length up to which a sentence gives no reason.
+    const BARE: usize = 16;
+    let (first, rest) = first_sentence(note);
+    let mut end = first.len();
+    if reading_length(first) <= BARE {
+        let rest = rest.trim_start();
+        end = note.len() - rest.len() + sentence_end(rest);
+    }
+    let (answer, rest) = note.split_at(end);
+    if rest.trim().is_empty() { (answer, note) } else { (answer, rest.trim_start()) }
+}
+
+/// A text in which each server's name looks like its circle in this scene.
+pub(crate) fn with_servers(text: &str, scene: &Scene) -> Markup {
+    let text = unbroken(text, scene.language);
+    let mut parts = Vec::new();
+    let mut from = 0;
+    for (place, id) in server_names(&text) {
+        let actor = scene.stage.servers.iter().find(|it| it.id == id);
+        let class = match actor.map(|it| (it.lane, term_class(it.term))) {
+            Some((Lane::Leader, term)) => format!("server leads {term}"),
+            Some((Lane::Candidate, term)) => format!("server dashed {term}"),
+            Some((Lane::Follower, term)) => format!("server {term}"),
+            Some((Lane::Down, _)) | None => "server dashed".to_owned(),
+        };
+        parts.push(
+            html! { (&text[from..place.start]) span class=(class) { (&text[place.clone()]) } },
+        );
+        from = place.end;
+    }
+    html! { @for part in parts { (part) } (&text[from..]) }
+}
+
+/// The class of `tokens.css` for a term.
+fn term_class(term: raft::Term) -> String {
+    match term.0 {
+        0 => "term-none".to_owned(),
+        term => format!("term-{}", (term - 1) % TERM_COLOURS),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_answer_includes_its_reason() {
+        let split = answer_and_rest;
+        assert_eq!(split("No. Two are too few. S4 won."), ("No. Two are too few.", "S4 won."));
+        assert_eq!(split("It steps down at once. S4 won."), ("It steps down at once.", "S4 won."));
+        assert_eq!(split("不能。两台太少。S4 当选。"), ("不能。两台太少。", "S4 当选。"));
+        assert_eq!(split("Two. Three remain."), ("Two. Three remain.", "Two. Three remain."));
+    }
+}

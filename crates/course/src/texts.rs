@@ -1,0 +1,56 @@
+//! The texts of the static pages, from a language's `course.txt`. The playground does not download them.
+
+use crate::Outcome;
+use scenario::Language;
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::path::Path;
+
+/// The texts of one language.
+#[derive(Debug)]
+pub(crate) struct Texts {
+    pub(crate) language: Language,
+    by_key: BTreeMap<String, String>,
+}
+
+impl Texts {
+    /// Reads the texts, which must have every key of the English ones.
+    pub(crate) fn read(language: Language) -> Outcome<Self> {
+        let by_key = read_file(language)?;
+        let english = read_file(Language::ENGLISH)?;
+        let questions = scenario::lessons::ALL.iter().map(|it| format!("question.{}", it.name));
+        let mut keys = english.into_keys().chain(questions);
+        match keys.find(|key| !by_key.contains_key(key)) {
+            Some(key) => Err(format!("{}/course.txt: expected a line `{key}: …`", language.code())),
+            None => Ok(Self { language, by_key }),
+        }
+    }
+
+    pub(crate) fn get(&self, key: &str) -> &str {
+        self.by_key.get(key).unwrap_or_else(|| panic!("en/course.txt has no key {key}"))
+    }
+
+    /// A text with values in the place of `{name}`.
+    pub(crate) fn with(&self, key: &str, values: &[(&str, &dyn Display)]) -> String {
+        let mut text = self.get(key).to_owned();
+        for (name, value) in values {
+            text = text.replace(&format!("{{{name}}}"), &value.to_string());
+        }
+        text
+    }
+
+    /// The question that a lesson answers.
+    pub(crate) fn question(&self, lesson: &str) -> &str {
+        self.get(&format!("question.{lesson}"))
+    }
+}
+
+fn read_file(language: Language) -> Outcome<BTreeMap<String, String>> {
+    let languages = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenario/src/languages");
+    let file = languages.join(language.code()).join("course.txt");
+    let text =
+        std::fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+    let lines = text.lines().filter(|line| !line.starts_with('#'));
+    let pairs = lines.filter_map(|line| line.split_once(": "));
+    Ok(pairs.map(|(key, text)| (key.to_owned(), text.to_owned())).collect())
+}

@@ -1,0 +1,92 @@
+//! The published site: the playground in `dist/`, with the static pages of the course.
+
+use crate::page::{self, Profile};
+use crate::{Outcome, project, run, setup, workspace};
+use std::fs;
+use std::path::Path;
+
+/// The options of `cargo xtask build`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Options {
+    /// The public address of the site, for canonical addresses, the sitemap and the preview images.
+    pub(crate) url: Option<String>,
+    /// True if each file gets a `.br` copy.
+    pub(crate) has_brotli: bool,
+}
+
+impl Options {
+    pub(crate) fn parse(words: &[String]) -> Outcome<Self> {
+        let mut options = Self::default();
+        let mut words = words.iter();
+        while let Some(word) = words.next() {
+            if word == "--brotli" {
+                options.has_brotli = true;
+            } else if word == "--url" {
+                options.url = Some(words.next().cloned().unwrap_or_default());
+            } else if let Some(url) = word.strip_prefix("--url=") {
+                options.url = Some(url.to_owned());
+            } else {
+                return Err(format!("expected --url ADDRESS or --brotli, found {word:?}"));
+            }
+        }
+        // The course's program checks the rest, but only after minutes of building.
+        if let Some(url) = &options.url
+            && !["https://", "http://"].iter().any(|scheme| url.starts_with(scheme))
+        {
+            return Err(format!(
+                "--url: expected an address such as https://example.org/raft/, found {url:?}"
+            ));
+        }
+        Ok(options)
+    }
+}
+
+/// Builds the site into `dist/`.
+pub(crate) fn build(options: &Options) -> Outcome {
+    page::build(Profile::Release)?;
+    workspace::build_program("course")?;
+    let course = project::root().join("target/debug/course");
+    run::succeed(run::program(course).arg(project::dist()).args(&options.url))?;
+    if options.has_brotli {
+        setup::node()?;
+        let script = project::root().join("web/compress.mjs");
+        run::succeed(run::program("node").arg(script).arg(project::dist()))?;
+    }
+    Ok(())
+}
+
+/// Copies the playground in `dist/` without the course, which must not appear on other people's sites.
+pub(crate) fn copy_player(to: &Path) -> Outcome {
+    let failed = |why: std::io::Error| format!("{}: {why}", to.display());
+    fs::create_dir_all(to).map_err(failed)?;
+    for entry in fs::read_dir(project::dist()).map_err(failed)?.flatten() {
+        let file = entry.path();
+        let is_of_site =
+            file.is_dir() || file.extension().is_some_and(|it| it == "br" || it == "xml");
+        if !is_of_site {
+            fs::copy(&file, to.join(entry.file_name())).map_err(failed)?;
+        }
+    }
+    // The course links itself into `index.html`, and leaves this copy as it was.
+    fs::copy(to.join("index.htm"), to.join("index.html")).map_err(failed)?;
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(line: &str) -> Outcome<Options> {
+        Options::parse(&line.split_whitespace().map(String::from).collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn a_url_is_given_in_either_way_and_must_be_absolute() {
+        let expected = Options { url: Some("https://a.example/".into()), has_brotli: true };
+        assert_eq!(parse("--url https://a.example/ --brotli"), Ok(expected.clone()));
+        assert_eq!(parse("--brotli --url=https://a.example/"), Ok(expected));
+        for line in ["--url", "--url a.example", "--url --brotli"] {
+            assert!(parse(line).unwrap_err().contains("such as https://"), "{line}");
+        }
+    }
+}

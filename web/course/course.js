@@ -1,0 +1,88 @@
+// The optional script of the course's static pages: the reader's theme and progress, and the player's download.
+// `web/src/ports/storage.rs` has the same keys, and `view/src/state/learned.rs` the same rules for the progress.
+{
+  /** @typedef {{ finished?: string[], reading?: [string, number] | null }} Progress */
+
+  const root = document.documentElement;
+  const PROGRESS = 'raft-playground.lessons';
+
+  /** @param {string} key */
+  const recall = (key) => {
+    try {
+      return localStorage.getItem(key);
+    } catch {
+      return null;
+    }
+  };
+
+  /** @param {string} key @param {string} value */
+  const keep = (key, value) => {
+    try {
+      localStorage.setItem(key, value);
+    } catch {
+      // A full or forbidden storage forgets.
+    }
+  };
+
+  /** The stored progress; none if it is not understood, so that it is never overwritten. @returns {Progress | undefined} */
+  const readProgress = () => {
+    try {
+      const progress = JSON.parse(recall(PROGRESS) ?? '{}');
+      return Array.isArray(progress.finished ?? []) ? progress : undefined;
+    } catch {
+      return undefined;
+    }
+  };
+
+  /** Notes that a step is being read. The reader's own lessons stay as they are. @param {string} lesson @param {number} place @param {boolean} isLast */
+  const follow = (lesson, place, isLast) => {
+    const progress = readProgress();
+    if (!progress) return;
+    const finished = [...new Set([...progress.finished ?? [], ...isLast ? [lesson] : []])];
+    keep(PROGRESS, JSON.stringify({ ...progress, finished, reading: isLast ? null : [lesson, place] }));
+  };
+
+  const watchSteps = () => {
+    const list = document.querySelector('.steps');
+    const lesson = list?.getAttribute('data-lesson');
+    if (!list || !lesson) return;
+    const steps = [...list.children];
+    let furthest = -1;
+    const observer = new window.IntersectionObserver((changes) => {
+      const seen = changes.filter((it) => it.isIntersecting).map((it) => steps.indexOf(it.target));
+      const place = Math.max(furthest, ...seen);
+      if (place > furthest) follow(lesson, place, place === steps.length - 1);
+      furthest = place;
+    }, { rootMargin: '0px 0px -30%' });
+    for (const step of steps) observer.observe(step);
+  };
+
+  const markFinished = () => {
+    const finished = readProgress()?.finished ?? [];
+    for (const item of document.querySelectorAll('li[data-lesson]')) {
+      item.querySelector('.done')?.toggleAttribute('hidden', !finished.includes(item.getAttribute('data-lesson') ?? ''));
+    }
+  };
+
+  /** Fetches the player into the browser's cache, unless the reader saves data. */
+  const prefetchPlayer = () => {
+    const savesData = Reflect.get(navigator, 'connection')?.saveData || window.matchMedia('(prefers-reduced-data: reduce)').matches;
+    if (savesData || !document.querySelector('.steps') || location.protocol === 'file:') return;
+    for (const file of ['', ...root.dataset.player?.split(' ') ?? []]) {
+      fetch(`../../${file}`, { priority: 'low' }).then((response) => response.blob()).catch(() => {});
+    }
+  };
+
+  root.dataset.theme = recall('raft-playground.theme') ?? '';
+  // The playground opens in the language of the page, also in a new tab.
+  for (const type of ['click', 'auxclick', 'contextmenu']) {
+    addEventListener(type, ({ target }) => {
+      if (target instanceof HTMLElement && target.closest('a[href^="../../#"]')) keep('raft-playground.language', root.lang);
+    });
+  }
+  addEventListener('pageshow', markFinished);
+  addEventListener('load', () => {
+    watchSteps();
+    requestAnimationFrame(() => setTimeout(prefetchPlayer));
+  });
+}

@@ -1,0 +1,150 @@
+// The static pages of the course, which `cargo xtask build` adds to the playground.
+
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { HtmlValidate } from 'html-validate';
+import { DIST, becomes, openPage, serveDist, together } from './support/browser.mjs';
+import { faults } from './support/faults.mjs';
+import { CODES } from './support/languages.mjs';
+import { illegibleText } from './support/legible.mjs';
+
+const here = together();
+
+const PAGES = CODES.flatMap((code) => readdirSync(join(DIST, 'course', code)).filter((it) => it.endsWith('.html')).map((it) => `course/${code}/${it}`));
+const read = (path) => readFileSync(join(DIST, path), 'utf8');
+
+async function open(t, path, options = {}) {
+  const watched = await openPage(here.browser, here.dist.url + path, options);
+  t.after(() => watched.close());
+  return watched;
+}
+
+test('each lesson has a valid and small page in each language, with a title and a description of its own', async () => {
+  const lessons = readdirSync(new URL('../../crates/scenario/lessons/', import.meta.url)).filter((it) => it.endsWith('.raft'));
+  assert.equal(PAGES.length, CODES.length * (lessons.length + 1));
+  const validator = new HtmlValidate({ extends: ['html-validate:standard'] });
+  assert.ok(!(await validator.validateString('<p><div></div></p>')).valid);
+  const descriptions = new Set();
+  for (const path of PAGES) {
+    const html = read(path);
+    const { results } = await validator.validateString(html);
+    assert.deepEqual(results.flatMap((it) => it.messages.map(({ message }) => message)), [], path);
+    assert.ok(gzipSync(html).length <= 30_000, path);
+    assert.ok(html.includes(`<html lang="${path.split('/')[1]}"`), path);
+    descriptions.add(/<title>(.+?)<\/title><meta name="description" content="([^"]+)"/.exec(html)[0]);
+  }
+  assert.equal(descriptions.size, PAGES.length);
+});
+
+test('every relative link and every file to prefetch exists, inside the folder', () => {
+  const root = 'https://a.example/raft/';
+  for (const path of PAGES) {
+    const html = read(path);
+    const links = [...html.matchAll(/ href="(?!https:|data:)([^"]*)"/g)].map(([, link]) => link);
+    const files = /data-player="([^"]+)"/.exec(html)[1].split(' ').map((it) => `../../${it}`);
+    assert.ok(links.length > 10 && files.some((it) => it.endsWith('.wasm')), path);
+    for (const link of [...links, ...files]) {
+      const target = new URL(link, root + path).href.split('#')[0].replace(/\/$/, '/index.html');
+      assert.ok(target.startsWith(root) && existsSync(join(DIST, target.slice(root.length))), `${path}: ${link}`);
+    }
+  }
+});
+
+test('without JavaScript a lesson is an article whose answers unfold, and paper gets the right one', async (t) => {
+  const { page, requests } = await open(t, 'course/en/cut-off-leader.html', { javaScriptEnabled: false, width: 390 });
+  assert.equal(requests.length, 1);
+  assert.equal(await page.getByRole('img').count(), 7);
+  const reasons = page.getByText('Two of five are not a majority').filter({ visible: true });
+  assert.equal(await reasons.count(), 0);
+  await page.getByText('yes', { exact: true }).click();
+  assert.match(await reasons.textContent(), /^Not quite/);
+  await page.emulateMedia({ media: 'print' });
+  assert.match(await reasons.textContent(), /^No\./);
+});
+
+test('a click opens the lesson at that step and in that language, under any path', async (t) => {
+  const host = await serveDist(DIST, { prefix: '/a/b/', headers: { 'cache-control': 'max-age=600' } });
+  const watched = await openPage(here.browser, `${host.url}a/b/course/ko/lossy-link.html`);
+  t.after(() => watched.close().then(host.close));
+  const { page, requests } = watched;
+  const prefetched = requests.map((it) => it.url);
+  const step = page.locator('#step-6');
+  const pictured = await step.getByRole('img').getAttribute('aria-label');
+  await step.locator('a.play').click();
+  await page.locator('.run-switch button:last-child[aria-pressed=true]').waitFor();
+  const played = await page.locator('.front-server').evaluateAll((all) => all.map((it) => it.ariaLabel));
+  assert.equal(played.join('; '), pictured);
+  const needed = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name));
+  assert.deepEqual(needed.filter((it) => !prefetched.includes(it) && !it.includes('tools')), []);
+  assert.deepEqual([watched.consoleErrors, watched.violations, watched.failures], [[], [], []]);
+});
+
+test('a reader who saves data gets the page alone', async (t) => {
+  const watched = await open(t, 'course/en/');
+  await watched.context.addInitScript(() => Object.defineProperty(window.navigator, 'connection', { value: { saveData: true } }));
+  await watched.page.getByRole('link', { name: 'How does Raft elect a leader?' }).click();
+  await watched.page.locator('.steps').waitFor();
+  await watched.loaded();
+  assert.deepEqual(watched.requests.map((it) => it.type), ['document', 'document']);
+});
+
+test('the article and the playground share their progress, and own lessons survive', async (t) => {
+  const { page } = await open(t, '#lesson/split-votes;step.5', { ready: '.front.is-lesson', pace: 8 });
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  const progress = () => page.evaluate(() => JSON.parse(window.localStorage.getItem('raft-playground.lessons')));
+  await becomes(progress, (it) => it?.finished.includes('split-votes'));
+  const own = ['raft-scenario 1\ntitle Mine\nnote A.'];
+  await page.evaluate((it) => window.localStorage.setItem('raft-playground.lessons', JSON.stringify(it)), { ...await progress(), own });
+
+  await page.goto(`${here.dist.url}course/en/snapshots.html`);
+  await page.locator('.try').scrollIntoViewIfNeeded();
+  assert.deepEqual(await becomes(progress, (it) => it.finished.length === 2), { finished: ['split-votes', 'snapshots'], reading: null, own });
+  await page.getByRole('link', { name: 'All lessons' }).click();
+  await becomes(() => page.locator('.done:visible').count(), (count) => count === 2);
+
+  await page.goto(`${here.dist.url}#lesson/why-consensus`);
+  await page.getByRole('button', { name: 'All lessons' }).click();
+  await page.getByText(/2 done/).waitFor();
+});
+
+test('the first screen and Share link to the course, and a copy of the player does not', async (t) => {
+  for (const [file, count] of [['', 1], ['index.htm', 0]]) {
+    const watched = await openPage(here.browser, 'about:blank');
+    t.after(() => watched.close());
+    const { page } = watched;
+    await page.route('**/index.htm', (route) => route.fulfill({ contentType: 'text/html', body: read('index.htm') }));
+    await page.goto(`${here.dist.url}${file}#start`);
+    await page.locator('.front:not(.is-painted)').waitFor();
+    assert.equal(await page.getByRole('link', { name: /as articles/ }).count(), count);
+    await page.evaluate(() => { location.hash = '#lesson/snapshots'; });
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByRole('textbox', { name: 'Link', exact: true }).waitFor();
+    const addresses = await page.getByRole('textbox', { name: /article/ }).evaluateAll((all) => all.map((it) => it.value));
+    assert.deepEqual(addresses, count ? [`${here.dist.url}course/en/snapshots.html`] : []);
+  }
+  assert.match(read('index.html'), /<a class="front-articles" href="course\/en\/"/);
+  assert.doesNotMatch(read('worker.js') + read('index.htm'), /course\//);
+});
+
+test('a lesson link waits on a skeleton of the lesson view', async (t) => {
+  const { page } = await open(t, 'course/en/');
+  await page.route('**/*.wasm', () => {});
+  await page.goto(`${here.dist.url}#lesson/snapshots;step.2`, { waitUntil: 'commit' });
+  await page.getByText('Snapshots…').waitFor();
+  assert.deepEqual([await page.locator('.skeleton').isVisible(), await page.locator('.panels').isVisible()], [true, false]);
+});
+
+test('a sample passes axe and has no clipped text, on a phone and in the dark too', async (t) => {
+  const samples = [['en/', 1440, 'light'], ['en/forced-recovery.html', 1440, 'dark'], ['ko/vote-during-lease.html', 390, 'light'], ['zh/asked-twice.html', 390, 'dark']];
+  for (const [path, width, colorScheme] of samples) {
+    const watched = await open(t, `course/${path}`, { width, colorScheme });
+    const { page } = watched;
+    for (const summary of await page.locator('.wrong summary').all()) await summary.click();
+    assert.deepEqual([await faults(page), await page.evaluate(illegibleText)], [[], []], path);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    await watched.assertClean();
+  }
+});
