@@ -57,7 +57,7 @@ test('without JavaScript a lesson is an article whose answers unfold, and paper 
   const { page, requests } = await open(t, 'course/en/cut-off-leader.html', { javaScriptEnabled: false, width: 390 });
   assert.equal(requests.length, 1);
   assert.equal(await page.getByRole('img').count(), 7);
-  const reasons = page.getByText('Two of five are not a majority').filter({ visible: true });
+  const reasons = page.locator('.question').getByText('Two of five are not a majority').filter({ visible: true });
   assert.equal(await reasons.count(), 0);
   await page.getByText('yes', { exact: true }).click();
   assert.match(await reasons.textContent(), /^Not quite/);

@@ -3,7 +3,7 @@
 use crate::document::{self, Head};
 use crate::figure::figure;
 use crate::lesson::{Entry, Lesson, Question, Step};
-use crate::prose::{answer_and_rest, first_sentence, with_servers};
+use crate::prose::{answer, first_sentence, with_servers};
 use crate::site::{self, HOME, Site};
 use crate::texts::Texts;
 use maud::{Markup, html};
@@ -46,11 +46,12 @@ pub(crate) fn page(
     let address = |step: usize| format!("{HOME}#{}", site::fragment(entry.name, step));
     let position = texts.with("position", &[("number", &(place + 1)), ("all", &entries.len())]);
     let length = texts.with("length", &[("minutes", &entry.minutes), ("steps", &count)]);
+    let description = join([texts.question(entry.name), &entry.about]);
     let main = html! {
         header.title {
             p.kicker { (position) " · " (entry.chapter) }
             h1 { (entry.title) }
-            p.about { (entry.about) }
+            p.about { (description) }
             p.start { a.button.play href=(address(1)) { (texts.get("play")) } " " small { (length) } }
         }
         ol.steps data-lesson=(entry.name) {
@@ -73,7 +74,6 @@ pub(crate) fn page(
             @if let Some(next) = entries.get(place + 1) { (neighbour(next, "next", texts.get("next"))) }
         }
     };
-    let description = join([texts.question(entry.name), &entry.about]);
     let head = Head { title: &entry.title, description: &description, lesson: Some(entry.name) };
     document::page(&head, &main, site, texts)
 }
@@ -81,11 +81,11 @@ pub(crate) fn page(
 /// A note with its picture, and its question or its goal.
 fn step(steps: &[Step], place: usize, address: &str, texts: &Texts) -> Markup {
     let step = &steps[place];
-    let follows_question = place.checked_sub(1).is_some_and(|it| steps[it].question.is_some());
-    let note = if follows_question { answer_and_rest(&step.note).1 } else { &step.note };
-    let (first, rest) = first_sentence(note);
+    let asked = place.checked_sub(1).and_then(|it| steps[it].question.as_ref());
+    let (first, rest) = first_sentence(&step.note);
     let language = texts.language;
     html! {
+        @if let Some(question) = asked { p.asked { (question.text) } }
         p.note { b { (with_servers(first, &step.scene)) } (with_servers(rest, &step.scene)) }
         (figure(step))
         @if let Some(goal) = &step.goal {
@@ -108,7 +108,7 @@ fn step(steps: &[Step], place: usize, address: &str, texts: &Texts) -> Markup {
 
 /// A question whose answers unfold. Paper cannot unfold, so it gets the right answer by itself.
 fn question(question: &Question, step: &Step, next: &Step, place: usize, texts: &Texts) -> Markup {
-    let reason = with_servers(answer_and_rest(&next.note).0, &next.scene);
+    let reason = with_servers(answer(&next.note), &next.scene);
     html! {
         section.question {
             h2 { (with_servers(&question.text, &step.scene)) }

@@ -3,6 +3,7 @@
 use crate::{Outcome, site};
 use scenario::internal::heading;
 use scenario::{Language, Word, lessons};
+use sim::MessageKind;
 use view::choice::Theme;
 use view::frame::LessonView;
 use view::internal::{Annotations, Page, Pinned};
@@ -76,8 +77,8 @@ impl Lesson {
 impl Step {
     /// The step as the playground opens it by its address.
     fn open(name: &str, number: usize, language: Language) -> Outcome<Self> {
-        let mut store = Store::open("", &site::fragment(name, number), language, Theme::Light);
-        while store.is_on_its_way() {
+        let mut store = Store::open("", site::fragment(name, number), language, Theme::Light);
+        while store.is_on_its_way() || store.playback().pair().is_some_and(|pair| pair.lags) {
             store.dispatch(Msg::Tick(0.0));
         }
         let page = Page::of(&mut store, false);
@@ -119,6 +120,9 @@ fn still(mut scene: Scene) -> Scene {
         sender.is_some_and(|it| (it.lane.height() - flight.ends[0].1).abs() < 1.0)
     };
     stage.flights.retain(starts_at_sender);
+    // Messages on one path would cover each other. A heartbeat says the least.
+    stage.flights.sort_by_key(|it| (it.id.from, it.id.to, it.kind == MessageKind::Heartbeat));
+    stage.flights.dedup_by_key(|it| (it.id.from, it.id.to));
     for flight in &mut stage.flights {
         flight.way = 0.5;
     }

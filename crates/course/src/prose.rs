@@ -11,19 +11,16 @@ pub(crate) fn first_sentence(note: &str) -> (&str, &str) {
     note.split_at(sentence_end(note))
 }
 
-/// The note after a question, as the answer and the rest. The answer is its first sentence, or two after a bare
-/// "No." A note that has nothing more is both.
-pub(crate) fn answer_and_rest(note: &str) -> (&str, &str) {
+/// The answer with which the note after a question begins: its first sentence, or two after a bare "No."
+pub(crate) fn answer(note: &str) -> &str {
     /// The length up to which a sentence gives no reason.
     const BARE: usize = 16;
     let (first, rest) = first_sentence(note);
-    let mut end = first.len();
-    if reading_length(first) <= BARE {
-        let rest = rest.trim_start();
-        end = note.len() - rest.len() + sentence_end(rest);
+    if BARE < reading_length(first) {
+        return first;
     }
-    let (answer, rest) = note.split_at(end);
-    if rest.trim().is_empty() { (answer, note) } else { (answer, rest.trim_start()) }
+    let rest = rest.trim_start();
+    &note[..note.len() - rest.len() + sentence_end(rest)]
 }
 
 /// A text in which each server's name looks like its circle in this scene.
@@ -61,10 +58,9 @@ mod tests {
 
     #[test]
     fn an_answer_includes_its_reason() {
-        let split = answer_and_rest;
-        assert_eq!(split("No. Two are too few. S4 won."), ("No. Two are too few.", "S4 won."));
-        assert_eq!(split("It steps down at once. S4 won."), ("It steps down at once.", "S4 won."));
-        assert_eq!(split("不能。两台太少。S4 当选。"), ("不能。两台太少。", "S4 当选。"));
-        assert_eq!(split("Two. Three remain."), ("Two. Three remain.", "Two. Three remain."));
+        assert_eq!(answer("No. Two are few. S4 won."), "No. Two are few.");
+        assert_eq!(answer("It steps down at once. S4 won."), "It steps down at once.");
+        assert_eq!(answer("不能。两台太少。S4 当选。"), "不能。两台太少。");
+        assert_eq!(answer("Two."), "Two.");
     }
 }

@@ -175,6 +175,7 @@ impl Store {
         self.play.arrive();
         let remark = self.play.go_to_note(number - 1);
         self.notices.remark(remark);
+        self.play.keep_pair();
         true
     }
 
@@ -294,6 +295,17 @@ mod tests {
         assert_eq!(open("lesson/lossy-link;step.2;lab").screen(), Screen::Lab);
         for run in ["lesson/lossy-link;step.7", "lesson/lossy-link;step.0", "servers=3;step.1"] {
             assert!(Frame::of(&open(run)).notice.unwrap().text.contains("“step."), "{run}");
+        }
+    }
+
+    #[test]
+    fn both_runs_are_at_the_time_of_the_step_that_an_address_names() {
+        for lesson in scenario::lessons::ALL {
+            for number in 1..=lesson.scenario().notes.len() {
+                let store = open(&format!("lesson/{};step.{number}", lesson.name));
+                let Some((_, beside)) = store.timeline().beside() else { break };
+                assert_eq!(beside.now(), store.timeline().now(), "{} {number}", lesson.name);
+            }
         }
     }
 
