@@ -14,6 +14,7 @@ async function comparePreVote(page) {
   await page.getByRole('button', { name: 'Settings', exact: true }).click();
   const row = page.locator('.setting', { hasText: 'Pre-vote' }).first();
   await row.getByRole('button', { name: 'Compare with a difference' }).click();
+  await page.getByRole('button', { name: /^from 0:/ }).click();
   await page.getByRole('button', { name: 'Compare', exact: true }).last().click();
 }
 

@@ -363,6 +363,7 @@ test('a file is opened, and text, link and trace are copied', async (t) => {
   await editor(page).getByText('A run of my own').waitFor();
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const copied = async (name) => {
+    await page.locator('.file-menu summary').click();
     await page.getByRole('button', { name }).click();
     await drawn(page);
     return page.evaluate(() => navigator.clipboard.readText());

@@ -88,6 +88,7 @@ test('a lesson that was written here stays in the list and can be saved', async 
   const text = await editorOf(page).text();
   await editorOf(page).fill(text.replace(/^title .*$/m, 'title My own'));
   const download = page.waitForEvent('download');
+  await page.locator('.file-menu summary').click();
   await button('Save as a file').click();
   assert.equal((await download).suggestedFilename(), 'my-own.raft');
   await button('Run').click();

@@ -309,13 +309,14 @@ test('a shared link opens in a fresh profile at the same moment with the same di
 
   // The same moment for a text in Markdown, and for a page.
   const said = () => page.locator('dialog input').inputValue();
-  await page.locator('dialog').getByRole('button', { name: 'Markdown' }).click();
+  await page.locator('dialog').getByRole('button', { name: 'Markdown', exact: true }).click();
   assert.equal(await said(), `[Raft Playground](${url})`);
   await page.locator('dialog').getByRole('button', { name: 'HTML', exact: true }).click();
-  assert.equal(await said(), `<script defer src="${address}embed.js"></script> <raft-playground src="${url}" title="Raft Playground"></raft-playground>`);
-  await page.locator('dialog').getByRole('button', { name: 'Link' }).click();
+  assert.equal(await page.getByRole('textbox', { name: 'Embed' }).inputValue(), `<script defer src="${address}embed.js"></script> <raft-playground src="${url}" title="Raft Playground"></raft-playground>`);
+  await page.locator('dialog').getByRole('button', { name: 'URL' }).click();
   assert.equal(await said(), url);
-  assert.match(await page.locator('dialog textarea').inputValue(), /^raft-scenario 1\n[^]*put x 7/);
+  await button('Scenario text').click();
+  assert.match(await page.getByRole('textbox', { name: 'Scenario text' }).inputValue(), /^raft-scenario 1\n[^]*put x 7/);
 
   const there = await open(t, new URL(url).hash);
   assert.equal(await there.engine(), seen.engine);

@@ -55,6 +55,6 @@ test('a link of more than 2,000 characters comes with a file', async (t) => {
   const { page, download } = await share(t, scenario(150));
   const { length } = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   await page.getByText(`This link has ${length} characters`).waitFor();
-  const file = await download('Save as a file');
+  const file = await download('Scenario (.raft)');
   assert.deepEqual([file.name, String(file.bytes).match(/^note /gm).length], ['long.raft', 150]);
 });

@@ -98,7 +98,7 @@ test('a clipboard that is refused leaves the link selected', async (t) => {
     navigator.clipboard.writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
   });
   await page.keyboard.press('s');
-  await page.getByRole('button', { name: 'Copy', exact: true }).click();
+  await page.getByRole('button', { name: 'Copy link', exact: true }).click();
   const selected = () => page.evaluate(() => {
     const field = document.querySelector('.share input');
     return field.selectionEnd - field.selectionStart === field.value.length && 0 < field.value.length;
@@ -116,6 +116,7 @@ test('what a drawer copies stands there to be copied by hand where the clipboard
     navigator.clipboard.writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
   });
   await page.locator('[data-name=tool-text]').click();
+  await page.locator('.file-menu summary').click();
   await page.getByRole('button', { name: 'Copy text' }).click();
   const text = page.locator('dialog textarea');
   await text.waitFor();

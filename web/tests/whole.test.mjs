@@ -25,13 +25,12 @@ const READY = '[data-name=server-S1], .telling';
 /** Saves the page as one file, by Share. */
 async function save(page, file) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Offline HTML' }).click();
   // A lesson would begin with its first step.
   const moment = page.getByRole('button', { name: 'This moment' });
   if (await moment.isVisible()) await moment.click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download HTML' }).click(),
+    page.getByRole('button', { name: 'Offline HTML' }).click(),
   ]);
   await download.saveAs(file);
   await page.keyboard.press('Escape');

@@ -287,6 +287,9 @@ pub(crate) struct Fmt {
 pub(crate) struct Link {
     /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
+    /// The moment at which the link opens [default: that of a link, or the start].
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    pub(crate) at: Option<Time>,
     /// URL of a hosted playground. Without it, only the fragment (#…) is printed.
     #[arg(long, value_name = "URL")]
     pub(crate) playground: Option<String>,

@@ -3,7 +3,9 @@
 use crate::arguments::{Link, Text};
 use crate::input::{self, Source};
 use crate::{Outcome, built, say};
+use playback::Destination;
 use scenario::{Language, Run};
+use sim::Time;
 use std::env;
 use std::ffi::OsStr;
 use std::process::{Command, ExitCode, Stdio};
@@ -12,7 +14,10 @@ use std::process::{Command, ExitCode, Stdio};
 const PORT: u16 = 8080;
 
 pub(crate) fn link(args: &Link) -> Outcome<ExitCode> {
-    let fragment = fragment(&args.run)?;
+    let fragment = match args.at {
+        Some(at) => fragment_at(&args.run, at)?,
+        None => fragment(&args.run)?,
+    };
     let Some(playground) = &args.playground else {
         if args.open {
             return serve(args, &fragment);
@@ -39,6 +44,15 @@ pub(crate) fn fragment(run: &str) -> Outcome<String> {
             input::played(opened.run)?.link().map_err(describe_error)?
         }
     })
+}
+
+/// The same for a link that opens at this time.
+fn fragment_at(run: &str, at: Time) -> Outcome<String> {
+    let mut playback = input::played(Source::with_warnings(run)?.open()?.run)?;
+    if let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive()) {
+        return Err(remark.say(Language::ENGLISH));
+    }
+    playback.link().map_err(|error| scenario::explain_link_error(&error, Language::ENGLISH))
 }
 
 /// The address of a playground without a run.

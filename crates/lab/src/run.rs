@@ -5,13 +5,18 @@ use crate::input::Source;
 use crate::judge::{Examined, examine};
 use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
+use playback::internal::{Health, Wait};
 use report::{ClusterState, ServerState};
+use scenario::internal::typography::join;
 use scenario::{Language, described};
 use sim::internal::recoveries;
 use sim::{Outcome as Ended, RequestLife, RequestStatus, Response, World};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::process::ExitCode;
+
+/// The number of pending requests that are explained, the oldest first.
+const MAX_PENDING: usize = 5;
 
 pub(crate) fn run(args: &Run) -> Outcome<ExitCode> {
     let given = own::Server::given(args.server.as_deref())?;
@@ -52,11 +57,18 @@ fn summary(state: &ClusterState, world: &World, language: Language) -> String {
         let _ = writeln!(text, "{name:<14} {value}");
     };
     row("time", format!("{} after {} records", world.now(), state.record));
+    let Health { main, other, .. } = Health::of(world);
+    row("state", join([main].iter().chain(&other).map(|it| it.sentence(language))));
     row("leader", leaders(state, world));
     for (id, server) in world.all().iter().zip(&state.servers) {
         row(&server.id, server_line(server, world.members().contains(id)));
     }
     row("requests", requests(world));
+    for request in world.pending().filter(|it| it.life == RequestStatus::Pending).take(MAX_PENDING)
+    {
+        let reason = Wait::of(world, request).phrase(language);
+        row("pending", format!("{}: {reason}", described::asks(&request.wish)));
+    }
     row("commands", format!("{} acknowledged", world.commands_acknowledged()));
     row("clients", clients(world, language));
     row("digest", state.digest.clone());

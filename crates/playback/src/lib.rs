@@ -8,7 +8,7 @@
 //! # Layout
 //!
 //! Its folders, from the top layer down: `update`, `messages` (sentences, also those about tables
-//! and searches, which the CLI shares), `playback` and `shown`, `state`.
+//! and searches, which the CLI shares), `playback` and `shown`, `state` and `health`.
 //!
 //! # Invariants
 //!
@@ -19,6 +19,7 @@
 
 pub mod clock;
 mod compat;
+mod health;
 pub mod messages;
 mod playback;
 mod remark;
@@ -45,6 +46,7 @@ pub use update::visit::Visit;
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::health::{Condition, Count, Group, Health, Repair, Wait, clusters, founder};
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::file::summary;
     pub use crate::messages::findings::{findings, sentence, symptoms};

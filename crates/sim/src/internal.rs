@@ -57,6 +57,12 @@ pub fn faults(world: &World) -> &[Stamped<Fault>] {
     world.cluster.console.as_ref().map_or(&[], |it| &it.faults)
 }
 
+/// True if in this record a message reached no server, and nothing followed.
+#[must_use]
+pub fn is_loss(record: &crate::Record) -> bool {
+    record.is_loss()
+}
+
 /// True if an exception stopped this server, and it has not been restarted.
 #[must_use]
 pub fn is_stopped(server: &Server) -> bool {

@@ -78,6 +78,7 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
@@ -107,7 +108,7 @@ pub mod internal {
     pub use crate::tools::import::view::LogReport;
     pub use crate::tools::list::ToolSet;
     pub use crate::tools::scenario::view::DraftView;
-    pub use crate::tools::share::view::Sharing;
+    pub use crate::tools::share::view::{Exports, Sharing};
     pub use crate::tools::table::state::{Claim, Edit, PRESETS, RowEdit};
     pub use crate::tools::table::view::{EditorRow, EditorView};
     pub use crate::tools::views::Viewers;

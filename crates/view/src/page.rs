@@ -1,5 +1,6 @@
 //! Everything that the lab shows at one moment, as one value.
 
+use crate::frame::headline::Headline;
 use crate::frame::pending::Pending;
 use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
@@ -16,10 +17,11 @@ use crate::tools::scenario::view::DraftView;
 use crate::tools::share::view::Sharing;
 use crate::tools::table::view::EditorView;
 use crate::tools::views::{Viewers, Views};
+use playback::internal::clusters;
 use playback::messages::is_usual;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use sim::internal::{self, Stamped};
-use sim::{Note, Time};
+use sim::{Note, Time, World};
 use std::rc::Rc;
 
 /// The view model of the lab. New values go here, because the released types inside it cannot grow.
@@ -29,6 +31,14 @@ pub struct Page {
     pub frame: Rc<Frame>,
     /// The values that are released separately.
     pub annex: Rc<Annex>,
+    /// The sentence about the cluster; none for a lesson or an imported log, which have their own text.
+    pub headline: Option<Rc<Headline>>,
+    /// True if the menu lists the forced recoveries.
+    pub lists_recoveries: bool,
+    /// True if Why lists lost messages; none if there are none to list.
+    pub shows_losses: Option<bool>,
+    /// The servers and the voters of each cluster, if a forced recovery has left several.
+    pub clusters: Vec<(NodeSet, NodeSet)>,
     /// The stage, if it is shown in place of the panels.
     pub telling: Option<Narration>,
     /// The rest of what the stage shows.
@@ -99,7 +109,17 @@ impl Page {
         let other = other.unwrap_or_default();
         let telling = Narration::of(store, &frame);
         let annotations = telling.as_ref().map(|it| Annotations::of(store, &it.scene));
+        let has_headline = frame.lesson.is_none() && !frame.is_log && frame.embed.is_none();
+        let has_losses = !frame.is_log && store.timeline().recent().any(internal::is_loss);
         Self {
+            headline: has_headline.then(|| Rc::new(Headline::of(store))),
+            lists_recoveries: frame.menu.is_some() && store.selected.is_recovery_open,
+            shows_losses: has_losses.then_some(store.layout.shows_losses),
+            clusters: if frame.is_log {
+                Vec::new()
+            } else {
+                separate_clusters(store.timeline().world())
+            },
             annex: Rc::new(Annex::of(store)),
             telling,
             annotations: annotations.unwrap_or_default(),
@@ -153,6 +173,19 @@ impl OtherRun {
         let table = Table::of(store, &frame.logs);
         Self { frame: Some(Rc::new(frame)), table, pinned: Pinned::of(store).map(Rc::new) }
     }
+}
+
+fn separate_clusters(world: &World) -> Vec<(NodeSet, NodeSet)> {
+    if internal::recoveries(world).is_empty() {
+        return Vec::new();
+    }
+    let with_voters = |servers: NodeSet| {
+        let nodes = servers.iter().filter_map(|id| world.server(id)).map(sim::Server::node);
+        let newest = nodes.max_by_key(|node| node.log().last_position());
+        (servers, newest.map_or(servers, |node| node.configuration().0.voters))
+    };
+    let all: Vec<_> = clusters(world).into_iter().map(with_voters).collect();
+    if all.len() == 1 { Vec::new() } else { all }
 }
 
 fn console(store: &Store) -> Vec<Stamped<Note>> {

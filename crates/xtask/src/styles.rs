@@ -5,7 +5,7 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 27] = [
+const FILES: [&str; 29] = [
     "tokens",
     "layout",
     "controls",
@@ -23,6 +23,7 @@ const FILES: [&str; 27] = [
     "broken",
     "learning",
     "film",
+    "share",
     "narrow",
     "compare",
     "own-log",
@@ -31,6 +32,7 @@ const FILES: [&str; 27] = [
     "annotations",
     "figure",
     "manual",
+    "health",
     "editor",
     "download",
 ];

@@ -387,6 +387,9 @@ fn open_forms(page: &Page) -> Vec<&'static str> {
     if page.frame.menu.is_some() && page.frame.inspector.is_none() {
         buttons.push(cluster::MENU_BUTTON);
     }
+    if page.lists_recoveries {
+        buttons.push(crate::panel::headline::HEADLINE);
+    }
     buttons
 }
 

@@ -109,7 +109,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
     match dialog {
         Dialog::Lessons(_) | Dialog::Share { .. } => {
             let Props { annex, engine, sharing, .. } = props;
-            let slot = Slot::Dialog { dialog, annex, engine, sharing: *sharing };
+            let slot = Slot::Dialog { dialog, annex, engine, sharing };
             props.tools.view(slot, language, &props.dispatch)
         }
         Dialog::Text(text) => refused(text, language),

@@ -5,6 +5,7 @@ use super::header::Header;
 use super::notice::notice;
 use super::tabs;
 use crate::panel::drawing::drawn;
+use crate::panel::headline::HeadlinePanel;
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
 use crate::panel::why::why_line;
@@ -65,7 +66,12 @@ impl App {
                     </div>
                     { self.other_panels() }
                     <div class="column talk">
-                        if !is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
+                        if let Some(headline) = self.page.headline.clone() {
+                            <HeadlinePanel {headline} {language} dispatch={dispatch()} />
+                        }
+                        if !is_writing {
+                            { self.panel(Panel::Tab(Tab::Lesson)) }
+                        }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }

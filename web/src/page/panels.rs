@@ -15,9 +15,11 @@ use crate::panel::pending::PendingList;
 use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
 use crate::panel::why::Whys;
+use raft::NodeSet;
+use sim::RoleKind;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Tool};
-use view::frame::Frame;
+use view::frame::{Frame, ServerView};
 use yew::prelude::*;
 
 impl App {
@@ -37,7 +39,8 @@ impl App {
                 let room = self.sizes.roles;
                 let has_left = self.page.annex.has_left;
                 let names = self.page.names.clone();
-                drawn("roles", Roles { roles, room, language, dispatch, has_left, names })
+                let clusters = self.clusters_of(frame);
+                drawn("roles", Roles { roles, room, language, dispatch, has_left, names, clusters })
             }
             Panel::Tab(Tab::Logs) => self.logs(frame),
             Panel::Tab(Tab::Lesson) => {
@@ -70,6 +73,7 @@ impl App {
                     Whys {
                         whys,
                         pair,
+                        shows_losses: self.page.shows_losses,
                         is_manual: self.page.pending.is_some(),
                         is_log: frame.is_log,
                         language,
@@ -90,6 +94,11 @@ impl App {
         }
     }
 
+    /// The servers and the voters of each cluster, if the shown run has several.
+    fn clusters_of(&self, frame: &Rc<Frame>) -> Vec<(NodeSet, NodeSet)> {
+        if Rc::ptr_eq(frame, &self.page.frame) { self.page.clusters.clone() } else { Vec::new() }
+    }
+
     fn logs(&self, frame: &Rc<Frame>) -> Html {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
@@ -98,6 +107,8 @@ impl App {
         let pair = Part::of(frame, |frame| &frame.pair);
         let page = &self.page;
         let is_other = !Rc::ptr_eq(frame, &self.page.frame);
+        let is_selected_leader =
+            |it: &ServerView| it.is_selected && it.standing == RoleKind::Leader;
         drawn(
             "logs",
             Logs {
@@ -105,6 +116,10 @@ impl App {
                     && !frame.is_log
                     && frame.embed.is_none()
                     && !page.annex.is_foreign,
+                has_legend: frame.embed.is_some(),
+                shows_progress: frame.embed.is_some()
+                    || frame.lesson.is_some()
+                    || frame.cluster.servers.iter().any(is_selected_leader),
                 asked: if is_other { None } else { page.entry },
                 table: if is_other { &page.other_table } else { &page.table }.clone(),
                 pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
@@ -140,6 +155,8 @@ impl App {
                 is_log: frame.is_log,
                 names: self.page.names.clone(),
                 has_both: self.page.other.is_some(),
+                has_legend: frame.embed.is_none(),
+                clusters: self.clusters_of(frame).into_iter().map(|it| it.0).collect(),
                 language,
                 dispatch,
             },
@@ -201,7 +218,7 @@ impl App {
                 dialog={Part::of(frame, |frame| &frame.dialog)}
                 branches={Part::of(frame, |frame| &frame.timeline.branches)}
                 annex={Rc::clone(&self.page.annex)}
-                sharing={self.page.sharing}
+                sharing={self.page.sharing.clone()}
                 is_manual={self.page.pending.is_some()}
                 tools={self.tools.clone()}
                 engine={frame.header.engine.clone()}

@@ -153,6 +153,9 @@ fn request(request: &RequestView, language: Language, dispatch: &Dispatch) -> Ht
             if let Some(unwatch) = &request.unwatch {
                 { action(unwatch, "×", say!(language, "unwatch"), dispatch) }
             }
+            if let (RequestState::Pending, Some(reason)) = (request.state, &request.hint) {
+                <p key={reason.clone()} class="reason">{ reason }</p>
+            }
             if let Some(detail) = &request.detail {
                 <p class="detail">{ detail }</p>
                 <span class="pin-it">{ pin() }</span>

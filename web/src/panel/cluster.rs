@@ -16,7 +16,7 @@ use super::pair::{label, switch, whose};
 use super::part::Part;
 use dock::dock;
 use message::message_of;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use scenario::say;
 use server::Server;
 use sim::{LinkAct, RoleKind, ServerAct};
@@ -55,6 +55,9 @@ pub(crate) struct Cluster {
     pub(crate) names: super::names::Names,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
+    pub(crate) has_legend: bool,
+    /// The servers of each cluster, if a forced recovery has left several.
+    pub(crate) clusters: Vec<NodeSet>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
@@ -68,6 +71,7 @@ impl Drawing for Cluster {
         let (width, height) = (size.width, size.height);
         let composing = cluster.composing.as_ref();
         let borders = ring.border(&cluster.groups);
+        let cluster_borders = ring.border(&self.clusters);
         let servers = cluster.servers.iter().map(|server| {
             // If a border cannot show the groups, each server has the letter of its own.
             let mut group = None;
@@ -114,6 +118,7 @@ impl Drawing for Cluster {
             >
                 <div class={panel_head_class}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
+                    if self.has_legend { { super::legend::menu(cluster, *is_log, *language) } }
                     if *has_both {
                         { whose(pair.as_ref()) }
                     } else if let Some(names) = &**pair {
@@ -147,6 +152,7 @@ impl Drawing for Cluster {
                         >
                             { for ways(ring, cluster.selected) }
                         </g>
+                        <g class="cluster-borders">{ for cluster_borders.iter().map(border) }</g>
                         <g class="borders">{ for borders.iter().map(border) }</g>
                         <g class="servers">{ for servers }</g>
                         <g

@@ -3,6 +3,7 @@
 use super::broken::of_kind;
 use super::button::{choice, on_click};
 use super::drawing::Drawing;
+use super::legend;
 use super::names::{self, Names};
 use super::pair::{label, whose};
 use super::part::Part;
@@ -37,6 +38,10 @@ pub(crate) struct Logs {
     pub(crate) table: Table,
     /// True if entries can be selected and the logs edited.
     pub(crate) can_ask: bool,
+    /// True in an embed, which has no Legend menu.
+    pub(crate) has_legend: bool,
+    /// True if the leader's `nextIndex` and `matchIndex` are marked.
+    pub(crate) shows_progress: bool,
     /// The entry that was asked about.
     pub(crate) asked: Option<(NodeId, usize)>,
     pub(crate) pinned: Option<Rc<Pinned>>,
@@ -60,6 +65,8 @@ impl Drawing for Logs {
         let has_conflict =
             logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
         let variables = pinned.as_ref().map_or(&[][..], |it| &it.variables);
+        let is_progress = |it: &PinnedVariable| ["nextIndex", "matchIndex"].contains(&&*it.name);
+        let pins_progress = variables.iter().any(is_progress);
         let row = |(place, row): (usize, &LogRow)| {
             let values = variables.iter().filter_map(|it| it.values.get(place));
             let values =
@@ -77,7 +84,11 @@ impl Drawing for Logs {
             let name = names::find(&self.names, row.id);
             let context =
                 RowContext { name, first: logs.first, hidden, leader_term: term, selected };
-            log_row(row, context, beside, *language)
+            if self.shows_progress || pins_progress {
+                return log_row(row, context, beside, *language);
+            }
+            let unmarked = LogRow { next_index: None, match_index: None, ..row.clone() };
+            log_row(&unmarked, context, beside, *language)
         };
         let class = classes!(
             table.is_compact.then_some("is-compact"),
@@ -94,7 +105,10 @@ impl Drawing for Logs {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
-                    { legend(*language, term, *is_log, has_conflict) }
+                    <p class={classes!("legend", term_class(term))}>
+                        if has_conflict { { legend::conflict(*language) } }
+                        if self.has_legend { { legend::entries(*language, *is_log) } }
+                    </p>
                     { scrolling(logs, *language, dispatch) }
                     if table.is_crowded {
                         { choice("small", say!(language, "logs-terms"), table.is_compact, toggle_terms, dispatch) }
@@ -161,34 +175,6 @@ fn on_entry_click(dispatch: &Dispatch) -> Callback<MouseEvent> {
             dispatch.emit(Intent::Edit(Edit::Select(id, index)));
         }
     })
-}
-
-/// The meaning of borders and marks, in the colour of the latest term.
-fn legend(language: Language, term: Term, is_log: bool, has_conflict: bool) -> Html {
-    let swatch = |class: &'static str| html! { <i class={classes!("swatch", class)} /> };
-    html! {
-        <p class={classes!("legend", term_class(term))}>
-            if has_conflict {
-                <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span>
-            }
-            <span>
-                { swatch("is-committed") }
-                { named("committed", say!(language, "legend-solid"), language) }
-            </span>
-            <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
-            if !is_log {
-                <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
-                <span>
-                    <b>{ "▲" }</b>
-                    { named("next", say!(language, "legend-next"), language) }
-                </span>
-                <span>
-                    <b>{ "◆" }</b>
-                    { named("match", say!(language, "legend-match"), language) }
-                </span>
-            }
-        </p>
-    }
 }
 
 /// Back and forth through a log that is longer than the table.

@@ -10,6 +10,8 @@ pub(crate) mod cluster;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
 pub(crate) mod handle;
+pub(crate) mod headline;
+mod legend;
 pub(crate) mod lesson;
 pub(crate) mod logs;
 pub(crate) mod menu;

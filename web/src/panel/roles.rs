@@ -8,6 +8,7 @@ use super::part::Part;
 use super::term_class;
 use super::word::named;
 use crate::dispatch::Dispatch;
+use raft::NodeSet;
 use scenario::internal::typography::join;
 use scenario::say;
 use sim::RoleKind;
@@ -31,6 +32,8 @@ pub(crate) struct Roles {
     /// True if all servers that stand where learners do were removed.
     pub(crate) has_left: bool,
     pub(crate) names: Names,
+    /// The servers and the voters of each cluster, if there are several.
+    pub(crate) clusters: Vec<(NodeSet, NodeSet)>,
 }
 
 impl Drawing for Roles {
@@ -56,7 +59,16 @@ impl Drawing for Roles {
             Some(edge(line, taken, *language, dispatch))
         });
         let (needed, of) = roles.majority;
-        let majority = say!(language, "majority", needed = needed, of = of);
+        let of_cluster = |(servers, voters): &(NodeSet, NodeSet)| {
+            let majority =
+                say!(language, "majority", needed = voters.majority(), of = voters.len());
+            format!("{servers} · {majority}")
+        };
+        let majority = if self.clusters.is_empty() {
+            say!(language, "majority", needed = needed, of = of)
+        } else {
+            self.clusters.iter().map(of_cluster).collect::<Vec<_>>().join(" | ")
+        };
         html! {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">

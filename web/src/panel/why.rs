@@ -1,6 +1,6 @@
 //! The explanation of recent events.
 
-use super::button::on_click;
+use super::button::{choice, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, whose};
 use super::part::Part;
@@ -8,6 +8,7 @@ use super::term_class;
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::frame::{Frame, Names, Reason, Why};
+use view::intent::Intent;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -17,6 +18,8 @@ use yew::prelude::*;
 pub(crate) struct Whys {
     pub(crate) whys: Part<Vec<Why>>,
     pub(crate) pair: Part<Option<Names>>,
+    /// True if lost messages are listed; none if there are none.
+    pub(crate) shows_losses: Option<bool>,
     pub(crate) is_manual: bool,
     /// True for an imported log. Its sentences start with a server's name, which keeps its case.
     pub(crate) is_log: bool,
@@ -26,7 +29,7 @@ pub(crate) struct Whys {
 
 impl Drawing for Whys {
     fn draw(&self) -> Html {
-        let Self { whys, pair, is_manual, is_log, language, dispatch } = self;
+        let Self { whys, pair, shows_losses, is_manual, is_log, language, dispatch } = self;
         let earlier = |why: &Why| {
             let record = why.record;
             html! {
@@ -46,9 +49,12 @@ impl Drawing for Whys {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.why") }</h2>
                     { whose(pair.as_ref()) }
+                    if let Some(is_on) = *shows_losses {
+                        { choice("plain small losses", say!(language, "why-losses"), is_on, Intent::ShowLosses(!is_on), dispatch) }
+                    }
                 </div>
                 if let Some((newest, others)) = whys.split_first() {
-                    { in_full(newest, *language, dispatch) }
+                    { in_full(newest, *is_log, *language, dispatch) }
                     <ol>{ for others.iter().map(earlier) }</ol>
                 } else {
                     <p class="hint">
@@ -62,7 +68,7 @@ impl Drawing for Whys {
 
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
-fn in_full(why: &Why, language: Language, dispatch: &Dispatch) -> Html {
+fn in_full(why: &Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
     let reason = |Reason { text, section, rule }: &Reason| {
         let show = on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(*rule)));
         html! {
@@ -73,11 +79,16 @@ fn in_full(why: &Why, language: Language, dispatch: &Dispatch) -> Html {
             </p>
         }
     };
+    let detail = html! { <p class="detail" translate="no">{ &why.detail }</p> };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>
             <p class="headline">{ &why.headline }</p>
             { for why.reasons.iter().map(reason) }
-            if !why.detail.is_empty() { <p class="detail" translate="no">{ &why.detail }</p> }
+            if is_log {
+                { detail }
+            } else if !why.detail.is_empty() {
+                <details><summary>{ say!(language, "why-fields") }</summary>{ detail }</details>
+            }
         </article>
     }
 }

@@ -91,7 +91,8 @@ pub(crate) fn reveal_selected_message(playground: &Element) {
 
 /// Closes the open dropdown, unless it contains `target`. True if it did.
 pub(crate) fn close_dropdown(target: Option<&Element>) -> bool {
-    let open = document().query_selector(".pin-menu[open]").ok().flatten();
+    let open =
+        document().query_selector(":is(.pin-menu, .legend-menu, .file-menu)[open]").ok().flatten();
     let outside = open.filter(|it| {
         !target.is_some_and(|target| it.contains(Some(target)) || !target.is_connected())
     });

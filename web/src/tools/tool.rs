@@ -23,7 +23,7 @@ pub(crate) enum Slot<'a> {
         dialog: &'a Dialog,
         annex: &'a Annex,
         engine: &'a str,
-        sharing: Sharing,
+        sharing: &'a Sharing,
     },
     /// The whole page below the header.
     Editor(&'a Rc<EditorView>),

@@ -494,3 +494,18 @@ fn initial_logs_are_not_left_out_or_misnamed_in_silence() {
     let (_, _, error) = lab(&["run", "-"], "raft-scenario 1\nrules off leader-noop\n");
     assert!(error.contains("raft leader-noop off"), "{error}");
 }
+
+#[test]
+fn a_link_opens_at_the_given_time_and_its_run_says_why_it_is_stuck() {
+    let text =
+        "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms cut S1<->all\nat 310ms put x 1\n";
+    let (_, link, _) = lab(&["link", "-", "--at", "350ms"], text);
+    let (_, picture, _) = lab(&["picture", link.trim(), "--panels", "stage"], "");
+    assert!(
+        picture.contains("0:00.350") && picture.contains("The leader S1 is cut off"),
+        "{picture}"
+    );
+    let (_, summary, _) = lab(&["run", "-"], text);
+    assert!(summary.contains("S1 does not know yet."), "{summary}");
+    assert!(summary.contains("put x 1: on 1 of 3 servers, needs 2"), "{summary}");
+}

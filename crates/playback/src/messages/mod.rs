@@ -6,6 +6,7 @@ pub(crate) mod diagnosis;
 pub mod entry;
 pub(crate) mod file;
 pub(crate) mod findings;
+mod health;
 mod lines;
 pub(crate) mod paste;
 pub(crate) mod quote;

@@ -38,6 +38,7 @@ const EXPECTATIONS: &[(&str, &[&str])] = &[
 /// The same for all other lines.
 const FORMS: &[(&str, &[&str])] = &[
     ("expect assert", &["expect at 1s leader has x = 1"]),
+    ("force recovery peers", &["at 1s crash S1", "at 1s force-recovery S1 etcd"]),
     ("reconnect rejoin", &["at 2s heal", "at 2s mend S1<->all"]),
     ("resume pause freeze", &["at 1s pause S2", "at 2s resume S2"]),
     ("random chaos nemesis", &["at 1s crash follower", "at 1s trouble 500ms crashes"]),
@@ -114,6 +115,9 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
     Some(match first {
         "every" | "repeat" | "loop" => phrase!("hint-repeat"),
         "sleep" | "wait" | "after" => phrase!("hint-absolute"),
+        _ if ["question", "quiz"].contains(&found) => {
+            phrase!("hint-examples", examples = "at 1s; ask Who leads?; right leader; wrong S3")
+        }
         _ if has("for") && first == "at" => phrase!("hint-duration"),
         _ if has("every") => phrase!("hint-repeat"),
         _ if takes_one_server && (has("all") || 1 < servers) => phrase!("hint-one-server"),
@@ -128,6 +132,18 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use alloc::string::ToString;
+
+    #[test]
+    fn a_question_and_a_recovery_lead_to_their_lines() {
+        for (line, hint) in [
+            ("at 700ms question Who leads?", "ask Who leads?"),
+            ("at 1s force-new-cluster S1", "force-recovery S1 etcd"),
+        ] {
+            let error = crate::parse(&format!("raft-scenario 1\n{line}")).unwrap_err();
+            assert!(error.to_string().contains(hint), "{error}");
+        }
+    }
 
     #[test]
     fn every_example_is_a_valid_line() {

@@ -14,6 +14,9 @@ use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
+/// The number of lost messages that may take the place of other recent records.
+const MAX_RECENT_LOSSES: usize = 4;
+
 /// A script being played.
 #[derive(Clone, Debug)]
 pub struct Timeline {
@@ -123,7 +126,10 @@ impl Timeline {
         if record.is_notable() {
             self.recent.push_back(record.clone());
             if Self::MAX_RECENT < self.recent.len() {
-                self.recent.pop_front();
+                // A partition loses so many messages that they would push out every decision.
+                let losses = self.recent.iter().filter(|it| it.is_loss()).count();
+                let oldest_loss = self.recent.iter().position(Record::is_loss);
+                self.recent.remove(oldest_loss.filter(|_| MAX_RECENT_LOSSES < losses).unwrap_or(0));
             }
         }
         if branch.last_record < record.number {
@@ -496,7 +502,7 @@ impl Timeline {
         self.run.acts_done()
     }
 
-    /// The notable records up to this moment, the newest last.
+    /// The last notable records up to this moment, the newest last. Older lost messages are left out first.
     pub fn recent(&self) -> impl DoubleEndedIterator<Item = &Record> {
         self.recent.iter()
     }

@@ -103,6 +103,12 @@ impl Record {
         }
     }
 
+    /// True if a message reached no server, and nothing followed.
+    pub(crate) fn is_loss(&self) -> bool {
+        let is_message = matches!(self.action, Action::Event(Event::Deliver(_) | Event::Lose(_)));
+        is_message && self.followed.server.is_none() && self.followed.violations.is_empty()
+    }
+
     /// True if its message is one that is repeated regularly.
     fn is_routine(&self) -> bool {
         let kind = self.followed.message.as_ref().map(|message| MessageKind::from(&message.body));

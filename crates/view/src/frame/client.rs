@@ -4,6 +4,7 @@ use super::clock::span;
 use crate::state::console::{ConsoleError, is_get, usages};
 use crate::state::store::Store;
 use crate::text::words::{self, Language};
+use playback::internal::Wait;
 use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, Payload, RequestId};
 use scenario::say;
@@ -147,6 +148,9 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let committed = store.timeline().world().committed(request);
     let hint = if state == RequestState::Unknown { committed } else { None };
     let hint = hint.map(|index| say!(language, "unknown-committed-hint", index = index));
+    let is_pending = state == RequestState::Pending;
+    let wait = is_pending.then(|| Wait::of(store.timeline().world(), request).phrase(language));
+    let hint = hint.or(wait);
     let id = request.id;
     let server = request.server;
     let opened = store.opened.as_ref().filter(|opened| opened.id == id);

@@ -251,7 +251,9 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     let node = server.node();
     let id = node.id();
     let configuration = node.configuration().0;
-    let (members, _) = world.configuration();
+    // After a forced recovery each server is a member of its own cluster.
+    let is_divided = !sim::internal::recoveries(world).is_empty();
+    let members = if is_divided { *configuration } else { world.configuration().0 };
     let can_reach = |other: &&Server| {
         let there = other.node().id();
         other.standing() != RoleKind::Down && world.connects(id, there)

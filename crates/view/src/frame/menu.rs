@@ -156,10 +156,10 @@ impl Offer<'_> {
                 self.part("act", "members", 3),
                 Composed::Members,
             );
-            sections.push(self.section(
-                "members",
-                vec![self.choice("new-server", String::new(), joins.collect()), change],
-            ));
+            let mut rows = vec![self.choice("new-server", String::new(), joins.collect()), change];
+            let survivor = world.servers().iter().max_by_key(|it| it.running().is_some());
+            rows.extend(survivor.map(|it| self.recovery(it.node().id())));
+            sections.push(self.section("members", rows));
         }
         MenuView {
             title: say!(language, "panel.cluster").into(),
@@ -253,13 +253,17 @@ impl Offer<'_> {
         let hint = self.part("act", "members", 3);
         let more = compose("a", say!(language, "members"), hint, Composed::Members);
         let joins = joins.map(|items| self.choice("new-server", String::new(), items));
-        // The list that this opens gives the reason for each recovery that is not possible.
-        let mut recovery = self.harm("", Recovery { server: id, style: RecoveryStyle::Etcd }.act());
-        for it in &mut recovery.items {
+        let member = self.choice("member", String::new(), now);
+        [member].into_iter().chain(joins).chain([more, self.recovery(id)]).collect()
+    }
+
+    /// The row that opens the list of recoveries, which gives the reason for each one that is not possible.
+    fn recovery(&self, server: NodeId) -> Row {
+        let mut row = self.harm("", Recovery { server, style: RecoveryStyle::Etcd }.act());
+        for it in &mut row.items {
             it.refusal = None;
         }
-        let member = self.choice("member", String::new(), now);
-        [member].into_iter().chain(joins).chain([more, recovery]).collect()
+        row
     }
 
     /// Cut off from all, or back among them.

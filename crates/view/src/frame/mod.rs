@@ -12,6 +12,7 @@ mod dialog;
 mod drawer;
 mod embed;
 mod header;
+pub(crate) mod headline;
 mod inspector;
 pub(crate) mod key_modes;
 pub mod keys;

@@ -319,7 +319,14 @@ impl Past<'_> {
         let first = self.history.notable_before(window.from);
         let last = self.history.notable_before(window.to());
         if last - first <= MAX_MARKS {
-            return self.history.notable(first..last).filter_map(|it| self.single(it)).collect();
+            let all: Vec<&Marker> = self.history.notable(first..last).collect();
+            let is_shown = |place: &usize| {
+                !all.get(place + 1).is_some_and(|next| is_part_of(all[*place], next))
+            };
+            return (0..all.len())
+                .filter(is_shown)
+                .filter_map(|place| self.single(all[place]))
+                .collect();
         }
         let slots = slots(window.from, window.to(), MAX_MARKS);
         slots.filter_map(|(from, to)| self.several(from, to)).collect()
@@ -354,6 +361,13 @@ impl Past<'_> {
         }
         Some(shown)
     }
+}
+
+/// True if the first marker is the crash that a forced recovery begins with.
+fn is_part_of(first: &Marker, next: &Marker) -> bool {
+    let (Mark::Act(crash), Mark::Act(act)) = (&first.mark, &next.mark) else { return false };
+    let ActKind::Recovery(recovery) = ActKind::of(act) else { return false };
+    first.time == next.time && *crash == sim::ServerAct::Crash(recovery.server).into()
 }
 
 /// The marks of a run, with those that are still to come.

@@ -6,6 +6,7 @@ use crate::text::fields::message_fields;
 use playback::{OpenLog, messages};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
+use sim::internal::is_loss;
 use sim::{Action, Record};
 
 /// The explanation of one record.
@@ -40,8 +41,8 @@ pub struct Reason {
 const MAX: usize = 12;
 
 impl Why {
-    /// The recent notable records. While the run stands still, the current record comes first, even
-    /// if it is only a heartbeat.
+    /// The recent decisions. If the run has stopped exactly at a record, as after a step, that one comes first,
+    /// even if it is only a heartbeat.
     pub(super) fn all(store: &Store) -> Vec<Self> {
         if let Some(log) = store.play.log() {
             return of_log(log, store.language);
@@ -50,13 +51,20 @@ impl Why {
             return of_steps(store);
         }
         let current = store.timeline().world().record();
-        let is_told = store.is_moving() || current.number == 0 || current.is_notable();
-        let current = (!is_told).then_some(current);
-        let records = current.into_iter().chain(store.timeline().recent().rev());
+        let is_stepped_to =
+            !store.is_moving() && 0 < current.number && current.time == store.timeline().now();
+        let current = is_stepped_to.then_some(current);
+        let is_earlier = |it: &&Record| current.is_none_or(|current| it.number < current.number);
+        let records = current.into_iter().chain(listed(store).filter(is_earlier));
         let mut all = records.take(MAX).map(|record| why(store, record)).collect();
         add_console(&mut all, store.timeline().world());
         all
     }
+}
+
+/// The notable records, the newest first. Lost messages are folded, unless the user has asked for them.
+fn listed(store: &Store) -> impl Iterator<Item = &Record> {
+    store.timeline().recent().rev().filter(|it| store.layout.shows_losses || !is_loss(it))
 }
 
 /// The current step of manual mode, and the notable records before it.
@@ -66,8 +74,7 @@ fn of_steps(store: &Store) -> Vec<Why> {
     records.retain(|it| it.number <= timeline.record());
     let act = records.iter().rposition(|it| matches!(it.action, Action::Act(_)));
     let step = &records[act.unwrap_or(records.len())..];
-    let earlier =
-        timeline.recent().rev().filter(|it| step.first().is_none_or(|act| it.number < act.number));
+    let earlier = listed(store).filter(|it| step.first().is_none_or(|act| it.number < act.number));
     let mut all = step_why(store, step)
         .into_iter()
         .chain(earlier.map(|it| why(store, it)))

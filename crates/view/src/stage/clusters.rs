@@ -2,10 +2,10 @@
 
 use crate::text::words::Language;
 use core::ops::Range;
-use raft::NodeId;
+use playback::internal::founder;
 use scenario::say;
+use sim::Timeline;
 use sim::internal::{ActKind, recoveries};
-use sim::{Server, Timeline, World};
 
 /// Neighbouring servers of one cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,16 +43,4 @@ pub(super) fn of(timeline: &Timeline, language: Language) -> Option<Vec<Cluster>
         previous = founder;
     }
     Some(clusters)
-}
-
-/// The recovered server with which this server's cluster began; none for the old cluster.
-pub(super) fn founder(world: &World, server: &Server) -> Option<NodeId> {
-    let members = |server: &Server| server.node().configuration().0.members();
-    let id = server.node().id();
-    let mut survivors = recoveries(world).iter().rev().map(|past| past.recovery.server);
-    if survivors.clone().any(|survivor| survivor == id) {
-        return Some(id);
-    }
-    // A survivor's configuration begins with itself alone, so its other members were added afterwards.
-    survivors.find(|survivor| world.server(*survivor).is_some_and(|it| members(it).contains(id)))
 }

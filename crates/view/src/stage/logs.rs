@@ -1,8 +1,8 @@
 //! The logs below the servers.
 
-use super::clusters::founder;
 use crate::state::plan::Plan;
 use playback::Playback;
+use playback::internal::founder;
 use playback::messages::entry::{UNKNOWN, label, short};
 use raft::{Entry, Index, LogPosition, Node, Payload, Term};
 use sim::internal::is_committed;

@@ -5,11 +5,13 @@ use super::lane::Lane;
 use super::logs::has;
 use super::marks::{light, mark, show_stores};
 use super::scene::{Kind, Scene};
+use crate::frame::headline::Headline;
 use crate::frame::{Frame, GoalView, LessonView, QuestionView};
 use crate::state::plan::Plan;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::text::words::Language;
+use playback::internal::Health;
 use playback::{Lesson, Playback};
 use raft::Index;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
@@ -48,6 +50,9 @@ impl Narration {
         let play = &store.play;
         let language = store.language;
         let (scene, large) = match frame.embed {
+            Some(_) if current_note(play).is_none() => {
+                (Scene::of(play, plan, language), Headline::of(store).sentence)
+            }
             Some(_) => captioned(play, plan, language),
             None => (Scene::of(play, plan, language), String::new()),
         };
@@ -210,15 +215,15 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
     })
 }
 
-/// One sentence about this moment: that of the last note while nothing has changed since, or else who
-/// leads. The note after a question begins with its answer, which says nothing by itself.
+/// One sentence about this moment: that of the last note while nothing has changed since, or else the
+/// health of the cluster. The note after a question begins with its answer, which says nothing by itself.
 #[must_use]
-pub fn caption(play: &Playback, stage: &Stage, language: Language) -> String {
+pub fn caption(play: &Playback, _stage: &Stage, language: Language) -> String {
     let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
     noted
         .filter(|it| !it.is_empty())
         .map(str::to_owned)
-        .unwrap_or_else(|| leadership(stage, language))
+        .unwrap_or_else(|| Health::of(play.timeline().world()).main.sentence(language))
 }
 
 /// The sentence about who leads.

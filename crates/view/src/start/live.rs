@@ -4,10 +4,11 @@
 //! read, and none is skipped.
 
 use crate::stage::{has, saved};
+use crate::text::reading_time;
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
-use scenario::internal::typography::{join, reading_length};
+use scenario::internal::typography::join;
 use scenario::{Line, key};
 use sim::internal::is_committed;
 use sim::{Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time};
@@ -308,14 +309,7 @@ impl Live {
             ahead.follow();
         }
         let until = ahead.play.now().since(begin).0 as f64;
-        self.pace = (until / self.reading(language)).min(Self::USUAL);
-    }
-
-    /// The milliseconds for which the sentence stands at least.
-    fn reading(&self, language: Language) -> f64 {
-        const LEAST: f64 = 2_600.0;
-        const A_LETTER: f64 = 40.0;
-        (reading_length(&self.sentence(language)) as f64 * A_LETTER).max(LEAST)
+        self.pace = (until / reading_time(&self.sentence(language))).min(Self::USUAL);
     }
 
     /// The thing to do now; none while an election runs.

@@ -71,6 +71,12 @@ pub enum Intent {
     /// Opens or closes the menu of the whole cluster.
     #[doc(hidden)]
     ClusterMenu,
+    /// Pauses, and lists the costs of the forced recoveries, this server's first.
+    #[doc(hidden)]
+    Recoveries(NodeId),
+    /// List lost messages among the last events, or fold them.
+    #[doc(hidden)]
+    ShowLosses(bool),
     /// Share a link that opens in the lab, or on the stage.
     #[doc(hidden)]
     ShareInLab(bool),

@@ -92,7 +92,7 @@ impl Intent {
             Self::CanFollow(_) | Self::Follow(_) | Self::ShrinkLogs(_) | Self::ShowCluster(_) => {
                 VIEW
             }
-            Self::Explain(_) | Self::LogWidth(_) => VIEW.background(),
+            Self::Explain(_) | Self::LogWidth(_) | Self::ShowLosses(_) => VIEW.background(),
             Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
             Self::Load(_) => VIEW.lab_only().background(),
             Self::ShareFromStart(_)
@@ -105,6 +105,7 @@ impl Intent {
                 RUN.draft()
             }
             Self::ClusterMenu => VIEW.prepares(),
+            Self::Recoveries(_) => RUN.prepares(),
             Self::FollowLine(_) | Self::PresentDraft => OPENS,
             Self::BeginNote => RUN.lab_only(),
             Self::Press(_) | Self::SaveNote => CHANGES,

@@ -16,6 +16,8 @@ pub(crate) struct Layout {
     pub(crate) log_width: Option<u32>,
     /// True if entries shrink to their terms when they do not fit.
     pub(crate) shrinks_logs: bool,
+    /// True if Why lists lost messages.
+    pub(crate) shows_losses: bool,
     /// True if the timeline is scaled for the steps of manual mode.
     pub(crate) shows_steps: bool,
     /// True if a phone shows the whole timeline instead of a strip.
@@ -30,6 +32,7 @@ impl Default for Layout {
             columns: 7,
             log_width: None,
             shrinks_logs: true,
+            shows_losses: false,
             shows_steps: false,
             is_stretched: false,
         }

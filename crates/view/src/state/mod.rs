@@ -7,6 +7,7 @@ pub(crate) mod drawer;
 mod effect;
 pub mod embed;
 pub(crate) mod groups;
+pub(crate) mod headline;
 pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;

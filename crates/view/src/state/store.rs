@@ -8,6 +8,7 @@ use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::embed::Embedded;
 use crate::state::groups::Composing;
+use crate::state::headline::HeldHealth;
 use crate::state::intent::Intent;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
@@ -47,6 +48,8 @@ pub struct Store {
     /// The run or the log that is shown, at its moment.
     pub(crate) play: Playback,
     pub(crate) player: Player,
+    /// The health that is shown while the run plays; none while it shows the current one.
+    pub(crate) held_health: Option<HeldHealth>,
     pub(crate) window: Window,
     pub(crate) selected: Selected,
     /// The selection of servers that is being composed.
@@ -143,6 +146,7 @@ impl Store {
             searches: Searches::default(),
             play,
             player: Player::default(),
+            held_health: None,
             window: Window { from: Time::ZERO, length: Window::USUAL },
             selected: Selected::default(),
             composing: None,

@@ -17,3 +17,10 @@ pub fn file_name(scenario: &Scenario, language: Language) -> String {
     let parts = name.split('-').filter(|part| !part.is_empty()).collect::<Vec<_>>();
     if parts.is_empty() { "run".to_owned() } else { parts.join("-") }
 }
+
+/// The milliseconds for which a sentence stays on the screen at least.
+pub(crate) fn reading_time(sentence: &str) -> f64 {
+    const LEAST: f64 = 2_600.0;
+    const PER_LETTER: f64 = 40.0;
+    (scenario::internal::typography::reading_length(sentence) as f64 * PER_LETTER).max(LEAST)
+}

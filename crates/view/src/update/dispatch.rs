@@ -2,6 +2,7 @@
 
 use crate::state::choice::Place;
 use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::headline::HeldHealth;
 use crate::state::intent::Intent;
 use crate::state::kind::{Class, Kind};
 use crate::state::msg::{LessonAsk, Msg};
@@ -11,6 +12,7 @@ use crate::state::selection::Selection;
 use crate::state::store::{Effect, Request, Store};
 use crate::state::tool_id::ToolId;
 use playback::Destination;
+use playback::internal::Health;
 use scenario::Pin;
 use sim::{BranchId, MessageId, Time};
 
@@ -37,7 +39,7 @@ fn focus_after(intent: &Intent) -> Option<Place> {
         Some(Place::Lesson)
     } else if let Intent::Msg(msg) = intent {
         msg.focus()
-    } else if *intent == Intent::ClusterMenu {
+    } else if matches!(intent, Intent::ClusterMenu | Intent::Recoveries(_)) {
         Some(Place::Menu)
     } else {
         None
@@ -107,6 +109,8 @@ impl Store {
         let focus = focus_after(&intent);
         let draft = self.draft_at_risk(&intent);
 
+        let elapsed = if let Intent::Msg(Msg::Tick(ms)) = intent { ms } else { 0.0 };
+
         let mut requests = Vec::new();
         // Whatever the user asks for cancels a long seek.
         let cancelled_seek = if is_background { false } else { self.play.stop() };
@@ -125,6 +129,7 @@ impl Store {
             self.follow_run(self.past.revision == old_revision && !is_navigation);
         }
         self.follow_stage();
+        self.follow_health(elapsed, is_background);
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if self.shown_moment() != old_moment {
             self.window_shows_now();
@@ -184,6 +189,19 @@ impl Store {
         }
     }
 
+    /// Updates the sentence about the cluster. It lags only while the run plays and the user does nothing.
+    fn follow_health(&mut self, elapsed_ms: f64, is_background: bool) {
+        if !self.is_moving() || self.play.log().is_some() {
+            self.held_health = None;
+            return;
+        }
+        let current = Health::of(self.timeline().world());
+        match &mut self.held_health {
+            Some(held) if is_background => held.follow(current, elapsed_ms, self.language),
+            Some(_) | None => self.held_health = Some(HeldHealth::new(current)),
+        }
+    }
+
     fn handle_intent(&mut self, intent: Intent, requests: &mut Vec<Request>) {
         match intent {
             Intent::Msg(msg) => self.handle_msg(msg, requests),
@@ -212,6 +230,8 @@ impl Store {
             | Intent::Follow(_)
             | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
             Intent::ClusterMenu => self.open_cluster_menu(),
+            Intent::Recoveries(id) => self.open_recoveries(id),
+            Intent::ShowLosses(does) => self.layout.shows_losses = does,
             Intent::RestoreDraft | Intent::FollowLine(_) | Intent::PresentDraft => {
                 requests.extend(self.delegate(ToolId::Scenario, intent))
             }

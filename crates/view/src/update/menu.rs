@@ -3,6 +3,7 @@
 use crate::state::choice::MenuOf;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
+use raft::NodeId;
 use sim::Act;
 use sim::internal::ActKind;
 
@@ -11,6 +12,7 @@ impl Store {
     pub(crate) fn open_cluster_menu(&mut self) {
         let was_open = self.selected.is_menu_open && self.selected.what.is_none();
         self.selected.clear();
+        self.selected.is_recovery_open = false;
         self.selected.is_menu_open = !was_open && self.play.log().is_none();
     }
 
@@ -28,12 +30,20 @@ impl Store {
         self.selected.is_recovery_open = false;
     }
 
-    /// Performs a chosen action. The forced recovery in a server's menu only opens the list of costs.
+    /// Lists the forced recoveries. Their costs hold for one moment, so the run pauses.
+    pub(crate) fn open_recoveries(&mut self, first: NodeId) {
+        if self.timeline().world().server(first).is_some() {
+            self.open_menu(MenuOf::Server(first));
+            self.selected.is_recovery_open = true;
+            self.player.pause();
+        }
+    }
+
+    /// Performs a chosen action. The forced recovery in a menu only opens the list of costs.
     pub(crate) fn choose_action(&mut self, act: Act) {
-        let selected = &mut self.selected;
-        let is_recovery = matches!(ActKind::of(&act), ActKind::Recovery(_));
-        if is_recovery && selected.is_menu_open && !selected.is_recovery_open {
-            selected.is_recovery_open = true;
+        let is_in_menu = self.selected.is_menu_open && !self.selected.is_recovery_open;
+        if is_in_menu && let ActKind::Recovery(recovery) = ActKind::of(&act) {
+            self.open_recoveries(recovery.server);
         } else {
             self.act(act);
         }

@@ -3,6 +3,7 @@
 mod annotations;
 mod drafts;
 mod find;
+mod health;
 mod history;
 mod lessons;
 mod log;

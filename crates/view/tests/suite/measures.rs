@@ -1,5 +1,7 @@
 //! The measures of the stage as the page's style sheet. `UPDATE=1` writes it anew.
 
+#![allow(clippy::float_arithmetic, reason = "measures are floats")]
+
 use view::internal::measures::{
     BRACKETS_HEIGHT, LEGEND_HEIGHT, LOGS, Layout, MEMBERS, MEMBERS_HEIGHT, SMALL_STAGE_TERM_SIZE,
     diameter, figure,

@@ -70,6 +70,7 @@ fn compared(ms: u64) -> Store {
     let mut store = open(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(300))]);
     tell(&mut store, [pre_vote()].map(|change| Msg::Drawer(DrawerMsg::Differ(change))));
+    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferFromStart(false))]);
     tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(ms))]);
     store
 }
@@ -280,4 +281,21 @@ fn choosing_another_rule_keeps_the_form_open() {
     assert!(view(&store).choosing.is_some_and(|it| it.title.contains("up-to-date-log")));
     tell(&mut store, [without(raft::Rule::LogNotUpToDate)]);
     assert_eq!(view(&store).choosing, None);
+}
+
+#[test]
+fn a_comparison_begins_at_the_start() {
+    let mut store = open(RUN);
+    tell(&mut store, [Msg::Seek(Time::ms(1_000))]);
+    tell(&mut store, [DrawerMsg::Differ(pre_vote()), DrawerMsg::Compare].map(Msg::Drawer));
+    let pair = view(&store).pair.unwrap();
+    assert!(pair.first.is_some() && pair.since == "from the start");
+}
+
+#[test]
+fn a_violation_of_one_run_is_listed() {
+    let mut store = open("lesson/figure-8-in-paxos;step.5;compare");
+    tell(&mut store, [Msg::Tick(0.0)]);
+    let (name, runs) = &view(&store).pair.unwrap().figures[0];
+    assert_eq!((*name, runs), ("First violation", &["–".into(), "Leader Completeness".into()]));
 }

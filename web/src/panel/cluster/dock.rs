@@ -1,4 +1,4 @@
-//! The area below the ring: the inspector, or the meaning of the shapes.
+//! The area below the ring: the inspector, or the quorums of a joint configuration.
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
@@ -6,14 +6,11 @@ use crate::panel::button::{button, on_click};
 use crate::panel::term_class;
 use crate::panel::word::word;
 use raft::NodeId;
-use scenario::internal::typography::join;
 use scenario::{Word, say};
-use sim::MessageKind;
 use view::choice::MenuOf;
-use view::frame::{self, Doing, Joint, Mark, PeerView};
+use view::frame::{self, Doing, Joint, PeerView};
 use view::intent::Intent;
 use view::msg::Msg;
-use view::shapes::shape_id;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -33,7 +30,7 @@ pub(crate) fn dock(
         (Some(inspector), _) => card(inspector, is_log, language, dispatch),
         (None, _) if is_log => html! { <p class="hint">{ say!(language, "log-hint") }</p> },
         (None, Some(joint)) => strip(joint, language),
-        (None, None) => legend(&cluster.marks(), cluster.has_snapshots, language),
+        (None, None) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
     };
     html! { <div class="dock">{ inside }</div> }
 }
@@ -74,54 +71,6 @@ fn strip(joint: &Joint, language: Language) -> Html {
             </table>
             <p>{ say!(language, "joint-hint") }</p>
         </div>
-    }
-}
-
-/// The meaning of each shape.
-fn legend(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
-    const KINDS: [MessageKind; 7] = [
-        MessageKind::VoteRequest,
-        MessageKind::Vote,
-        MessageKind::VoteDenial,
-        MessageKind::Heartbeat,
-        MessageKind::Entries,
-        MessageKind::Acknowledgement,
-        MessageKind::Refusal,
-    ];
-    let item = |kind: MessageKind| {
-        html! {
-            <li>
-                <svg class="term-none" viewBox="-13 -10 26 20" aria-hidden="true">
-                    <use href={format!("#{}", shape_id(kind))} />
-                </svg>
-                { language.part("message", kind.id(), 1) }
-            </li>
-        }
-    };
-    html! {
-        <div class="hint">
-            <ul class="shapes">
-                { for KINDS.into_iter().chain(has_snapshots.then_some(MessageKind::Snapshot)).map(item) }
-                { for marks.iter().map(|mark| mark_item(*mark, language)) }
-            </ul>
-            if marks.len() < FEW_MARKS {
-                <p>{ join([say!(language, "arc-hint"), say!(language, "cluster-hint")]) }</p>
-            }
-        </div>
-    }
-}
-
-/// With more marks than these in the picture there is no room for a word of help.
-const FEW_MARKS: usize = 3;
-
-fn mark_item(mark: Mark, language: Language) -> Html {
-    html! {
-        <li key={mark.id()}>
-            <svg class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
-                <use href={format!("#mark-{}", mark.id())} />
-            </svg>
-            { language.part("mark", mark.id(), 0) }
-        </li>
     }
 }
 

@@ -67,7 +67,6 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
                 onpointermove={drag(&strip, lanes, overview, dispatch)}
             >
                 <rect class="surface" width="100%" height="100%" />
-                if lanes.has_axis() { { axis(overview, &lanes) } }
                 <rect
                     class="frame"
                     x={from.px().to_string()}
@@ -88,25 +87,6 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
             </svg>
         </div>
     }
-}
-
-fn axis(overview: &frame::Overview, lanes: &Lanes) -> Html {
-    let tick = |(time, label): &(sim::Time, String)| {
-        let at = lanes.x(*time);
-        let x = at.px().to_string();
-        let anchor = if at < 12.0 { "start" } else { "middle" };
-        html! {
-            <g key={time.0} class="tick">
-                <line x1={x.clone()} x2={x.clone()} y2={lanes.bottom().px().to_string()} />
-                if at < lanes.width() - 20.0 {
-                    <text {x} y={(lanes.bottom() + 11.0).px().to_string()} text-anchor={anchor}>
-                        { label }
-                    </text>
-                }
-            </g>
-        }
-    };
-    html! { <g class="axis" aria-hidden="true">{ for overview.ticks.iter().map(tick) }</g> }
 }
 
 /// Draws a branch: a line from its start at the parent, thick while there is a leader.

@@ -42,11 +42,13 @@ pub(super) fn Editor(props: &Props) -> Html {
         None => on_click(dispatch, intent),
     };
     let problems = problems(view, draft);
-    let tool = |label, msg| button("small", label, Msg::Drawer(msg), dispatch);
+    let tool = |label, msg| button("plain", label, Msg::Drawer(msg), dispatch);
     let items =
         problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch));
     let hint = if draft.is_outdated {
         say!(language, "editor-outdated")
+    } else if !draft.is_current {
+        say!(language, "editor-not-run")
     } else {
         say!(language, "editor-hint")
     };
@@ -54,12 +56,17 @@ pub(super) fn Editor(props: &Props) -> Html {
         <>
             <div class="drawer-body text" {ondrop}>
                 <div class="text-tools">
-                    { tool(say!(language, "copy-link"), DrawerMsg::Copy(Copied::Link)) }
-                    { tool(say!(language, "copy-text"), DrawerMsg::Copy(Copied::Text)) }
-                    { tool(say!(language, "copy-trace"), DrawerMsg::Copy(Copied::Trace)) }
-                    { tool(say!(language, "save-file"), DrawerMsg::Save) }
-                    { open_file(language, dispatch) }
-                    { tool(say!(language, "new-lesson"), DrawerMsg::NewLesson) }
+                    <details class="dropdown file-menu">
+                        <summary>{ say!(language, "file-menu") }</summary>
+                        <div onclick={|_| _ = ports::close_dropdown(None)}>
+                            { tool(say!(language, "new-lesson"), DrawerMsg::NewLesson) }
+                            { open_file(language, dispatch) }
+                            { tool(say!(language, "save-file"), DrawerMsg::Save) }
+                            { tool(say!(language, "copy-link"), DrawerMsg::Copy(Copied::Link)) }
+                            { tool(say!(language, "copy-text"), DrawerMsg::Copy(Copied::Text)) }
+                            { tool(say!(language, "copy-trace"), DrawerMsg::Copy(Copied::Trace)) }
+                        </div>
+                    </details>
                     if draft.has_old_draft {
                         { button("small", say!(language, "draft-restore"), Intent::RestoreDraft, dispatch) }
                     }

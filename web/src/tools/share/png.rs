@@ -48,7 +48,7 @@ pub(crate) fn PngButtons(props: &Props) -> Html {
     html! {
         <div class="share-actions">
             <button onclick={copy}>{ say!(language, "png-copy") }</button>
-            <button onclick={save}>{ say!(language, "png-save") }</button>
+            <button class="link" onclick={save}>{ say!(language, "png-save") }</button>
             <span class="hint" role="status"><span key={*status}>{ *status }</span></span>
         </div>
     }

@@ -18,8 +18,8 @@ pub(crate) struct Choosing {
 }
 
 impl Choosing {
-    /// The difference from now on, or from the beginning if a running cluster cannot change so.
+    /// The difference from the beginning, where the runs have had time to diverge.
     pub(crate) fn of(change: Change) -> Self {
-        Self { change, is_from_start: !change.is_live(), invalid: None }
+        Self { change, is_from_start: true, invalid: None }
     }
 }

@@ -170,13 +170,22 @@ impl PairView {
             Some(time) => say!(language, "compare-since", clock = clock::clock(time)),
             None => say!(language, "compare-start").to_owned(),
         };
+        let mut figures =
+            figures(runs.map(|(branch, world)| Figures::of(branch, world, &pair.since)), language);
+        let violated = runs.map(|(_, world)| world.broken().first().map(|(_, it)| it.property));
+        if violated != [None, None] {
+            let name = |it: Option<sim::Property>| {
+                it.map_or("–", |it| language.part("property", it.id(), 0))
+            };
+            figures.insert(
+                0,
+                (say!(language, "figure-violated"), violated.map(|it| name(it).to_owned())),
+            );
+        }
         Some(Self {
             since,
             first: pair.parting.found().map(|found| first(found, language)),
-            figures: figures(
-                runs.map(|(branch, world)| Figures::of(branch, world, &pair.since)),
-                language,
-            ),
+            figures,
             left_out: left_out.chain(renumbered(play, language)).collect(),
             names,
         })

@@ -154,7 +154,7 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
     let language = store.language;
     let failures = scenario.expects.iter().zip(verdicts).filter_map(|(expect, verdict)| {
         let found = verdict.found.as_ref()?;
-        Some((expect.line.0, say!(language, "verdict-failed", at = verdict.at, found = found)))
+        Some((expect.line.0, say!(language, "verdict-fails", at = verdict.at, found = found)))
     });
     all_warnings(text, language).into_iter().chain(failures).collect()
 }

@@ -12,6 +12,7 @@ use crate::state::msg::Msg;
 use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
 use animation::AnimationOptions;
+use std::rc::Rc;
 
 #[derive(Debug)]
 pub(super) struct Share;
@@ -47,14 +48,17 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.dialogs.open != Some(Opening::Share) {
         return;
     }
+    let text = scenario::print(&store.shared_scenario());
+    let exports = view::Exports::of(store, &text);
     views.dialog = Some(Dialog::Share {
-        said: view::said(store),
+        said: exports.text(store.share.form).to_owned(),
         shared: store.share.form,
         copied: store.share.is_copied,
-        text: scenario::print(&store.shared_scenario()),
+        text,
         film: view::film(store),
-        page: (store.share.form == Shared::Page).then(|| view::page(store)),
+        page: (store.share.form == Shared::Page).then(|| exports.page.clone()),
     });
+    views.sharing.exports = Some(Rc::new(exports));
     views.sharing.in_lab = store.fits_stage().then(|| store.shares_lab());
     views.sharing.has_other_notes = store.play.shares_other_notes();
     if !store.play.lesson_is_left() && store.code().is_none() && store.editor.is_none() {

@@ -1,10 +1,14 @@
 //! The contents of the Share dialog.
 
 use super::animation::AnimationOptions;
+use crate::frame::clock::clock;
 use crate::state::choice::Shared;
+use crate::state::plan::Plan;
 use crate::state::store::Store;
 use crate::text::file_name;
+use scenario::say;
 use sim::Time;
+use std::rc::Rc;
 
 /// A moving picture that is to be shared.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,8 +35,10 @@ pub struct PageFile {
 }
 
 /// The parts of the Share dialog that its released type lacks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sharing {
+    /// The run in each form, while the dialog is open.
+    pub exports: Option<Rc<Exports>>,
     /// True if the link opens in the lab; none if the stage cannot show the run.
     pub in_lab: Option<bool>,
     /// True if the scenario editor has changes that the link lacks.
@@ -80,14 +86,14 @@ impl PageFile {
     }
 }
 
-/// The link that is shared: a lesson's begins with it, unless the reader chose this moment.
+/// The link to the beginning of a lesson, unless the reader chose this moment.
+fn beginning(store: &Store) -> Option<String> {
+    if !store.share.is_here && store.code().is_none() { store.link_to_beginning() } else { None }
+}
+
+/// The link that is shared.
 fn shared(store: &Store) -> String {
-    let begins = if !store.share.is_here && store.code().is_none() {
-        store.link_to_beginning()
-    } else {
-        None
-    };
-    begins.or_else(|| store.shared_link().ok()).unwrap_or_default()
+    beginning(store).or_else(|| store.shared_link().ok()).unwrap_or_default()
 }
 
 fn picture_file(store: &Store) -> String {
@@ -99,25 +105,74 @@ fn in_brackets(text: &str) -> String {
     text.replace('\\', r"\\").replace('[', r"\[").replace(']', r"\]")
 }
 
-/// The link to this moment, in the selected form.
-pub(super) fn said(store: &Store) -> String {
-    let url = format!("{}#{}", store.address, shared(store));
-    let title = store.scenario().title;
-    let title = title.get(store.language).unwrap_or("Raft Playground");
-    match store.share.form {
-        Shared::Link | Shared::Page => url,
-        Shared::Markdown => format!("[{}]({url})", in_brackets(title)),
-        Shared::Moving => {
-            format!("[![{}]({})]({url})", in_brackets(title), picture_file(store))
-        }
-        Shared::Html => {
-            let title = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
-            let page = store.address.split('?').next().unwrap_or_default();
-            let home = page.trim_end_matches("index.html");
-            let link = shared(store);
-            format!(
-                r#"<script defer src="{home}embed.js"></script> <raft-playground src="{page}#{link}" title="{title}"></raft-playground>"#
-            )
+/// The shared run in every form that is a text or a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exports {
+    /// The address.
+    pub url: String,
+    /// The moment at which it opens, in a sentence.
+    pub opens: String,
+    /// A Markdown link.
+    pub markdown: String,
+    /// Markdown that shows the animated SVG as a link.
+    pub animation: String,
+    /// The script and the element of an embed.
+    pub html: String,
+    /// A `raft` code block.
+    pub block: String,
+    /// The offline page.
+    pub page: PageFile,
+}
+
+impl Exports {
+    pub(super) fn of(store: &Store, text: &str) -> Self {
+        let language = store.language;
+        let link = shared(store);
+        let url = format!("{}#{link}", store.address);
+        let title = store.scenario().title;
+        let title = title.get(language).unwrap_or("Raft Playground");
+        let label = in_brackets(title);
+        let quoted = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+        let address = store.address.split('?').next().unwrap_or_default();
+        let home = address.trim_end_matches("index.html");
+        let has_moment = beginning(store).is_none() && store.editor.is_none();
+        let start = if has_moment { Some(store.timeline().now()) } else { None };
+        Self {
+            opens: match start {
+                Some(time) => say!(language, "share-opens-at", clock = clock(time)),
+                None => say!(language, "share-opens-first").to_owned(),
+            },
+            markdown: format!("[{label}]({url})"),
+            animation: format!("[![{label}]({})]({url})", picture_file(store)),
+            html: format!(
+                r#"<script defer src="{home}embed.js"></script> <raft-playground src="{address}#{link}" title="{quoted}"></raft-playground>"#
+            ),
+            block: code_block(store, text, start),
+            page: page(store),
+            url,
         }
     }
+
+    /// The text of this form.
+    pub(super) fn text(&self, form: Shared) -> &str {
+        match form {
+            Shared::Link | Shared::Page => &self.url,
+            Shared::Markdown => &self.markdown,
+            Shared::Moving => &self.animation,
+            Shared::Html => &self.html,
+        }
+    }
+}
+
+/// The scenario in a fenced block, with the options that show this moment.
+fn code_block(store: &Store, text: &str, start: Option<Time>) -> String {
+    let mut options = Vec::new();
+    if Plan::of(&store.scenario()).is_some() {
+        options.push("panels=stage".to_owned());
+    }
+    options.extend(start.map(|time| format!("start={time}")));
+    if options.is_empty() {
+        return format!("```raft\n{text}```");
+    }
+    format!("```raft\n# embed: {}\n{text}```", options.join(" "))
 }

@@ -1,0 +1,47 @@
+//! The facts that can describe a cluster.
+
+use super::count::Count;
+use raft::{NodeId, NodeSet, Term};
+use sim::Property;
+
+/// One fact about a cluster. A frozen server counts as down.
+#[derive(Clone, Debug, PartialEq)]
+#[expect(missing_docs, reason = "each variant explains its fields")]
+pub enum Condition {
+    /// A property was violated, first in this record.
+    Violated { record: u64, property: Property },
+    /// A forced recovery has left several clusters with running servers; these servers lead them.
+    Separate { leaders: NodeSet },
+    /// The running servers of each of those clusters.
+    Clusters(Vec<NodeSet>),
+    /// Too few voters are up.
+    NoQuorum(Count),
+    /// The `stale` servers still act as leaders of earlier terms.
+    Deposed { leader: NodeId, term: Term, stale: NodeSet },
+    /// The leader reaches too few voters. `write` is its oldest command on too few of them.
+    CutOff { leader: NodeId, reach: Count, write: Option<(String, Count)> },
+    /// Nobody leads, and no voter reaches a majority.
+    Split,
+    /// These servers cannot write to their disks, and they lead or are needed for a majority.
+    Stalled(NodeSet),
+    /// These servers have lost their disks, and are needed for a majority.
+    Wiped(NodeSet),
+    /// Only these voters reach a majority, and their logs are too old to get its votes.
+    Outdated(NodeSet),
+    /// A joint configuration, with the numbers of its old and its new voters.
+    Joint { old: usize, new: usize },
+    /// Manual mode, with the number of waiting messages.
+    Manual(usize),
+    /// Nobody leads, and nothing prevents an election.
+    Electing,
+    /// A leader reaches a majority.
+    Leads { leader: NodeId, term: Term, up: Count },
+    /// This leader has all it needs to commit.
+    CanCommit(NodeId),
+    /// This server leads without a quorum.
+    CannotCommit(NodeId),
+    /// True if a voter other than the cut-off leader reaches a majority.
+    Successor(bool),
+    /// The voters that are down or frozen.
+    Absent(NodeSet),
+}

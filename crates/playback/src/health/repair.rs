@@ -1,0 +1,87 @@
+//! The actions that could help a cluster. None is promised to be enough.
+
+use super::condition::Condition;
+use super::survey::Survey;
+use raft::NodeId;
+use sim::internal::recoveries;
+use sim::{Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, ServerAct};
+
+/// An action that could help.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repair {
+    /// Go to the record of a violation.
+    Show(u64),
+    /// Go to the last record before the latest forced recovery.
+    Rewind(u64),
+    /// Restart a server.
+    Restart(NodeId),
+    /// Unfreeze a server.
+    Unfreeze(NodeId),
+    /// Heal the network.
+    Heal,
+    /// Repair a server's disk.
+    Disk(NodeId),
+    /// Compare the costs of forced recoveries, beginning with this server.
+    Recover(NodeId),
+    /// Deliver the oldest message.
+    Deliver(MessageId),
+}
+
+impl Repair {
+    /// The possible repairs of a condition, the smallest first.
+    pub(super) fn of(condition: &Condition, survey: &Survey<'_>) -> Vec<Self> {
+        let world = survey.world;
+        let is_possible = |it: &Self| it.act().is_none_or(|act| world.allows(&act).is_ok());
+        let revive = || {
+            let absent = survey.absent().iter();
+            absent.flat_map(|id| [Self::Unfreeze(id), Self::Restart(id)]).find(is_possible)
+        };
+        let recover = || {
+            let survivor = survey.best_survivor()?;
+            if world.settings().own.is_some() {
+                None
+            } else {
+                Some(Self::Recover(survivor.node().id()))
+            }
+        };
+        let repairs = match condition {
+            Condition::Violated { record, .. } => [Some(Self::Show(*record)), None],
+            Condition::Separate { .. } => {
+                let before = recoveries(world).last().map(|it| it.record.saturating_sub(1));
+                [before.map(Self::Rewind), None]
+            }
+            Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],
+            Condition::Deposed { .. } => [Some(Self::Heal), None],
+            Condition::CutOff { .. } | Condition::Split | Condition::Outdated(_) => {
+                [Some(Self::Heal), revive()]
+            }
+            Condition::Stalled(servers) => [servers.iter().next().map(Self::Disk), None],
+            Condition::Manual(_) => {
+                let oldest = world.messages().min_by_key(|it| (it.sent_at, it.id));
+                [oldest.map(|it| Self::Deliver(it.id)), None]
+            }
+            Condition::Clusters(_)
+            | Condition::Joint { .. }
+            | Condition::Electing
+            | Condition::Leads { .. }
+            | Condition::CanCommit(_)
+            | Condition::CannotCommit(_)
+            | Condition::Successor(_)
+            | Condition::Absent(_) => [None, None],
+        };
+        repairs.into_iter().flatten().filter(is_possible).collect()
+    }
+
+    /// The action on the cluster, if it is one.
+    #[must_use]
+    pub fn act(self) -> Option<Act> {
+        match self {
+            Self::Restart(id) => Some(ServerAct::Restart(id).into()),
+            Self::Unfreeze(id) => Some(ServerAct::Resume(id).into()),
+            Self::Heal => Some(LinkAct::Heal().into()),
+            Self::Disk(id) => Some(DiskAct::Becomes(id, DiskState::Fine).into()),
+            Self::Deliver(id) => Some(MessageAct::Deliver(id).into()),
+            Self::Show(_) | Self::Rewind(_) | Self::Recover(_) => None,
+        }
+    }
+}

@@ -1,0 +1,244 @@
+//! Finds the conditions of a cluster from its servers and links.
+
+use super::clusters::clusters;
+use super::condition::Condition;
+use super::count::{Count, servers_where};
+use super::request::copies;
+use raft::{Configuration, NodeId, NodeSet, Rule};
+use scenario::described;
+use sim::internal::is_stopped;
+use sim::{ClientOperation, DiskState, RoleKind, Server, World};
+
+/// The servers of a world, sorted by what they can do.
+pub(super) struct Survey<'a> {
+    pub(super) world: &'a World,
+    /// The servers that are up and not frozen.
+    running: NodeSet,
+    /// Of those, the ones whose disk takes no writes.
+    stalled: NodeSet,
+    /// Of those, the ones that neither vote nor acknowledge, because they have lost their disk.
+    wiped: NodeSet,
+    /// The running leader of the latest term.
+    leader: Option<&'a Server>,
+    /// The configuration by which majorities are counted.
+    configuration: Configuration,
+}
+
+impl<'a> Survey<'a> {
+    pub(super) fn of(world: &'a World) -> Self {
+        let running = servers_where(world, runs);
+        let is_stalled =
+            |it: &Server| matches!(it.disk().state(), DiskState::Stalled | DiskState::Full);
+        let abstains_if_wiped = !world.settings().raft.off.contains(Rule::LostItsIdentity);
+        let is_wiped = |it: &Server| abstains_if_wiped && it.disk().durable().replaced;
+        let leaders = world.servers().iter().filter(|it| leads(it));
+        let mut survey = Self {
+            world,
+            running,
+            stalled: servers_where(world, is_stalled).and(running),
+            wiped: servers_where(world, is_wiped).and(running),
+            leader: leaders.max_by_key(|it| it.node().current_term()),
+            configuration: world.configuration().0,
+        };
+        if let Some(server) = survey.leader.or_else(|| survey.best_survivor()) {
+            survey.configuration = *server.node().configuration().0;
+        }
+        survey
+    }
+
+    /// The server with the newest log among those that can win an election, or else among the running ones, or else
+    /// among all. Servers can disagree about the configuration, and without a leader this one's counts.
+    pub(super) fn best_survivor(&self) -> Option<&'a Server> {
+        let is_configured = |it: &&Server| !it.node().configuration().0.voters.is_empty();
+        self.world.servers().iter().filter(is_configured).max_by_key(|it| {
+            let configuration = it.node().configuration().0;
+            let votes = Count::of(self.world, configuration, self.supporters(it));
+            let can_win = configuration.is_voter(it.node().id()) && votes.is_majority();
+            (runs(it), can_win, it.node().log().last_position())
+        })
+    }
+
+    /// The conditions, the most important first.
+    pub(super) fn conditions(&self) -> Vec<Condition> {
+        let mut clusters: Vec<NodeSet> =
+            clusters(self.world).into_iter().map(|it| it.and(self.running)).collect();
+        clusters.retain(|it| !it.is_empty());
+        if 1 < clusters.len() {
+            let newest_leader = |cluster: &NodeSet| {
+                let servers = cluster.iter().filter_map(|id| self.world.server(id));
+                let leader =
+                    servers.filter(|it| leads(it)).max_by_key(|it| it.node().current_term());
+                leader.map(|it| it.node().id())
+            };
+            let leaders = clusters.iter().filter_map(newest_leader).collect();
+            return vec![Condition::Separate { leaders }, Condition::Clusters(clusters)];
+        }
+
+        let up = self.count(self.running);
+        if !up.is_majority() {
+            let other = match self.leader {
+                Some(it) if self.is_standard() => Condition::CannotCommit(it.node().id()),
+                Some(_) | None => Condition::Absent(self.absent()),
+            };
+            return vec![Condition::NoQuorum(up), other];
+        }
+        let mut conditions = match self.leader {
+            Some(leader) => self.with_leader(leader),
+            None => self.without_leader(),
+        };
+        if !self.absent().is_empty() {
+            conditions.push(Condition::Absent(self.absent()));
+        }
+        conditions
+    }
+
+    fn with_leader(&self, server: &Server) -> Vec<Condition> {
+        let leader = server.node().id();
+        let term = server.node().current_term();
+        let mut conditions = Vec::new();
+        let stale = servers_where(self.world, |it| leads(it) && it.node().current_term() < term);
+        if !stale.is_empty() {
+            conditions.push(Condition::Deposed { leader, term, stale });
+        }
+
+        let reached = self.reached_by(leader);
+        let reach = self.count(reached);
+        if !reach.is_majority() {
+            conditions.push(Condition::CutOff { leader, reach, write: self.stuck_write(leader) });
+            conditions.push(Condition::Successor(!self.well_connected().is_empty()));
+            return conditions;
+        }
+        if self.stalled.contains(leader) {
+            conditions.push(Condition::Stalled(NodeSet::from_iter([leader])));
+            return conditions;
+        }
+        if !self.count(self.able(reached)).is_majority() {
+            conditions.extend(self.disk_faults(reached));
+            return conditions;
+        }
+
+        conditions.extend(self.modes());
+        if stale.is_empty() {
+            conditions.push(Condition::Leads { leader, term, up: self.count(self.running) });
+        }
+        let followers = servers_where(self.world, |it| it.node().current_term() <= term);
+        if self.is_standard() && self.count(self.able(reached).and(followers)).is_majority() {
+            conditions.push(Condition::CanCommit(leader));
+        }
+        conditions
+    }
+
+    fn without_leader(&self) -> Vec<Condition> {
+        let candidates = self.well_connected();
+        if candidates.is_empty() {
+            return vec![Condition::Split];
+        }
+        let has_disks = |id: &NodeId| self.count(self.able(self.reached_by(*id))).is_majority();
+        let candidates_with_disks: NodeSet =
+            self.able(candidates).iter().filter(has_disks).collect();
+        if candidates_with_disks.is_empty() {
+            return self.disk_faults(self.running);
+        }
+        let mut servers = candidates_with_disks.iter().filter_map(|id| self.world.server(id));
+        let can_elect = servers.any(|it| self.count(self.supporters(it)).is_majority());
+        let compares_logs = self.is_standard() && !self.world.settings().raft.paxos;
+        if compares_logs && !can_elect {
+            return vec![Condition::Outdated(candidates_with_disks)];
+        }
+        let mut conditions = self.modes();
+        conditions.push(Condition::Electing);
+        conditions
+    }
+
+    /// The conditions that are no faults.
+    fn modes(&self) -> Vec<Condition> {
+        let mut conditions = Vec::new();
+        if self.configuration.is_joint() {
+            let Configuration { outgoing, voters, .. } = self.configuration;
+            conditions.push(Condition::Joint { old: outgoing.len(), new: voters.len() });
+        }
+        if self.world.settings().manual {
+            conditions.push(Condition::Manual(self.world.messages().count()));
+        }
+        conditions
+    }
+
+    fn disk_faults(&self, among: NodeSet) -> Vec<Condition> {
+        let voters = self.voters().and(among);
+        let mut conditions = Vec::new();
+        if !self.stalled.and(voters).is_empty() {
+            conditions.push(Condition::Stalled(self.stalled.and(voters)));
+        }
+        if !self.wiped.and(voters).is_empty() {
+            conditions.push(Condition::Wiped(self.wiped.and(voters)));
+        }
+        conditions
+    }
+
+    /// The leader's oldest pending command that is on no majority, with its copies.
+    fn stuck_write(&self, leader: NodeId) -> Option<(String, Count)> {
+        self.world.pending().find_map(|request| {
+            let is_command = matches!(request.wish, ClientOperation::Command(_));
+            if request.server != leader || !is_command {
+                return None;
+            }
+            let copies = self.count(copies(self.world, request.entry?));
+            if copies.is_majority() { None } else { Some((described::asks(&request.wish), copies)) }
+        })
+    }
+
+    /// The voters that are down or frozen.
+    pub(super) fn absent(&self) -> NodeSet {
+        self.voters().without(self.running)
+    }
+
+    fn voters(&self) -> NodeSet {
+        self.configuration.voters.or(self.configuration.outgoing)
+    }
+
+    /// The running voters that reach a majority.
+    fn well_connected(&self) -> NodeSet {
+        let voters = self.voters().and(self.running).iter();
+        voters.filter(|id| self.count(self.reached_by(*id)).is_majority()).collect()
+    }
+
+    /// The running servers with which this one can exchange messages, and itself.
+    fn reached_by(&self, server: NodeId) -> NodeSet {
+        const ALL_LOST_PPM: u32 = 1_000_000;
+        let passes = |from, to| {
+            self.world.connects(from, to) && self.world.link(from, to).loss_ppm < ALL_LOST_PPM
+        };
+        let is_reached = |id: &NodeId| *id == server || passes(server, *id) && passes(*id, server);
+        self.running.iter().filter(is_reached).collect()
+    }
+
+    /// The servers that could vote for this one: it reaches them, and its log is as up-to-date as theirs.
+    fn supporters(&self, candidate: &Server) -> NodeSet {
+        let last = candidate.node().log().last_position();
+        let not_newer = servers_where(self.world, |it| it.node().log().last_position() <= last);
+        self.able(self.reached_by(candidate.node().id())).and(not_newer)
+    }
+
+    /// Those of these servers that can vote and acknowledge entries.
+    fn able(&self, servers: NodeSet) -> NodeSet {
+        servers.without(self.stalled).without(self.wiped)
+    }
+
+    fn count(&self, servers: NodeSet) -> Count {
+        Count::of(self.world, &self.configuration, servers)
+    }
+
+    /// True if the servers follow every rule, so that their behaviour can be predicted.
+    fn is_standard(&self) -> bool {
+        let settings = self.world.settings();
+        settings.raft.off.is_empty() && settings.own.is_none()
+    }
+}
+
+fn runs(server: &Server) -> bool {
+    server.running().is_some() && !server.is_frozen() && !is_stopped(server)
+}
+
+fn leads(server: &Server) -> bool {
+    runs(server) && server.standing() == RoleKind::Leader
+}

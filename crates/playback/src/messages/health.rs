@@ -1,0 +1,176 @@
+//! The sentences about a cluster's health, its repairs and its pending requests.
+
+use crate::health::{Condition, Count, Group, Repair, Wait};
+use raft::NodeSet;
+use scenario::internal::typography::comma;
+use scenario::{Language, say};
+
+impl Condition {
+    /// The condition in one sentence.
+    #[must_use]
+    pub fn sentence(&self, language: Language) -> String {
+        let list = |servers: &NodeSet| list(*servers, language);
+        match self {
+            Self::Violated { property, .. } => {
+                let property = language.part("property", property.id(), 0);
+                say!(language, "health-violated", property = property)
+            }
+            Self::Separate { leaders } if 1 < leaders.len() => {
+                say!(language, "health-separate-leaders", servers = list(leaders))
+            }
+            Self::Separate { .. } => say!(language, "health-separate").to_owned(),
+            Self::Clusters(clusters) => {
+                let clusters: Vec<String> = clusters.iter().map(ToString::to_string).collect();
+                say!(language, "health-clusters", clusters = clusters.join(" | "))
+            }
+            Self::NoQuorum(up) => no_quorum(*up, language),
+            Self::Deposed { leader, term, stale } if stale.len() == 1 => {
+                say!(
+                    language,
+                    "health-deposed-one",
+                    leader = leader,
+                    term = term,
+                    servers = list(stale)
+                )
+            }
+            Self::Deposed { leader, term, stale } => {
+                say!(
+                    language,
+                    "health-deposed",
+                    leader = leader,
+                    term = term,
+                    servers = list(stale)
+                )
+            }
+            Self::CutOff { leader, reach, write: None } => {
+                let count = share(*reach, language);
+                say!(
+                    language,
+                    "health-cut-off",
+                    leader = leader,
+                    count = count,
+                    needed = reach.needed()
+                )
+            }
+            Self::CutOff { leader, write: Some((command, copies)), .. } => say!(
+                language,
+                "health-cut-off-write",
+                leader = leader,
+                command = shortened(command),
+                count = share(*copies, language),
+                needed = copies.needed()
+            ),
+            Self::Split => say!(language, "health-split").to_owned(),
+            Self::Stalled(servers) => say!(language, "health-stalled", servers = list(servers)),
+            Self::Wiped(servers) => say!(language, "health-wiped", servers = list(servers)),
+            Self::Outdated(servers) => say!(language, "health-outdated", servers = list(servers)),
+            Self::Joint { old, new } => {
+                let majority =
+                    |of: usize, group| share(Count { have: of / 2 + 1, of, group }, language);
+                let old = majority(*old, Group::Old);
+                say!(language, "health-joint", old = old, new = majority(*new, Group::New))
+            }
+            Self::Manual(0) => say!(language, "health-manual-none").to_owned(),
+            Self::Manual(1) => say!(language, "health-manual-one").to_owned(),
+            Self::Manual(count) => say!(language, "health-manual", count = count),
+            Self::Electing => say!(language, "health-electing").to_owned(),
+            Self::Leads { leader, term, up } if up.of == 1 => {
+                say!(language, "stage-leads", server = leader, term = term)
+            }
+            Self::Leads { leader, term, up } => {
+                say!(
+                    language,
+                    "health-leads",
+                    leader = leader,
+                    term = term,
+                    count = share(*up, language)
+                )
+            }
+            Self::CanCommit(leader) => say!(language, "health-can-commit", leader = leader),
+            Self::CannotCommit(leader) => say!(language, "health-cannot-commit", leader = leader),
+            Self::Successor(true) => say!(language, "health-successor").to_owned(),
+            Self::Successor(false) => say!(language, "health-no-successor").to_owned(),
+            Self::Absent(servers) => say!(language, "health-absent", servers = list(servers)),
+        }
+    }
+}
+
+impl Repair {
+    /// The label of its button.
+    #[must_use]
+    pub fn label(self, language: Language) -> String {
+        match self {
+            Self::Show(_) => say!(language, "repair-show").to_owned(),
+            Self::Rewind(_) => say!(language, "repair-rewind").to_owned(),
+            Self::Restart(id) => say!(language, "repair-restart", server = id),
+            Self::Unfreeze(id) => say!(language, "repair-unfreeze", server = id),
+            Self::Heal => say!(language, "repair-heal").to_owned(),
+            Self::Disk(id) => say!(language, "repair-disk", server = id),
+            Self::Recover(_) => format!("{}…", say!(language, "recovery-title")),
+            Self::Deliver(_) => say!(language, "repair-deliver").to_owned(),
+        }
+    }
+}
+
+impl Wait {
+    /// The reason in a few words.
+    #[must_use]
+    pub fn phrase(self, language: Language) -> String {
+        match self {
+            Self::Frozen(id) => say!(language, "wait-frozen", server = id),
+            Self::Copies(it) => {
+                say!(language, "wait-copies", count = share(it, language), needed = it.needed())
+            }
+            Self::Acknowledgements(it) => {
+                say!(language, "wait-acknowledgements", count = share(it, language))
+            }
+            Self::Apply(id) => say!(language, "wait-apply", server = id),
+            Self::Session => say!(language, "wait-session").to_owned(),
+            Self::ReadIndex(id) => say!(language, "wait-read-index", server = id),
+            Self::Append(id) => say!(language, "wait-append", server = id),
+            Self::Reply(id) => say!(language, "wait-reply", server = id),
+        }
+    }
+}
+
+fn no_quorum(up: Count, language: Language) -> String {
+    let count = share(up, language);
+    match up.have {
+        0 => say!(language, "health-no-quorum-none", group = group(up.group, language)),
+        1 => say!(language, "health-no-quorum-one", count = count, needed = up.needed()),
+        _ => say!(language, "health-no-quorum", count = count, needed = up.needed()),
+    }
+}
+
+/// `2 of 5 servers`.
+fn share(count: Count, language: Language) -> String {
+    let group = group(count.group, language);
+    say!(language, "health-count", have = count.have, of = count.of, group = group)
+}
+
+fn group(group: Group, language: Language) -> &'static str {
+    match group {
+        Group::Servers => say!(language, "health-servers"),
+        Group::Voters => say!(language, "health-voters"),
+        Group::Old => say!(language, "health-old-voters"),
+        Group::New => say!(language, "health-new-voters"),
+    }
+}
+
+/// `S1, S2 and S3`.
+fn list(servers: NodeSet, language: Language) -> String {
+    let mut names: Vec<String> = servers.iter().map(|it| it.to_string()).collect();
+    let last = names.pop().unwrap_or_default();
+    if names.is_empty() {
+        return last;
+    }
+    say!(language, "health-and", others = names.join(comma(language)), last = last)
+}
+
+fn shortened(command: &str) -> String {
+    const MAX_LETTERS: usize = 16;
+    match command.char_indices().nth(MAX_LETTERS) {
+        Some((end, _)) => format!("{}…", &command[..end]),
+        None => command.to_owned(),
+    }
+}

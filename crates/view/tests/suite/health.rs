@@ -1,0 +1,386 @@
+//! The sentence about the cluster: its truth, judged by counting and by playing on, and its pace.
+
+use playback::internal::{Health, Wait};
+use proptest::prelude::RngExt;
+use proptest::test_runner::{RngAlgorithm, TestRng};
+use raft::{NodeId, NodeSet};
+use sim::internal::{Recovery, RecoveryStyle, set, set_manual, wait_until};
+use sim::{
+    Act, Amount, ClientAct, Command, DiskAct, DiskState, LinkAct, LinkSelector, MemberAct, Outcome,
+    RequestStatus, RoleKind, Server, ServerAct, Settings, Span, Target, Time, World,
+};
+use std::collections::BTreeSet;
+use view::choice::Theme;
+use view::internal::{Headline, Page};
+use view::msg::Msg;
+use view::store::Store;
+use view::words::Language;
+
+const ENGLISH: Language = Language::ENGLISH;
+
+fn play(world: &mut World, ms: u64) {
+    let until = world.now() + Span::ms(ms);
+    while let Some((_, event)) = world.next().filter(|(at, _)| *at <= until) {
+        wait_until(world, world.next().map_or(until, |(at, _)| at));
+        world.step(event);
+    }
+    wait_until(world, until);
+}
+
+fn put(to: Target, key: &str) -> Act {
+    ClientAct::ask(to, Command::Put { key: key.into(), value: "1".into() }).into()
+}
+
+fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
+    let servers: Vec<NodeId> = world.all().iter().collect();
+    let one = servers[rng.random_range(0..servers.len())];
+    let other = servers[rng.random_range(0..servers.len())];
+    let side: NodeSet = servers.iter().copied().filter(|_| rng.random_bool(0.5)).collect();
+    Some(match rng.random_range(0..32) {
+        0..4 => ServerAct::Crash(one).into(),
+        4..9 => ServerAct::Restart(one).into(),
+        9 => ServerAct::Pause(one).into(),
+        10 => ServerAct::Resume(one).into(),
+        11..14 => LinkAct::Partition(vec![side]).into(),
+        14 => LinkAct::Heal().into(),
+        15 | 16 => LinkAct::Cut(LinkSelector::one(one, other)).into(),
+        17 => LinkAct::Cut(LinkSelector::around(one)).into(),
+        18 => LinkAct::Mend(LinkSelector::around(one)).into(),
+        19 => DiskAct::Becomes(one, DiskState::Stalled).into(),
+        20 => DiskAct::Becomes(one, DiskState::Fine).into(),
+        21 => ServerAct::Wipe(one).into(),
+        22 => MemberAct::Remove(one).into(),
+        23 => MemberAct::Add(world.next_server()?).into(),
+        24 => Recovery { server: one, style: RecoveryStyle::Etcd }.act(),
+        25 => set_manual(!world.settings().manual)?,
+        26 => set("pre-vote", Amount::Switch(true))?,
+        _ => put(Target::Leader, "x"),
+    })
+}
+
+/// The same world in automatic mode.
+fn automatic(world: &World) -> World {
+    let mut world = world.clone();
+    world.step(set_manual(false).expect("a setting"));
+    world
+}
+
+/// True if a new write to one of these servers is acknowledged within three seconds.
+fn commits(world: &World, servers: NodeSet) -> bool {
+    let mut world = automatic(world);
+    let since = world.record().number;
+    for _ in 0..30 {
+        for id in servers.iter() {
+            if world.server(id).is_some_and(|it| it.standing() == RoleKind::Leader) {
+                world.step(put(Target::Server(id), "probe"));
+            }
+        }
+        play(&mut world, 100);
+    }
+    world.ended_from(0).any(|it| {
+        let is_acknowledged =
+            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. });
+        since < it.records.0 && is_acknowledged
+    })
+}
+
+/// True if some server leads within a minute.
+fn elects(world: &World) -> bool {
+    let mut world = automatic(world);
+    (0..6_000).any(|_| {
+        play(&mut world, 10);
+        world.servers().iter().any(leads)
+    })
+}
+
+fn is_up(server: &Server) -> bool {
+    server.standing() != RoleKind::Down && !server.is_frozen()
+}
+
+fn leads(server: &Server) -> bool {
+    is_up(server) && server.standing() == RoleKind::Leader
+}
+
+/// Panics unless the English sentence is true of this world. Returns a name for its kind.
+fn judge(sentence: &str, world: &World) -> &'static str {
+    let words = || sentence.split(|it: char| !it.is_alphanumeric());
+    let server = |word: &str| world.server(NodeId::new(word.strip_prefix('S')?.parse().ok()?)?);
+    let named: Vec<&Server> = words().filter_map(server).collect();
+    let numbers: Vec<usize> = words().filter_map(|it| it.parse().ok()).collect();
+    let only_first = || NodeSet::from_iter([named[0].node().id()]);
+    let has = |part: &str| sentence.contains(part);
+    // A share is right if it is so in some server's configuration.
+    let is_share = |have: usize, of: usize, counts: &dyn Fn(&Server) -> bool| {
+        let configurations = world.servers().iter().map(|it| *it.node().configuration().0);
+        configurations.flat_map(|it| [it.voters, it.outgoing]).any(|voters| {
+            let members = voters.iter().filter_map(|id| world.server(id));
+            voters.len() == of && members.filter(|it| counts(it)).count() == have
+        })
+    };
+    let term_is = |server: &Server, term: usize| server.node().current_term().0 == term as u64;
+    // A change of members that is under way can still alter which servers count.
+    let disagrees = |it: &Server| {
+        let (configuration, index) = it.node().configuration();
+        *configuration != world.configuration().0 || it.node().commit_index() < index
+    };
+    let is_open_change = |it: &sim::RequestLife| {
+        let is_open = it.life == RequestStatus::Pending || world.now() < it.asked_at + Span::ms(50);
+        matches!(it.wish, sim::ClientOperation::Change(_)) && is_open
+    };
+    let is_changing = world.servers().iter().any(disagrees)
+        || world.ended_from(0).chain(world.pending()).any(is_open_change);
+    let is_stuck = || is_changing || !commits(world, world.all());
+    let is_leaderless = !world.servers().iter().any(leads);
+
+    let (kind, is_true) = if has("is violated") {
+        ("violated", !world.broken().is_empty())
+    } else if has("separate clusters") || has("Their running servers") {
+        let are_leaders = !has("lead separate") || named.iter().all(|it| leads(it));
+        let is_recovered = !sim::internal::recoveries(world).is_empty();
+        ("separate", is_recovered && are_leaders && named.iter().all(|it| is_up(it)))
+    } else if has("disk wipe") {
+        ("wiped", named.iter().all(|it| it.disk().durable().replaced) && is_stuck())
+    } else if has("No quorum: no") {
+        ("no quorum", is_stuck())
+    } else if has("No quorum") {
+        let [have, of, needed] = numbers[..] else { panic!("{sentence}") };
+        let is_counted = is_share(have, of, &is_up) && have < needed && needed == of / 2 + 1;
+        ("no quorum", is_counted && is_stuck())
+    } else if has("not know yet") {
+        let is_behind = |it: &&Server| it.node().current_term() < named[0].node().current_term();
+        let all_lead = named.iter().all(|it| leads(it));
+        ("deposed", all_lead && term_is(named[0], numbers[0]) && named[1..].iter().all(is_behind))
+    } else if has("is cut off") {
+        let [.., have, of, needed] = numbers[..] else { panic!("{sentence}") };
+        let leader = named[0].node().id();
+        let is_reached = |it: &Server| {
+            let id = it.node().id();
+            is_up(it) && world.connects(id, leader) && world.connects(leader, id)
+        };
+        let mut entries =
+            world.pending().filter(|it| it.server == leader).filter_map(|it| it.entry);
+        let is_counted = if has("is on") {
+            entries.any(|at| {
+                is_share(have, of, &|it| it.node().log().term_at(at.index) == Some(at.term))
+            })
+        } else {
+            is_share(have, of, &is_reached)
+        };
+        let cannot_commit = is_changing || !commits(world, only_first());
+        ("cut off", leads(named[0]) && is_counted && have < needed && cannot_commit)
+    } else if has("network is split") || has("outdated log") {
+        (if has("split") { "split" } else { "outdated" }, is_leaderless && is_stuck())
+    } else if has("No other voter reaches") {
+        ("no successor", is_stuck())
+    } else if has("Another voter reaches") {
+        let reaches_several = |it: &Server| {
+            let others = world.servers().iter().filter(|it| is_up(it)).map(|it| it.node().id());
+            let reached = others.filter(|id| world.connects(it.node().id(), *id)).count();
+            is_up(it) && world.configuration().0.voters.majority() <= reached
+        };
+        ("successor", is_changing || world.servers().iter().any(reaches_several))
+    } else if has("cannot write to disk") {
+        ("stalled", named.iter().all(|it| it.disk().state() == DiskState::Stalled))
+    } else if has("Commits need") {
+        ("joint", world.servers().iter().any(|it| it.node().configuration().0.is_joint()))
+    } else if has("Your turn") {
+        let waiting = numbers.first().copied().unwrap_or(0);
+        ("manual", world.settings().manual && world.messages().count() == waiting)
+    } else if has("No leader yet") {
+        ("electing", is_leaderless && (is_changing || elects(world)))
+    } else if has("writes can commit") {
+        ("can commit", is_changing || commits(world, world.all()))
+    } else if has("cannot commit a new write") {
+        ("cannot commit", leads(named[0]) && (is_changing || !commits(world, only_first())))
+    } else if has("Down or frozen") {
+        ("absent", !named.is_empty() && !named.iter().any(|it| is_up(it)))
+    } else {
+        let is_counted = numbers.len() == 1 || is_share(numbers[1], numbers[2], &is_up);
+        ("leads", leads(named[0]) && term_is(named[0], numbers[0]) && is_counted)
+    };
+    assert!(is_true, "{sentence}");
+    kind
+}
+
+#[test]
+fn every_sentence_is_true_of_its_state() {
+    let mut kinds = BTreeSet::new();
+    for seed in 0..scale::count(200) {
+        let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
+        let mut settings = Settings { servers: rng.random_range(1..=5), ..Settings::default() };
+        settings.raft.paxos = seed % 7 == 0;
+        let mut world = World::new(settings, seed);
+        play(&mut world, 500);
+        for _ in 0..12 {
+            let Some(act) = random_act(&world, &mut rng).filter(|it| world.allows(it).is_ok())
+            else {
+                continue;
+            };
+            println!("seed {seed}, at {}: {act:?}", world.now());
+            world.step(act);
+            let pause =
+                if world.settings().manual { 0 } else { [0, 5, 60, 600][rng.random_range(0..4)] };
+            play(&mut world, pause);
+            let health = Health::of(&world);
+            for condition in [health.main].iter().chain(&health.other) {
+                kinds.insert(judge(&condition.sentence(ENGLISH), &world));
+            }
+            for act in health.repairs.iter().filter_map(|it| it.act()) {
+                assert_eq!(world.allows(&act), Ok(()));
+            }
+        }
+    }
+    assert!(12 <= kinds.len() || !scale::is_full(), "{kinds:?}");
+}
+
+fn open(text: &str, ms: u64) -> Store {
+    let text = format!("raft-scenario 1\n{text}");
+    let mut store = Store::open("https://a.example/", &text, ENGLISH, Theme::System);
+    store.dispatch(Msg::Seek(Time::ms(ms)));
+    store
+}
+
+fn headline(store: &mut Store) -> Headline {
+    Page::of(store, false).headline.as_deref().cloned().expect("a headline")
+}
+
+const FIVE: &str = "servers 5\nat 0us timeout S1\nat 300ms put x 1\n";
+
+#[test]
+fn each_stuck_cluster_says_why_and_offers_its_repairs() {
+    let constrained = "at 400ms cut S5<->all\nat 410ms put y 1\nat 500ms crash S1\nat 500ms cut S2<->all\n\
+        at 500ms cut S3<->all\nat 500ms mend S5<->all";
+    for (faults, sentence, repairs) in [
+        ("", "S1 leads term 1, and 5 of 5 servers are up.", ""),
+        (
+            "at 400ms crash S1\nat 400ms pause S2\nat 400ms crash S3",
+            "No quorum: 2 of 5 servers are up, and 3 are needed.",
+            "Restart S1, Forced recovery…",
+        ),
+        (
+            "at 400ms crash S3\nat 400ms partition S1 S2\nat 410ms put x 5",
+            "The leader S1 is cut off: “put x 5” is on 2 of 5 servers and needs 3.",
+            "Heal the network, Restart S3",
+        ),
+        (
+            "at 400ms crash S1\nat 400ms partition S2 S3",
+            "No leader: the network is split, and no voter reaches a majority.",
+            "Heal the network, Restart S1",
+        ),
+        ("at 400ms disk S1 stalled", "S1 cannot write to disk.", "Repair S1’s disk"),
+        (
+            constrained,
+            "No leader: only S5 can reach a majority, but with an outdated log.",
+            "Heal the network, Restart S1",
+        ),
+        (
+            "at 400ms cut S1<->all\nat 401ms timeout S2",
+            "S2 leads term 2; S1 does not know yet.",
+            "Heal the network",
+        ),
+    ] {
+        let mut store = open(&format!("{FIVE}{faults}\nend 2s"), 1_000);
+        let shown = headline(&mut store);
+        let labels: Vec<&str> = shown.repairs.iter().map(|(label, _)| label.as_str()).collect();
+        assert_eq!((shown.sentence.as_str(), labels.join(", ").as_str()), (sentence, repairs));
+        judge(sentence, store.timeline().world());
+    }
+}
+
+#[test]
+fn the_judge_rejects_a_sentence_of_another_state() {
+    let store = open(&format!("{FIVE}end 2s"), 1_000);
+    for sentence in [
+        "S2 leads term 1, and 5 of 5 servers are up.",
+        "S1 leads term 1, and 4 of 5 servers are up.",
+        "No quorum: no servers are up.",
+        "No other voter reaches a majority either.",
+        "No leader yet: enough servers are up to elect one.",
+    ] {
+        let judged = std::panic::AssertUnwindSafe(|| judge(sentence, store.timeline().world()));
+        assert!(std::panic::catch_unwind(judged).is_err(), "{sentence}");
+    }
+}
+
+#[test]
+fn a_pending_request_says_where_its_entry_is() {
+    for (faults, reason) in [
+        ("at 400ms partition S1 S2\nat 410ms put y 1", "on 2 of 5 servers, needs 3"),
+        ("at 400ms pause S1\nat 410ms put y 1 to S1", "S1 is frozen"),
+        ("at 400ms cut all->S1\nat 410ms put y 1", "on 5 of 5 servers, waits for acknowledgements"),
+        (
+            "at 400ms cut S1<->all\nat 410ms read x read-index",
+            "waits until S1 knows that it is current",
+        ),
+    ] {
+        let store = open(&format!("{FIVE}{faults}\nend 2s"), 500);
+        let world = store.timeline().world();
+        let request = world.pending().next().expect("a pending request");
+        assert_eq!(Wait::of(world, request).phrase(ENGLISH), reason);
+    }
+}
+
+#[test]
+fn while_a_run_plays_a_sentence_stays_until_it_has_been_read() {
+    const FRAME_MS: f64 = 100.0;
+    let mut changes = 0;
+    for lesson in scenario::lessons::ALL {
+        let script = lesson.scenario().script;
+        let text = scenario::print(&scenario::Scenario {
+            script,
+            end: Time::ms(9_000),
+            ..Default::default()
+        });
+        for speed in [17, 24, 30] {
+            let mut store = Store::open("", &text, ENGLISH, Theme::System);
+            store.dispatch(Msg::Speed(speed));
+            if !store.is_moving() {
+                store.dispatch(Msg::PlayOrPause);
+            }
+            let mut shown = headline(&mut store);
+            let mut age = 0.0;
+            for _ in 0..40 {
+                store.dispatch(Msg::Tick(FRAME_MS));
+                age += FRAME_MS;
+                let now = headline(&mut store);
+                let truth = Health::of(store.timeline().world()).main.sentence(ENGLISH);
+                assert!(now.sentence == truth || now.is_outdated, "{}", lesson.name);
+                if now.sentence != shown.sentence && store.is_moving() && !now.is_violation {
+                    assert!(2_600.0 <= age, "{}: {} after {age} ms", lesson.name, now.sentence);
+                    age = 0.0;
+                    changes += 1;
+                }
+                shown = now;
+            }
+        }
+    }
+    assert!(30 < changes, "{changes}");
+}
+
+#[test]
+fn an_action_or_a_pause_replaces_the_sentence_at_once() {
+    let mut store = open(&format!("{FIVE}end 2s"), 400);
+    store.dispatch(Msg::PlayOrPause);
+    store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
+    assert!(headline(&mut store).sentence.starts_with("No leader yet"));
+    store.dispatch(Msg::Speed(30));
+    store.dispatch(Msg::Tick(900.0));
+    assert!(headline(&mut store).is_outdated);
+    store.dispatch(Msg::PlayOrPause);
+    assert!(headline(&mut store).sentence.ends_with("and 4 of 5 servers are up."));
+}
+
+#[test]
+fn lost_messages_do_not_push_decisions_out_of_why() {
+    let mut store = open(
+        &format!("{FIVE}at 400ms crash S3\nat 400ms partition S1 S2\nat 410ms put x 5\nend 9s"),
+        700,
+    );
+    let lost = |store: &mut Store| {
+        let whys = Page::of(store, false).frame.why.clone();
+        (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
+    };
+    assert_eq!(lost(&mut store), (0, 12));
+    store.dispatch(view::intent::Intent::ShowLosses(true));
+    assert!(0 < lost(&mut store).0);
+}

@@ -1,0 +1,92 @@
+//! The sentence about the cluster, and the actions that could help.
+
+use crate::dispatch::Dispatch;
+use scenario::say;
+use std::rc::Rc;
+use view::intent::Intent;
+use view::internal::Headline;
+use view::words::Language;
+use yew::prelude::*;
+
+/// The name of the element, which gets the focus back from the list of recoveries.
+pub(crate) const HEADLINE: &str = "headline";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) headline: Rc<Headline>,
+    pub(crate) language: Language,
+    pub(crate) dispatch: Dispatch,
+}
+
+#[component]
+pub(crate) fn HeadlinePanel(props: &Props) -> Html {
+    let Props { headline, language, dispatch } = props;
+    let announcement = use_memo(headline.kind, |_| headline.sentence.clone());
+    // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
+    let held = use_state_eq(|| None::<Vec<(String, Intent)>>);
+    let hold = {
+        let held = held.clone();
+        let repairs = headline.repairs.clone();
+        Callback::from(move |()| {
+            if held.is_none() {
+                held.set(Some(repairs.clone()));
+            }
+        })
+    };
+    let release = {
+        let held = held.setter();
+        Callback::from(move |()| held.set(None))
+    };
+    let button = |(place, repair): (usize, &(String, Intent))| {
+        let (label, intent) = repair.clone();
+        let is_current = !headline.is_outdated && headline.repairs.contains(repair);
+        let release = release.clone();
+        let dispatch = dispatch.clone();
+        let onclick = move |_: MouseEvent| {
+            release.emit(());
+            if is_current {
+                dispatch.emit(intent.clone());
+            }
+        };
+        html! {
+            <button
+                class={(place == 0).then_some("primary")}
+                aria-disabled={(!is_current).then_some("true")}
+                {onclick}
+                onpointerenter={hold.reform(|_| ())}
+                onfocus={hold.reform(|_| ())}
+            >
+                <span key={label.clone()}>{ label }</span>
+            </button>
+        }
+    };
+    let class = classes!(
+        "health",
+        headline.is_violation.then_some("is-violation"),
+        headline.is_outdated.then_some("is-outdated")
+    );
+    html! {
+        <section
+            data-name={HEADLINE}
+            {class}
+            tabindex="-1"
+            aria-label={say!(language, "health-title")}
+        >
+            <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
+            <p key={format!("other {}", headline.other)} class="health-other">
+                { &headline.other }
+            </p>
+            <div
+                key="repairs"
+                class="repairs"
+                onpointerleave={release.reform(|_| ())}
+                onfocusout={release.reform(|_| ())}
+            >
+                { for held.as_ref().unwrap_or(&headline.repairs).iter().enumerate().map(button) }
+            </div>
+            <p key="announcement" class="unseen" aria-live="polite">
+                <span key={announcement.to_string()}>{ announcement.as_str() }</span>
+            </p>
+        </section>
+    }
+}

@@ -1,0 +1,98 @@
+//! The meaning of the shapes in the ring and of the entries in the logs.
+
+use super::word::named;
+use scenario::say;
+use sim::MessageKind;
+use view::frame::{Cluster, Mark};
+use view::shapes::shape_id;
+use view::words::Language;
+use yew::prelude::*;
+
+/// The whole legend, behind a button.
+pub(super) fn menu(cluster: &Cluster, is_log: bool, language: Language) -> Html {
+    html! {
+        <details class="dropdown legend-menu">
+            <summary>{ say!(language, "legend-title") }</summary>
+            <div>
+                if !is_log {
+                    { shapes(&cluster.marks(), cluster.has_snapshots, language) }
+                    <p>{ say!(language, "arc-hint") }</p>
+                }
+                <p class="legend term-0">{ entries(language, is_log) }</p>
+            </div>
+        </details>
+    }
+}
+
+/// The borders and marks of entries.
+pub(super) fn entries(language: Language, is_log: bool) -> Html {
+    html! {
+        <>
+            <span>
+                { swatch("is-committed") }
+                { named("committed", say!(language, "legend-solid"), language) }
+            </span>
+            <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
+            if !is_log {
+                <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
+                <span>
+                    <b>{ "▲" }</b>
+                    { named("next", say!(language, "legend-next"), language) }
+                </span>
+                <span>
+                    <b>{ "◆" }</b>
+                    { named("match", say!(language, "legend-match"), language) }
+                </span>
+            }
+        </>
+    }
+}
+
+/// The colour of an entry that conflicts with the leader's log.
+pub(super) fn conflict(language: Language) -> Html {
+    html! { <span>{ swatch("is-conflict") }{ say!(language, "legend-conflict") }</span> }
+}
+
+fn swatch(class: &'static str) -> Html {
+    html! { <i class={classes!("swatch", class)} /> }
+}
+
+/// The meaning of each shape.
+fn shapes(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
+    const KINDS: [MessageKind; 7] = [
+        MessageKind::VoteRequest,
+        MessageKind::Vote,
+        MessageKind::VoteDenial,
+        MessageKind::Heartbeat,
+        MessageKind::Entries,
+        MessageKind::Acknowledgement,
+        MessageKind::Refusal,
+    ];
+    let item = |kind: MessageKind| {
+        html! {
+            <li>
+                <svg class="term-none" viewBox="-13 -10 26 20" aria-hidden="true">
+                    <use href={format!("#{}", shape_id(kind))} />
+                </svg>
+                { language.part("message", kind.id(), 1) }
+            </li>
+        }
+    };
+    html! {
+        <ul class="shapes">
+            { for KINDS.into_iter().chain(has_snapshots.then_some(MessageKind::Snapshot)).map(item) }
+            { for marks.iter().map(|mark| mark_item(*mark, language)) }
+        </ul>
+    }
+}
+
+fn mark_item(mark: Mark, language: Language) -> Html {
+    html! {
+        <li key={mark.id()}>
+            <svg class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
+                <use href={format!("#mark-{}", mark.id())} />
+            </svg>
+            { language.part("mark", mark.id(), 0) }
+        </li>
+    }
+}

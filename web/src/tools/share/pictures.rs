@@ -1,0 +1,88 @@
+//! The pictures of the Share dialog, which are drawn once for each choice.
+
+use picture::Passage;
+use std::rc::Rc;
+use view::animation::AnimationOptions;
+use view::choice::{Panel, Tab};
+use view::frame::Dialog;
+use view::internal::file_name;
+use view::stage::{Plan, Screen};
+use view::store::Store;
+
+/// The dialog's picture, with the choices for an animation; without them it shows the current moment.
+#[derive(Default)]
+pub(crate) struct Drawn(Option<(Option<AnimationOptions>, Rc<Picture>)>);
+
+/// A picture of the run.
+#[derive(PartialEq)]
+pub(super) struct Picture {
+    /// The SVG, or the reason why there is none.
+    pub(super) svg: Result<String, String>,
+    /// The preview of the link, which shows the whole run. An animation has no previews.
+    pub(super) link: Option<String>,
+    /// The preview of the embed.
+    pub(super) embed: Option<String>,
+    /// The name of the run's files, without an extension.
+    pub(super) name: String,
+}
+
+impl Drawn {
+    /// Draws the picture of the dialog, unless it is there already.
+    pub(crate) fn follow(&mut self, dialog: Option<&Dialog>, store: &Store) {
+        let Some(Dialog::Share { film, .. }) = dialog else {
+            self.0 = None;
+            return;
+        };
+        let film = film.as_ref().map(|it| it.film.clone());
+        if self.0.as_ref().is_some_and(|(drawn, _)| *drawn == film) {
+            return;
+        }
+        let svg = film.clone().map_or_else(|| still(store), |film| animation(store, film));
+        let name = file_name(&store.scenario(), store.language());
+        let embed = if film.is_none() { embedded(store) } else { None };
+        let link = if film.is_none() { whole_run(store) } else { None };
+        self.0 = Some((film, Rc::new(Picture { svg, link, embed, name })));
+    }
+
+    pub(super) fn picture(&self) -> Option<Rc<Picture>> {
+        self.0.as_ref().map(|(_, drawn)| drawn.clone())
+    }
+}
+
+/// The current moment: the stage if it is shown, or else the cluster, the last event and the logs.
+fn still(store: &Store) -> Result<String, String> {
+    let is_staged = store.screen() != Screen::Lab;
+    let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
+    let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
+    let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
+    let picture = picture::Picture {
+        panels,
+        theme: view::internal::panels(store).theme,
+        ..Default::default()
+    };
+    picture.draw_on(store, stage).map_err(|why| why.to_string())
+}
+
+fn whole_run(store: &Store) -> Option<String> {
+    let panels = vec![Panel::Cluster, Panel::Timeline];
+    let theme = view::internal::panels(store).theme;
+    picture::Picture { panels, theme, ..Default::default() }.draw(store).ok()
+}
+
+/// The current moment as an embed shows it.
+fn embedded(store: &Store) -> Option<String> {
+    let stage = Plan::of(&store.scenario());
+    let mut picture =
+        picture::Picture { theme: view::internal::panels(store).theme, ..Default::default() };
+    if stage.is_some() {
+        picture.panels = vec![Panel::Cluster];
+    }
+    picture.draw_on(store, stage).ok()
+}
+
+fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
+    let AnimationOptions { from, until, slower, panels, theme } = film;
+    let picture = picture::Picture { panels, theme, ..Default::default() };
+    let passage = Passage { from, until, slower: f64::from(slower) };
+    picture.play(store, passage).map_err(|why| why.to_string())
+}

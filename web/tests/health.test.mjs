@@ -1,0 +1,80 @@
+// The sentence about the cluster, its buttons, the Legend and the code block of Share.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { becomes, drawn, together } from './support/browser.mjs';
+import { click, openLab } from './support/lab.mjs';
+
+const here = together();
+const sentence = (page) => page.locator('.health-main').textContent();
+
+/** Opens five servers with the leader S1, and pauses at the end of these lines. */
+async function open(t, lines, options) {
+  const text = `raft-scenario 1\nservers 5\nat 0us timeout S1\n${lines.join('\n')}\n`;
+  const page = await openLab(t, here, `scenario/${encodeURIComponent(text)}`, { ready: '.health', reducedMotion: 'reduce', ...options });
+  const pause = page.locator('.timeline').getByRole('button', { name: 'Pause' });
+  if (await pause.count()) await pause.click();
+  await page.keyboard.press('End');
+  return page;
+}
+
+const LOST_QUORUM = ['at 300ms crash S1', 'at 300ms crash S2', 'at 300ms crash S3', 'end 400ms'];
+
+test('a lost quorum is said at every size, and its repair moves nothing', async (t) => {
+  for (const [width, height] of [[1440, 900], [1280, 585], [390, 844]]) {
+    const page = await open(t, LOST_QUORUM, { width, height });
+    await becomes(() => sentence(page), (it) => it === 'No quorum: 2 of 5 servers are up, and 3 are needed.');
+    const places = () => Promise.all(['.stage', '.panel.why'].map((it) => page.locator(it).boundingBox()));
+    const before = await places();
+    await click(page, 'Restart S1');
+    assert.match(await sentence(page), /^No leader yet/);
+    assert.equal(await page.locator('.health [aria-live]').textContent(), await sentence(page));
+    assert.deepEqual(await places(), before);
+    await page.keyboard.press('u');
+    await becomes(() => sentence(page), (it) => it.startsWith('No quorum'));
+  }
+});
+
+test('a forced recovery opens from the sentence, and leaves two clusters with their own majorities', async (t) => {
+  const page = await open(t, LOST_QUORUM, { width: 1440, height: 900 });
+  await page.getByRole('button', { name: 'Forced recovery…' }).press('Enter');
+  await page.locator('.menu').waitFor();
+  await page.keyboard.press('Escape');
+  await becomes(() => page.evaluate(() => document.activeElement.className), (it) => it === 'health');
+  await click(page, 'More faults and members');
+  await page.locator('.menu').getByRole('button', { name: 'Forced recovery…' }).click();
+  await click(page, 'etcd');
+  assert.equal(await sentence(page), 'The forced recovery has left separate clusters.');
+  assert.match(await page.locator('.majority').textContent(), /3 of 5 \| S5 · majority: 1 of 1/);
+  assert.equal(await page.locator('.cluster-borders .border').count(), 1);
+  assert.doesNotMatch(await page.locator('.timeline').innerHTML(), /S5 crashes/);
+});
+
+test('a button under the pointer is disabled, not replaced', async (t) => {
+  const page = await open(t, [...LOST_QUORUM.slice(0, 3), 'at 350ms restart S1', 'end 400ms'], { width: 1440, height: 900 });
+  while (!(await sentence(page)).startsWith('No quorum')) {
+    await page.keyboard.press('ArrowLeft');
+    await drawn(page);
+  }
+  const restart = page.locator('.repairs button').first();
+  await restart.hover();
+  await page.keyboard.press('End');
+  await becomes(() => restart.getAttribute('aria-disabled'), (it) => it === 'true');
+  assert.equal(await restart.textContent(), 'Restart S1');
+  await page.mouse.move(0, 0);
+  await restart.waitFor({ state: 'detached' });
+});
+
+test('a pending write explains itself, and Share copies that moment as a code block', async (t) => {
+  const page = await open(t, ['at 300ms partition S1 S2', 'at 310ms put x 5', 'end 400ms'], { permissions: ['clipboard-read', 'clipboard-write'] });
+  await page.locator('.requests').getByText('on 2 of 5 servers, needs 3').waitFor();
+  await page.locator('.legend-menu summary').press('Enter');
+  await page.getByText('vote granted').waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByText('vote granted').waitFor({ state: 'hidden' });
+  await click(page, 'Share');
+  await click(page, 'Copy code');
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^```raft\n# embed: panels=stage start=400ms\nraft-scenario 1\n[^]*put x 5\n[^]*```$/);
+  assert.equal(await page.locator('.share .preview img').count(), 3);
+});
