@@ -5,6 +5,8 @@
   // Imported by another module it cannot know where it came from.
   const HOME = own && new URL('.', own.src).href;
   const VERSION = 1;
+  // The time after which a silent player of another origin counts as failed.
+  const PATIENCE_MS = 30_000;
   // What an option is without its attribute; those of null matter at the start alone.
   const OPTIONS = {
     panels: 'cluster', controls: 'true', theme: 'auto', loop: 'false', readonly: 'false',
@@ -13,20 +15,21 @@
   // The languages of the player, each with the label of the Play button. The build adds the others.
   const PLAY = { en: 'Play' };
   // The code blocks of documentation tools. `crates/figure/src/scan.rs` finds the same ones.
-  const BLOCKS = 'div.highlight-raft, div.language-raft, pre.raft, pre.language-raft, pre > code.raft, pre > code.language-raft';
+  const BLOCKS = 'div.highlight-raft, div.language-raft, pre.raft, pre.language-raft, pre[data-language=raft], pre > code:is(.raft, .language-raft, [data-language=raft])';
   const sheet = new CSSStyleSheet();
   sheet.replaceSync([
     ':host { display: block; position: relative; margin: 1em 0 }',
     ':host([hidden]), slot { display: none }',
     'iframe { display: block; width: 100%; border: 0; border-radius: 8px; color-scheme: inherit }',
     '.drawn + iframe:not(.ready) { position: absolute; inset: 0; height: 100%; opacity: 0; pointer-events: none }',
-    '.drawn:not(:has(+ .ready, ~ p)) { display: block }',
+    '.drawn:not(:has(+ .ready, ~ p:not(.failed))) { display: block }',
     // A figure keeps its place under the player, so that the page does not move.
     '@media screen { .figure:has(+ .ready) { display: block; float: left; width: 100%; margin-right: -100%; visibility: hidden; opacity: 0 } }',
     ':host::after { content: ""; display: block; clear: both }',
     'button { padding: 0 16px; height: 36px; border: 0; border-radius: 18px; background: #1f5fbf; color: #fff; font: 600 14px system-ui; cursor: pointer }',
     'button::before { content: ""; display: inline-block; margin-right: 8px; border: solid transparent; border-width: 5px 0 5px 9px; border-left-color: #fff }',
     'button[aria-busy] { opacity: 0.6; cursor: progress }',
+    'p button { margin: 0 1em 0 0; height: 28px } p span { display: block; margin-bottom: 0.5em } p a { color: inherit }',
     '.drawn ~ button { position: absolute; left: 14px; bottom: 7px }',
     '@media print { slot.drawn { display: block } .drawn + iframe, button { display: none } }',
     'p { margin: 0; padding: 0.7em 1em; border: 2px solid #d33; border-radius: 8px; overflow-wrap: anywhere }',
@@ -116,12 +119,32 @@
       this.#tell('error', { says });
     }
 
+    /** Says why the player did not start, with ways to go on. The frame stays, in case it is only late. */
+    #fail(says) {
+      const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+      const retry = () => {
+        this.#frame?.remove();
+        this.#frame = undefined;
+        this.#begin();
+        this.play().catch(() => {});
+      };
+      this.#alert.className = 'failed';
+      this.#alert.replaceChildren(
+        create('span', { textContent: `Raft Playground: ${says}` }),
+        create('button', { textContent: 'Retry', onclick: retry }),
+        create('a', { textContent: 'Open in the playground', target: '_blank', href: Object.assign(new URL(this.#frame.src), { search: '' }) }),
+      );
+      this.shadowRoot.append(this.#alert);
+      this.#break(says);
+    }
+
     /** Shows an error in place of the run. */
     #refuse(says) {
       this.#frame?.remove();
       this.#port?.close();
       removeEventListener('message', this.#greet);
       this.#frame = this.#port = undefined;
+      this.#alert.className = '';
       this.#alert.textContent = `Raft Playground: ${says}`;
       this.shadowRoot.append(this.#alert);
       this.#break(says);
@@ -296,6 +319,10 @@
       frame.onload = () => {
         const page = frame.contentDocument;
         const next = new URL(frame.src);
+        // A frame that the browser refuses looks like a page of another origin, but never greets.
+        const failsIfSilent = () => frame === this.#frame && !this.#port && !this.#broken
+          && this.#fail(`The player at ${next.origin}${next.pathname} did not load. Check the network, and that frame-src and X-Frame-Options allow it.`);
+        if (!page) setTimeout(failsIfSilent, next.origin === self.origin ? 0 : PATIENCE_MS);
         // A host that drops the trailing slash breaks the player's relative URLs, and also redirects `index.html`.
         if (page && `${page.location.pathname}/` === next.pathname.replace(/index\.html$/, '')) {
           frame.src = Object.assign(next, { pathname: `${page.location.pathname}/index.htm` });
@@ -371,18 +398,21 @@
       const isIts = origin === new URL(frame.src).origin || (self.origin === 'null' && origin === 'null');
       if (source !== frame.contentWindow || !data?.raftPlayground) return;
       if (!isIts) {
-        this.#break(`The playground moved to ${origin}: write that address in src.`);
+        this.#fail(`The playground moved to ${origin}: write that address in src.`);
         return;
       }
       if (data.raftPlayground !== VERSION) {
-        this.#break(`This page's embed.js speaks version ${VERSION}, the playground ${data.raftPlayground}.`);
+        this.#fail(`This page's embed.js speaks version ${VERSION}, the playground ${data.raftPlayground}.`);
         return;
       }
       if (data.failed) {
-        this.#break('The playground could not start.');
+        // Without a picture, the frame shows its own message.
+        if (frame.inert) this.#fail(`The playground could not start. Check the network, and that script-src allows 'wasm-unsafe-eval'.`);
+        else this.#break('The playground could not start.');
         return;
       }
       this.#broken = undefined;
+      this.#alert.remove();
       const { port1, port2 } = new MessageChannel();
       this.#port?.close();
       this.#lose('The iframe was reloaded.');
@@ -459,6 +489,8 @@
     for (const block of document.querySelectorAll(BLOCKS)) {
       if (!block.isConnected) continue;
       block.querySelectorAll('span:is(.linenos, .lineno, .ln)').forEach((it) => it.remove());
+      // Expressive Code writes a `div` for each line, without a line break.
+      block.querySelectorAll('pre div').forEach((it) => it.querySelector('div') || it.textContent.endsWith('\n') || it.append('\n'));
       const text = (block.querySelector('pre') ?? block).textContent;
       const element = document.createElement('raft-playground');
       for (const part of [block.closest('pre') ?? block, ...block.querySelectorAll('code'), block]) {

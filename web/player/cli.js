@@ -13,9 +13,9 @@ const PAGE = fileURLToPath(new URL('./page', import.meta.url));
 const USAGE = `Usage:
   raft-playground serve [--port N]   serves the playground at 127.0.0.1:N (default: 8080)
   raft-playground copy FOLDER        copies it into a site's static files, such as docs/raft
-  raft-playground render SITE [--playground URL]
+  raft-playground render SITE [--playground URL] [--strict]
                                      adds a picture to each raft code block and embed of a built site;
-                                     pages that lack the player at URL get its script`;
+                                     pages that lack the player at URL get its script; --strict fails on warnings`;
 /** The files whose names change with each build. */
 const HASHED = /^(raft-playground|page)-[0-9a-f]{8,}[._]/;
 
@@ -48,12 +48,12 @@ function copy(folder) {
 }
 
 try {
-  const options = /** @type {const} */ ({ port: { type: 'string' }, playground: { type: 'string' }, help: { type: 'boolean', short: 'h' } });
+  const options = /** @type {const} */ ({ port: { type: 'string' }, playground: { type: 'string' }, strict: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } });
   const { values, positionals: [command, ...rest] } = parseArgs({ options, allowPositionals: true });
   if (values.help || command === 'help') console.log(USAGE);
   else if (command === 'serve' && rest.length === 0) serve(values.port ?? '8080');
   else if (command === 'copy' && rest.length === 1) copy(rest[0]);
-  else if (command === 'render' && rest.length === 1) process.exitCode = render(rest[0], values.playground);
+  else if (command === 'render' && rest.length === 1) process.exitCode = render(rest[0], values.playground, values.strict);
   else fail(USAGE);
 } catch (error) {
   fail(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);

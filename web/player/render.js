@@ -24,8 +24,13 @@ function replace(file, bytes) {
   }
 }
 
-/** Renders all pages, and writes them only if none has an error. Returns the exit code. @param {string} site @param {string} [playground] */
-export function render(site, playground) {
+/**
+ * Renders all pages, and writes them only if none has an error. Returns the exit code.
+ * @param {string} site
+ * @param {string} [playground]
+ * @param {boolean} [isStrict] True if warnings are errors.
+ */
+export function render(site, playground, isStrict) {
   const [root, paths] = statSync(site).isFile() ? [dirname(site), [basename(site)]] : [site, pages(site).sort()];
   if (!paths.length) throw new Error(`${site}: expected HTML files, found none; build the site first`);
   /** @type {[string, Uint8Array][]} */
@@ -36,7 +41,8 @@ export function render(site, playground) {
     const html = readFileSync(join(root, path));
     try {
       const [rendered, count, warnings] = renderPage(html, root, path, playground);
-      for (const warning of warnings) console.error(warning);
+      if (isStrict) errors.push(...warnings);
+      else for (const warning of warnings) console.error(warning);
       figures += count;
       if (!html.equals(rendered)) changed.push([join(root, path), rendered]);
     } catch (error) {

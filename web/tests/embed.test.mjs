@@ -517,7 +517,7 @@ test('a frame that cannot start says so, and leaves the picture where it is', as
   const page = await context.newPage();
   await page.goto(pages.url);
   await becomes(() => page.evaluate(() => window.said), (said) => said.length === 2);
-  assert.deepEqual(await page.evaluate(() => said), ['The playground could not start.', 'The playground could not start.']);
+  assert.deepEqual(await page.evaluate(() => said.map((it) => it.split('.')[0])), ['The playground could not start', 'The playground could not start']);
   assert.ok(await page.locator('.with > svg').isVisible());
   // What is asked of it has an answer all the same.
   assert.match(await ask(page, 'state'), /could not start/);

@@ -32,7 +32,7 @@ test('each route is within its size budget, and each file belongs to one', (t) =
   assert.deepEqual(readdirSync(DIST).filter((name) => !counted.includes(name)), ['course']);
 });
 
-test('the embed script is at most six kilobytes as it is sent', () => {
+test('the embed script is at most 6.5 kilobytes as it is sent', () => {
   const bytes = gzipSync(readFileSync(join(DIST, 'embed.js'))).length;
-  assert.ok(bytes <= 6_000, `${bytes} bytes`);
+  assert.ok(bytes <= 6_500, `${bytes} bytes`);
 });

@@ -16,6 +16,9 @@ pub struct Rendered {
     pub warnings: Vec<String>,
 }
 
+const UNMARKED: &str = "this block holds a scenario, but the site generator has not marked it as raft, so it is no \
+    figure; make the generator keep the block's language, or start the block with \"# source\" to show it as text";
+
 /// A function from a path in the site, with `/` between its parts, to the file's bytes.
 type ReadSite<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 type Edit = (Range<usize>, String);
@@ -66,6 +69,9 @@ pub fn render_page(
             }
             Err(all) => errors.extend(all.iter().map(locate)),
         }
+    }
+    for start in &page.unmarked {
+        warnings.push(format!("{}:{}: warning: {UNMARKED}", name(path), line(*start) + 1));
     }
     if !errors.is_empty() {
         return Err(errors);

@@ -11,6 +11,9 @@ const ELEMENT: &str = "raft-playground";
 /// The classes of line numbers inside a block, as Pygments and Chroma write them.
 const LINE_NUMBERS: [&str; 3] = ["linenos", "lineno", "ln"];
 
+/// The language of a block that shows a scenario as source.
+const SOURCE: &str = "raft-scenario";
+
 /// The parts of a page that rendering needs. Positions are byte offsets.
 #[derive(Debug, Default)]
 pub(crate) struct Page {
@@ -23,6 +26,8 @@ pub(crate) struct Page {
     pub(crate) has_load_default: bool,
     pub(crate) head_end: Option<usize>,
     pub(crate) embeds: Vec<Found>,
+    /// The offsets of the blocks that hold a scenario, but are marked neither as a figure nor as source.
+    pub(crate) unmarked: Vec<usize>,
 }
 
 /// A code block or an element.
@@ -81,13 +86,30 @@ impl Tag {
         self.get("class").is_some_and(|it| it.split_whitespace().any(|it| classes.contains(&it)))
     }
 
-    fn is_raft(&self) -> bool {
+    /// True if the tag marks a code block as written in this language.
+    fn has_language(&self, language: &str) -> bool {
+        let prefixed = format!("language-{language}");
         match self.name.as_str() {
-            "pre" | "code" => self.has_class(&["raft", "language-raft"]),
-            "div" => self.has_class(&["highlight-raft", "language-raft"]),
-            name => name == ELEMENT,
+            "pre" | "code" => {
+                self.has_class(&[language, &prefixed])
+                    || self.get("data-language") == Some(language)
+            }
+            "div" => self.has_class(&[&format!("highlight-{language}"), &prefixed]),
+            _ => false,
         }
     }
+
+    fn is_raft(&self) -> bool {
+        self.name == ELEMENT || self.has_language("raft")
+    }
+}
+
+/// True if the text starts as a scenario does, and no comment above says `# source`.
+fn is_unmarked_scenario(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
+    let first =
+        lines.find(|it| !it.starts_with('#') || *it == "# source" || it.starts_with("# embed:"));
+    first.is_some_and(|it| it.starts_with("raft-scenario ") || it.starts_with("# embed:"))
 }
 
 fn text(bytes: &[u8]) -> String {
@@ -102,6 +124,8 @@ struct Scanner {
     svg_depth: usize,
     is_in_script: bool,
     is_in_line_number: bool,
+    /// True from a tag that marks a block as source, to the end of that block.
+    is_in_source: bool,
 }
 
 /// Reads a page, in UTF-8 or in the encoding that it declares.
@@ -156,6 +180,8 @@ impl Scanner {
             self.page.charset = tag.get("charset").or(content).map(str::to_owned);
         }
         self.is_in_line_number |= tag.name == "span" && tag.has_class(&LINE_NUMBERS);
+        self.is_in_source |=
+            tag.has_language(SOURCE) && (tag.name != "code" || self.open.is_some());
         let is_player = |src: &&str| src.split(['?', '#']).next().is_some_and(is_embed_js);
         if self.is_in_script
             && let Some(src) = tag.get("src").filter(is_player)
@@ -202,10 +228,19 @@ impl Scanner {
         if ends_svg && let Some(figure) = found.figure.as_mut() {
             figure.end = span.end;
         }
+        // Expressive Code writes a `div` for each line, without a line break.
+        let is_in_block = found.is_collecting && !found.is_element();
+        if name == "div" && is_in_block && !found.text.ends_with('\n') {
+            found.text.push('\n');
+        }
         found.is_collecting &= !matches!(name, "pre" | "script");
         found.depth -= usize::from(name == found.tag);
         if found.depth == 0 {
             found.end_tag = Some(span);
+            let is_source = std::mem::take(&mut self.is_in_source);
+            if !found.is_raft && !is_source && is_unmarked_scenario(&found.text) {
+                self.page.unmarked.push(found.start);
+            }
             self.page.embeds.extend(self.open.take().filter(|it| it.is_raft));
         }
     }

@@ -194,3 +194,30 @@ fn a_page_in_another_encoding_gives_the_same_figure_or_an_error() {
     assert!(page(korean, b"\xc7\xd1") == page("", "한".as_bytes()));
     assert!(page("", b"D\xe9j\xe0").is_err_and(|it| it[0].contains("<meta charset>")));
 }
+
+#[test]
+fn a_block_with_one_element_per_line_is_a_figure() {
+    let line =
+        |it: &str| format!("<div class=ec-line><div class=code><span>{it}</span></div></div>");
+    let lines: String = SCENARIO.lines().map(line).collect();
+    let found = render(&format!("<pre data-language=\"raft\"><code>{lines}</code></pre>"), None);
+    assert_eq!(found, render(&format!("<pre class=raft>{SCENARIO}</pre>"), None));
+}
+
+#[test]
+fn a_scenario_that_is_no_figure_is_named_unless_it_is_marked_as_source() {
+    for (html, is_named) in [
+        (format!("<div class=highlight><pre><code>{SCENARIO}</code></pre></div>"), true),
+        ("<pre class=language-text># embed: src=a.raft</pre>".to_owned(), true),
+        (format!("<code class=raft-scenario>a</code><pre># Mine\n{SCENARIO}</pre>"), true),
+        (format!("<pre><code class=language-raft-scenario>{SCENARIO}</code></pre>"), false),
+        (format!("<div class=highlight-raft-scenario><pre>{SCENARIO}</pre></div>"), false),
+        (format!("<pre># source\n{SCENARIO}</pre>"), false),
+        (format!("<pre>```raft\n{SCENARIO}```</pre>"), false),
+    ] {
+        let html = format!("<p>\n{html}");
+        let rendered = render_page(html.as_bytes(), ("site", "a.html"), None, &|_| None).unwrap();
+        let places: Vec<_> = rendered.warnings.iter().map(|it| &it[..14]).collect();
+        assert_eq!(places, if is_named { vec!["site/a.html:2:"] } else { vec![] }, "{html}");
+    }
+}

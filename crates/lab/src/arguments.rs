@@ -106,6 +106,9 @@ pub(crate) struct Render {
     /// The URL of the player, absolute or relative to the site's root. Pages that lack its embed.js get it.
     #[arg(long, value_name = "URL")]
     pub(crate) playground: Option<String>,
+    /// Treat warnings as errors, such as a scenario in a block that did not become a figure.
+    #[arg(long)]
+    pub(crate) strict: bool,
 }
 
 /// A file, a folder, - for the standard input, a link, or lesson/NAME.

@@ -28,6 +28,9 @@ pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
         let html = fs::read(&file).map_err(|why| format!("{}: {why}", file.display()))?;
         let path = page.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
         match render_page(&html, (&site, &path), args.playground.as_deref(), &read) {
+            Ok(rendered) if args.strict && !rendered.warnings.is_empty() => {
+                errors.extend(rendered.warnings)
+            }
             Ok(rendered) => {
                 figures += rendered.figures;
                 for warning in &rendered.warnings {
