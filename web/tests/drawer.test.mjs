@@ -301,7 +301,7 @@ test('a scenario is written, run, judged, and comes back with its link', async (
   // What failed comes first: nobody has to look for it.
   assert.equal(await verdicts.nth(0).textContent(), '✕at 800ms S1 has x = 2failed at 800ms: S1 has x = 1');
   assert.equal(await verdicts.nth(1).textContent(), '✓at 800ms S1 has x = 1passed');
-  assert.equal(await page.locator('.tally').textContent(), '1 passed, 1 failed, 1 pending.');
+  assert.equal(await page.locator('.tally').textContent(), 'Up to this moment: 1 passed, 1 failed, 1 pending.');
   // An experiment with a verdict, inside a link.
   await settles(page);
   const url = page.url();

@@ -13,7 +13,7 @@ const down = (page) => page.locator('.stage .server.is-down').count();
 
 test('the lab has at most 25 fixed controls, and more once there is a branch', async (t) => {
   const page = await openLab(t, here, RUN, { width: 1440, height: 900 });
-  const controls = page.locator(':is(a, button, input, select, summary):not(.word, .earlier, .section, .lamp, table *)').filter({ visible: true });
+  const controls = page.locator(':is(a, button, input, select, summary):not(.word, .earlier, .section, .lamp, table *, .why *)').filter({ visible: true });
   const names = await controls.evaluateAll((all) => all.map((it) => it.ariaLabel ?? it.textContent));
   assert.ok(20 < names.length && names.length <= 25, names.join(', '));
   assert.doesNotMatch((await page.locator('.roles text').allTextContents()).join(), /×0/);

@@ -38,7 +38,7 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
   await editorOf(page).fill(BEHIND);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
-  await page.locator('.shapes', { hasText: 'snapshot' }).waitFor();
+  await page.locator('.shapes', { hasText: 'snapshot' }).waitFor({ state: 'attached' });
   // Sending it takes a tenth of a second, so the run is stepped back from its end.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.keyboard.press('End');

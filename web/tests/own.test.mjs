@@ -133,6 +133,7 @@ test('a link plays in a fresh profile, and the lab and raft-lab have its digest'
   await mine.says('no committed entry is lost');
   await mine.press('See the whole run in the lab');
   await mine.press('Scenario');
+  await mine.page.locator('.file-menu summary').click();
   const [saved] = await Promise.all([mine.page.waitForEvent('download'), mine.press('Save as a file')]);
   const input = readFileSync(await saved.path(), 'utf8').replace(/^end .*\n/m, '').replace(/^program/m, 'end 1s\nprogram');
   const [, digest] = /^digest +(\w+)/m.exec(execFileSync(LAB, ['run', '-'], { input, encoding: 'utf8' }));

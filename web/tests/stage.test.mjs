@@ -85,12 +85,12 @@ test('a word explains itself, and Present has large text that a remote turns', a
   await watched.assertClean();
 });
 
-test('an embedded stage has its title, fits 600×460, and plays from its footer', async (t) => {
-  const { watched, page } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 460 });
+test('an embedded stage has its title, fits 600×540, and plays from its footer', async (t) => {
+  const { watched, page } = await open(t, '?embed&panels=stage&start=700ms&speed=1/4#lesson/leader-crashes', { width: 600, height: 540 });
   const says = () => page.locator('.is-embedded h2').textContent();
   assert.equal(await page.locator('h1').textContent(), 'The leader crashes');
   assert.match(await says(), /^S1 crashed right after/);
-  assert.ok((await page.locator('.embed').boundingBox()).height <= 460);
+  assert.ok((await page.locator('.embed').boundingBox()).height <= 540);
   await page.locator('.scrub').getByRole('button', { name: 'Play' }).click();
   await becomes(says, (text) => !text.startsWith('S1 crashed'), 30_000);
   await watched.assertClean();

@@ -29,6 +29,8 @@ struct Ended {
     digest: String,
     figures: Figures,
     left_out: Vec<LeftOut>,
+    /// The property that was violated first.
+    violated: Option<&'static str>,
 }
 
 pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
@@ -169,6 +171,7 @@ impl Pair {
             let outcome = Ended {
                 digest: world.digest().to_string(),
                 figures: Figures::of(branch, world, since),
+                violated: world.broken().first().map(|(_, it)| it.property.id()),
                 left_out: branch.history().left_out().to_vec(),
             };
             timeline.turn();
@@ -203,6 +206,11 @@ impl Pair {
         }
         if self.runs.iter().any(|run| run.figures.requests > 0) {
             row("requests answered", &|it| format!("{} of {}", it.answered, it.requests));
+        }
+        if self.runs.iter().any(|run| run.violated.is_some()) {
+            let [here, there] =
+                self.runs.each_ref().map(|run| run.violated.unwrap_or("none").to_owned());
+            rows.push(["first violation".to_owned(), here, there]);
         }
         let mut text = table(&rows);
         text.push_str(&self.parting(language));

@@ -5,7 +5,7 @@ use super::header::Header;
 use super::notice::notice;
 use super::tabs;
 use crate::panel::drawing::drawn;
-use crate::panel::headline::HeadlinePanel;
+use crate::panel::headline;
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
 use crate::panel::why::why_line;
@@ -66,12 +66,8 @@ impl App {
                     </div>
                     { self.other_panels() }
                     <div class="column talk">
-                        if let Some(headline) = self.page.headline.clone() {
-                            <HeadlinePanel {headline} {language} dispatch={dispatch()} />
-                        }
-                        if !is_writing {
-                            { self.panel(Panel::Tab(Tab::Lesson)) }
-                        }
+                        { headline::panel(self.page.headline.clone(), language, dispatch()) }
+                        if !is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         { self.pending() }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }

@@ -73,6 +73,10 @@ impl App {
                     Whys {
                         whys,
                         pair,
+                        fact: match &self.page.headline {
+                            Some(it) if self.page.other.is_none() => it.other.clone(),
+                            Some(_) | None => String::new(),
+                        },
                         shows_losses: self.page.shows_losses,
                         is_manual: self.page.pending.is_some(),
                         is_log: frame.is_log,

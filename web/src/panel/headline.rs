@@ -11,16 +11,42 @@ use yew::prelude::*;
 /// The name of the element, which gets the focus back from the list of recoveries.
 pub(crate) const HEADLINE: &str = "headline";
 
+/// The panel. Its element stays even without a headline, because Yew 0.23 panics if a node is inserted before a
+/// component that draws nothing.
+pub(crate) fn panel(
+    headline: Option<Rc<Headline>>,
+    language: Language,
+    dispatch: Dispatch,
+) -> Html {
+    let class = headline.as_ref().map(|it| {
+        classes!(
+            "health",
+            it.is_violation.then_some("is-violation"),
+            it.is_outdated.then_some("is-outdated")
+        )
+    });
+    html! {
+        <section
+            data-name={HEADLINE}
+            {class}
+            hidden={headline.is_none()}
+            tabindex="-1"
+            aria-label={say!(language, "health-title")}
+        >
+            if let Some(headline) = headline { <Contents {headline} {dispatch} /> }
+        </section>
+    }
+}
+
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub(crate) headline: Rc<Headline>,
-    pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
+struct Props {
+    headline: Rc<Headline>,
+    dispatch: Dispatch,
 }
 
 #[component]
-pub(crate) fn HeadlinePanel(props: &Props) -> Html {
-    let Props { headline, language, dispatch } = props;
+fn Contents(props: &Props) -> Html {
+    let Props { headline, dispatch } = props;
     let announcement = use_memo(headline.kind, |_| headline.sentence.clone());
     // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
     let held = use_state_eq(|| None::<Vec<(String, Intent)>>);
@@ -60,18 +86,8 @@ pub(crate) fn HeadlinePanel(props: &Props) -> Html {
             </button>
         }
     };
-    let class = classes!(
-        "health",
-        headline.is_violation.then_some("is-violation"),
-        headline.is_outdated.then_some("is-outdated")
-    );
     html! {
-        <section
-            data-name={HEADLINE}
-            {class}
-            tabindex="-1"
-            aria-label={say!(language, "health-title")}
-        >
+        <>
             <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
             <p key={format!("other {}", headline.other)} class="health-other">
                 { &headline.other }
@@ -87,6 +103,6 @@ pub(crate) fn HeadlinePanel(props: &Props) -> Html {
             <p key="announcement" class="unseen" aria-live="polite">
                 <span key={announcement.to_string()}>{ announcement.as_str() }</span>
             </p>
-        </section>
+        </>
     }
 }

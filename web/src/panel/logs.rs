@@ -180,7 +180,7 @@ fn on_entry_click(dispatch: &Dispatch) -> Callback<MouseEvent> {
 /// Back and forth through a log that is longer than the table.
 fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Html {
     let columns = logs.columns as u64;
-    if logs.first <= Index(1) && logs.last.0 < columns {
+    if logs.first <= Index(1) && logs.last.0 <= columns {
         return Html::default();
     }
     let step = columns.saturating_sub(2).max(1);
@@ -255,6 +255,9 @@ fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Langua
             },
         }
     });
+    let compacted = (first.0..).take(snapshot_columns);
+    let snapshot_marks: Html =
+        compacted.map(|index| marks(row, Index(index), leader_term, language)).collect();
     html! {
         <tr
             key={row.id.number()}
@@ -272,7 +275,7 @@ fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Langua
                 }
             </th>
             if 0 < snapshot_columns {
-                { for row.snapshot.map(|last| snapshot(last, snapshot_columns, language)) }
+                { for row.snapshot.map(|last| snapshot(last, snapshot_columns, snapshot_marks, language)) }
             }
             { for cells }
             { beside }
@@ -297,7 +300,7 @@ fn outside([before, after]: [u64; 2], language: Language) -> Html {
 
 /// The entries that a snapshot replaced: one cell over their indexes, in the colour of the last
 /// term.
-fn snapshot(last: LogPosition, columns: usize, language: Language) -> Html {
+fn snapshot(last: LogPosition, columns: usize, marks: Html, language: Language) -> Html {
     let title = say!(language, "compacted", index = last.index, term = last.term);
     let range = format!("1–{}", last.index);
     let entry_class = classes!("entry", "is-snapshot", term_class(last.term));
@@ -306,6 +309,7 @@ fn snapshot(last: LogPosition, columns: usize, language: Language) -> Html {
             <span class="command" aria-hidden="true">{ range }</span>
             <span class="of-term" aria-hidden="true">{ last.term.0 }</span>
             <span class="unseen">{ title }</span>
+            { marks }
         </td>
     }
 }

@@ -18,6 +18,8 @@ use yew::prelude::*;
 pub(crate) struct Whys {
     pub(crate) whys: Part<Vec<Why>>,
     pub(crate) pair: Part<Option<Names>>,
+    /// The second fact about the cluster, for a window in which its sentence has no room for it.
+    pub(crate) fact: String,
     /// True if lost messages are listed; none if there are none.
     pub(crate) shows_losses: Option<bool>,
     pub(crate) is_manual: bool,
@@ -29,7 +31,7 @@ pub(crate) struct Whys {
 
 impl Drawing for Whys {
     fn draw(&self) -> Html {
-        let Self { whys, pair, shows_losses, is_manual, is_log, language, dispatch } = self;
+        let Self { whys, pair, fact, shows_losses, is_manual, is_log, language, dispatch } = self;
         let earlier = |why: &Why| {
             let record = why.record;
             html! {
@@ -53,6 +55,7 @@ impl Drawing for Whys {
                         { choice("plain small losses", say!(language, "why-losses"), is_on, Intent::ShowLosses(!is_on), dispatch) }
                     }
                 </div>
+                if !fact.is_empty() { <p key={fact.clone()} class="other-fact">{ fact }</p> }
                 if let Some((newest, others)) = whys.split_first() {
                     { in_full(newest, *is_log, *language, dispatch) }
                     <ol>{ for others.iter().map(earlier) }</ol>

@@ -36,7 +36,7 @@ impl KeyboardFocus {
         if !control.matches(":focus-visible").ok()? {
             return None;
         }
-        let panel = control.closest(".panel").ok()?;
+        let panel = control.closest(".panel, .health").ok()?;
         Some(Self { control, panel })
     }
 
@@ -46,12 +46,11 @@ impl KeyboardFocus {
         (is_disabled || !self.control.is_connected()) && !focus_is_within(":focus:not(:disabled)")
     }
 
-    /// Focuses the first button of the control's panel.
+    /// Focuses the first button of the control's panel, or else the panel.
     pub(crate) fn move_to_neighbour(&self) {
         let Some(panel) = &self.panel else { return };
-        if let Ok(Some(button)) = panel.query_selector("button:not(:disabled)") {
-            focus(&button);
-        }
+        let button = panel.query_selector("button:not(:disabled, details *)").ok().flatten();
+        focus(button.as_ref().unwrap_or(panel));
     }
 }
 

@@ -509,3 +509,20 @@ fn a_link_opens_at_the_given_time_and_its_run_says_why_it_is_stuck() {
     assert!(summary.contains("S1 does not know yet."), "{summary}");
     assert!(summary.contains("put x 1: on 1 of 3 servers, needs 2"), "{summary}");
 }
+
+#[test]
+fn a_comparison_lists_the_violation_of_one_run() {
+    let (_, text, _) = lab(&["compare", "lesson/figure-8-in-paxos"], "");
+    let row = text.lines().find(|it| it.starts_with("first violation")).expect(&text);
+    assert!(row.contains(" none ") && row.ends_with("leader-completeness"), "{row}");
+}
+
+#[test]
+fn strict_rendering_fails_for_a_scenario_that_is_no_figure() {
+    let page = folder("strict-render").join("index.html");
+    std::fs::write(&page, "<pre>raft-scenario 1\n</pre>").unwrap();
+    let page = page.to_str().unwrap();
+    let (code, _, warning) = lab(&["render", page], "");
+    assert!(code == 0 && warning.contains("index.html:1"), "{warning}");
+    assert_eq!(lab(&["render", page, "--strict"], "").0, 1);
+}

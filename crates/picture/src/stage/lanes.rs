@@ -30,6 +30,17 @@ pub(super) fn lane(pen: &mut Pen, lane: Lane, name: &str, room: Room) {
     }
 }
 
+/// False if the note of the first server has the place of this lane's name, as it can in a narrow picture.
+pub(super) fn has_room_for_name(stage: &Stage, lane: Lane, room: Room) -> bool {
+    let Some(first) = stage.servers.first().filter(|it| !it.note.is_empty()) else { return true };
+    let is_directly_above = match first.lane {
+        Lane::Leader => room.layout.has_two_lanes,
+        Lane::Candidate => true,
+        Lane::Follower | Lane::Down => false,
+    };
+    !(room.layout.is_narrow && lane == Lane::Follower && is_directly_above)
+}
+
 /// Tints the Leader lane between two borders.
 pub(super) fn light(pen: &mut Pen, leader: &Actor, borders: [f32; 2], room: Room) {
     // The names keep the colour of the lane.

@@ -68,7 +68,8 @@ pub(super) fn column(
             ServerMark::Ring(it) => ring(&mut face, *it),
             ServerMark::Note(note) => {
                 let label = Label::new(palette.muted, small).bold().centred();
-                for (row, line) in lines(note, room.column_width(), small).iter().enumerate() {
+                for (row, line) in lines(note, 0.85 * room.column_width(), small).iter().enumerate()
+                {
                     let y = centre.y + half + small * (row as f64 + 0.9);
                     label.write(&mut labels, Point::new(centre.x, y), line);
                 }

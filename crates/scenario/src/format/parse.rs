@@ -469,7 +469,13 @@ impl Reader {
             return Err(error.with_hint(phrase!("hint-order")));
         }
         self.progress.moment = Some(moment);
-        if words.peek().is_none() { Ok(()) } else { self.act(words, moment) }
+        if words.peek().is_none() {
+            Ok(())
+        } else if words.take("note") {
+            self.note(words)
+        } else {
+            self.act(words, moment)
+        }
     }
 
     /// An action without a time, as the next step in manual mode.

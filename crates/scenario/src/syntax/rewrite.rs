@@ -61,7 +61,6 @@ const GUESSES: &[(&str, &str)] = &[
     ("^ name", "title"),
     ("^ description", "about"),
     ("^ at $ end", "end $"),
-    ("^ at $ note", "at $\nnote"),
     ("^ expect", "expect finally"),
     ("eventually", "finally"),
     ("leader is $", "$ is leader"),

@@ -281,16 +281,9 @@ impl<'a> Words<'a> {
             start: first.start,
         };
         let with = new[head..new.len() - tail].join(" ");
-        let shown = line.replace('\n', "; ");
-        let is_one_word =
-            head + tail + 1 == old.len() && new.len() == old.len() && !line.contains('\n');
-        let hint = if is_one_word { with.clone() } else { shown };
-        let hint = if line.contains('\n') {
-            phrase!("hint-lines", lines = hint)
-        } else {
-            phrase!("hint-write", word = hint)
-        };
-        self.corrected(error, changed, with).with_hint(hint)
+        let is_one_word = head + tail + 1 == old.len() && new.len() == old.len();
+        let hint = if is_one_word { with.clone() } else { line.to_string() };
+        self.corrected(error, changed, with).with_hint(phrase!("hint-write", word = hint))
     }
 
     fn column(&self, start: usize) -> u32 {

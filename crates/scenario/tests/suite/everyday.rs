@@ -59,7 +59,6 @@ fn a_correction_gives_the_line_that_was_meant() {
         ("at 1s restore link 1->2", "at 1s mend S1->S2"),
         ("at 1s transfer leadership to S2", "at 1s transfer S2"),
         ("at 4s end", "end 4s"),
-        ("at 1s note Look", "at 1s\nnote Look"),
         ("expect leader is S1", "expect finally S1 is leader"),
         ("at 1s carsh S1", "at 1s crash S1"),
     ] {
@@ -121,4 +120,11 @@ fn each_line_about_a_moment_has_its_time() {
         (times, outline.acts),
         (vec![None, Some(1_000), Some(1_000), None, Some(1_500), Some(9)], vec![3])
     );
+}
+
+#[test]
+fn a_note_can_follow_its_time_in_one_line() {
+    let (one, two) = (text("at 1s note Look at #3，now"), text("at 1s\nnote Look at #3，now"));
+    assert_eq!(scenario::parse(&one).unwrap(), scenario::parse(&two).unwrap());
+    assert_eq!(scenario::parse(&scenario::tidy(&one).unwrap()), scenario::parse(&two));
 }
