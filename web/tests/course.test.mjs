@@ -78,7 +78,8 @@ test('a click opens the lesson at that step and in that language, under any path
   const played = await page.locator('.front-server').evaluateAll((all) => all.map((it) => it.ariaLabel));
   assert.equal(played.join('; '), pictured);
   const needed = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name));
-  assert.deepEqual(needed.filter((it) => !prefetched.includes(it) && !it.includes('tools')), []);
+  // The playground fetches the tools and the log import in the background.
+  assert.deepEqual(needed.filter((it) => !prefetched.includes(it) && !/tools|import/.test(it)), []);
   assert.deepEqual([watched.consoleErrors, watched.violations, watched.failures], [[], [], []]);
 });
 

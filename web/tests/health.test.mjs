@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
 
 const here = together();
@@ -77,4 +77,11 @@ test('a pending write explains itself, and Share copies that moment as a code bl
   await page.getByRole('button', { name: 'Copied' }).waitFor();
   assert.match(await page.evaluate(() => window.navigator.clipboard.readText()), /^```raft\n# embed: panels=stage start=400ms\nraft-scenario 1\n[^]*put x 5\n[^]*```$/);
   assert.equal(await page.locator('.share .preview img').count(), 3);
+});
+
+test('an embed says the same, and greys a sentence that is outdated', async (t) => {
+  const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&autoplay&speed=1/4#servers=3&seed=7`);
+  t.after(() => watched.close());
+  await watched.page.locator('h2.is-outdated', { hasText: 'No leader yet' }).waitFor();
+  await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and 3 of 3 servers are up.' }).waitFor();
 });

@@ -31,7 +31,7 @@ pub struct Page {
     pub frame: Rc<Frame>,
     /// The values that are released separately.
     pub annex: Rc<Annex>,
-    /// The sentence about the cluster; none for a lesson or an imported log, which have their own text.
+    /// The sentence about the cluster; none for an imported log or a lesson in the lab, which have their own text.
     pub headline: Option<Rc<Headline>>,
     /// True if the menu lists the forced recoveries.
     pub lists_recoveries: bool,
@@ -109,7 +109,7 @@ impl Page {
         let other = other.unwrap_or_default();
         let telling = Narration::of(store, &frame);
         let annotations = telling.as_ref().map(|it| Annotations::of(store, &it.scene));
-        let has_headline = frame.lesson.is_none() && !frame.is_log && frame.embed.is_none();
+        let has_headline = !frame.is_log && (frame.lesson.is_none() || frame.embed.is_some());
         let has_losses = !frame.is_log && store.timeline().recent().any(internal::is_loss);
         Self {
             headline: has_headline.then(|| Rc::new(Headline::of(store))),

@@ -111,9 +111,16 @@ impl App {
 
     /// The stage with its one sentence.
     fn embedded_stage(&self, narration: &Narration) -> Html {
+        let headline = self.page.headline.as_ref();
+        let is_outdated =
+            headline.is_some_and(|it| it.is_outdated && it.sentence == narration.large);
+        let class = classes!(
+            narration.is_long().then_some("is-long"),
+            is_outdated.then_some("is-outdated")
+        );
         html! {
             <div class="front is-embedded">
-                <h2 class={narration.is_long().then_some("is-long")} aria-live="polite">
+                <h2 {class} aria-live="polite">
                     { &narration.large }
                 </h2>
                 if let Some(row) = &self.page.annotations.clients {

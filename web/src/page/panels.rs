@@ -74,7 +74,9 @@ impl App {
                         whys,
                         pair,
                         fact: match &self.page.headline {
-                            Some(it) if self.page.other.is_none() => it.other.clone(),
+                            Some(it) if self.page.other.is_none() && frame.embed.is_none() => {
+                                it.other.clone()
+                            }
                             Some(_) | None => String::new(),
                         },
                         shows_losses: self.page.shows_losses,

@@ -61,3 +61,8 @@ impl Count {
 pub(super) fn servers_where(world: &World, holds: impl Fn(&sim::Server) -> bool) -> NodeSet {
     world.servers().iter().filter(|it| holds(it)).map(|it| it.node().id()).collect()
 }
+
+/// True if the server's disk takes no writes.
+pub(super) fn is_stalled(server: &sim::Server) -> bool {
+    matches!(server.disk().state(), sim::DiskState::Stalled | sim::DiskState::Full)
+}

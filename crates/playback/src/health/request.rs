@@ -1,15 +1,15 @@
 //! The reason why a request is still pending.
 
-use super::count::{Count, servers_where};
+use super::count::{Count, is_stalled, servers_where};
 use raft::{LogPosition, NodeId, NodeSet};
-use sim::{ClientOperation, RequestLife, World};
+use sim::{ClientOperation, RequestLife, Server, World};
 
 /// The position of a pending request, and what it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// Its server is frozen.
     Frozen(NodeId),
-    /// Its entry is in the logs of too few voters.
+    /// Its entry is in the logs of too few voters that can store it.
     Copies(Count),
     /// Its entry is in the logs of a majority, but not committed.
     Acknowledgements(Count),
@@ -21,7 +21,7 @@ pub enum Wait {
     ReadIndex(NodeId),
     /// It is in no log, and its server has not replied.
     Append(NodeId),
-    /// It went to a user server, whose entries cannot be traced.
+    /// Only the absence of a reply is known, as with a user server.
     Reply(NodeId),
 }
 
@@ -40,8 +40,20 @@ impl Wait {
         if world.committed(request).is_some() {
             return Self::Apply(id);
         }
-        if let Some(entry) = request.entry {
-            let count = Count::of(world, server.node().configuration().0, copies(world, entry));
+        let (configuration, configured_at) = server.node().configuration();
+        let is_change = matches!(request.wish, ClientOperation::Change(_));
+        // A change can take several entries, so its request names none. It waits for the newest.
+        let open_change = if is_change && server.node().commit_index() < configured_at {
+            server.node().log().position(configured_at)
+        } else {
+            None
+        };
+        if let Some(entry) = open_change.or(request.entry) {
+            let cannot_store = |it: &Server| {
+                is_stalled(it) && !it.disk().durable().log.holds(entry.index, entry.term)
+            };
+            let stored = copies(world, entry).without(servers_where(world, cannot_store));
+            let count = Count::of(world, configuration, stored);
             return if count.is_majority() {
                 Self::Acknowledgements(count)
             } else {
@@ -53,10 +65,10 @@ impl Wait {
         match request.wish {
             ClientOperation::Read(..) => Self::ReadIndex(id),
             ClientOperation::Command(_) if world.pending().any(opens_session) => Self::Session,
-            ClientOperation::Command(_)
-            | ClientOperation::Watch(_)
-            | ClientOperation::Session
-            | ClientOperation::Change(_) => Self::Append(id),
+            ClientOperation::Command(_) => Self::Append(id),
+            ClientOperation::Watch(_) | ClientOperation::Session | ClientOperation::Change(_) => {
+                Self::Reply(id)
+            }
         }
     }
 }

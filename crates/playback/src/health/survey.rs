@@ -2,12 +2,12 @@
 
 use super::clusters::clusters;
 use super::condition::Condition;
-use super::count::{Count, servers_where};
+use super::count::{Count, is_stalled, servers_where};
 use super::request::copies;
 use raft::{Configuration, NodeId, NodeSet, Rule};
 use scenario::described;
 use sim::internal::is_stopped;
-use sim::{ClientOperation, DiskState, RoleKind, Server, World};
+use sim::{ClientOperation, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
 pub(super) struct Survey<'a> {
@@ -27,8 +27,6 @@ pub(super) struct Survey<'a> {
 impl<'a> Survey<'a> {
     pub(super) fn of(world: &'a World) -> Self {
         let running = servers_where(world, runs);
-        let is_stalled =
-            |it: &Server| matches!(it.disk().state(), DiskState::Stalled | DiskState::Full);
         let abstains_if_wiped = !world.settings().raft.off.contains(Rule::LostItsIdentity);
         let is_wiped = |it: &Server| abstains_if_wiped && it.disk().durable().replaced;
         let leaders = world.servers().iter().filter(|it| leads(it));

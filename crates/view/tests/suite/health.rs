@@ -306,6 +306,14 @@ fn the_judge_rejects_a_sentence_of_another_state() {
 fn a_pending_request_says_where_its_entry_is() {
     for (faults, reason) in [
         ("at 400ms partition S1 S2\nat 410ms put y 1", "on 2 of 5 servers, needs 3"),
+        (
+            "at 400ms crash S4\nat 400ms crash S5\nat 410ms members S1 S4 S5",
+            "on 1 of 3 new voters, needs 2",
+        ),
+        (
+            "at 400ms disk S2 full\nat 400ms disk S3 stalled\nat 400ms pause S4\nat 410ms put y 1",
+            "on 2 of 5 servers, needs 3",
+        ),
         ("at 400ms pause S1\nat 410ms put y 1 to S1", "S1 is frozen"),
         ("at 400ms cut all->S1\nat 410ms put y 1", "on 5 of 5 servers, waits for acknowledgements"),
         (
