@@ -85,3 +85,14 @@ test('an embed says the same, and greys a sentence that is outdated', async (t) 
   await watched.page.locator('h2.is-outdated', { hasText: 'No leader yet' }).waitFor();
   await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and 3 of 3 servers are up.' }).waitFor();
 });
+
+test('in every mode the sentence is at the top, and the cluster has the whole height', async (t) => {
+  for (const [width, height] of [[1280, 585], [1440, 900], [1920, 1080]]) {
+    for (const mode of ['&manual=on', '&manual=on;settings', ';settings', ';text']) {
+      const page = await openLab(t, here, `servers=3&seed=7${mode}`, { width, height, ready: '.health-main' });
+      const [health, cluster, panels] = await Promise.all(['.health', '.cluster', '.panels'].map((it) => page.locator(it).boundingBox()));
+      assert.ok(health.y === cluster.y && panels.height - cluster.height < 12, `${mode} at ${width}`);
+      await page.close();
+    }
+  }
+});
