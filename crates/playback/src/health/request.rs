@@ -17,9 +17,9 @@ pub enum Wait {
     Apply(NodeId),
     /// Its client has no session yet.
     Session,
-    /// It is a read, and its server does not know yet that its state is current.
+    /// A read whose server does not know yet that its state is current.
     ReadIndex(NodeId),
-    /// It is in no log, and its server has not replied.
+    /// A command that is in no log yet.
     Append(NodeId),
     /// Only the absence of a reply is known, as with a user server.
     Reply(NodeId),

@@ -128,8 +128,13 @@ impl Timeline {
             if Self::MAX_RECENT < self.recent.len() {
                 // A partition loses so many messages that they would push out every decision.
                 let losses = self.recent.iter().filter(|it| it.is_loss()).count();
-                let oldest_loss = self.recent.iter().position(Record::is_loss);
-                self.recent.remove(oldest_loss.filter(|_| MAX_RECENT_LOSSES < losses).unwrap_or(0));
+                if MAX_RECENT_LOSSES < losses
+                    && let Some(oldest_loss) = self.recent.iter().position(Record::is_loss)
+                {
+                    self.recent.remove(oldest_loss);
+                } else {
+                    self.recent.pop_front();
+                }
             }
         }
         if branch.last_record < record.number {

@@ -146,11 +146,13 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
     let unwatch = CallerAct::Unwatch(request.id).into();
     let unwatch = (state == RequestState::Watching).then_some(unwatch);
     let committed = store.timeline().world().committed(request);
-    let hint = if state == RequestState::Unknown { committed } else { None };
-    let hint = hint.map(|index| say!(language, "unknown-committed-hint", index = index));
-    let is_pending = state == RequestState::Pending;
-    let wait = is_pending.then(|| Wait::of(store.timeline().world(), request).phrase(language));
-    let hint = hint.or(wait);
+    let hint = if state == RequestState::Pending {
+        Some(Wait::of(store.timeline().world(), request).phrase(language))
+    } else if state == RequestState::Unknown {
+        committed.map(|index| say!(language, "unknown-committed-hint", index = index))
+    } else {
+        None
+    };
     let id = request.id;
     let server = request.server;
     let opened = store.opened.as_ref().filter(|opened| opened.id == id);
