@@ -30,6 +30,13 @@ impl Node {
         knows_configuration && self.snapshot_requested < self.last_applied && !self.config.paxos
     }
 
+    /// True if the last state passed as [`crate::Input::SnapshotTaken`] was dropped, because it exceeds
+    /// [`Snapshot::LONGEST`]. The log is then not compacted, and grows until a state fits again.
+    #[must_use]
+    pub const fn is_snapshot_too_large(&self) -> bool {
+        self.is_snapshot_too_large
+    }
+
     /// Requests a snapshot after every `snapshot_every` applied entries.
     pub(crate) fn request_snapshot_if_due(&mut self, out: &mut impl Out) {
         let interval = u64::from(self.config.snapshot_every);
@@ -58,7 +65,8 @@ impl Node {
         let Some((configured_at, configuration)) = self.configurations.as_of(index) else { return };
         let bytes = state.len() as u64;
         let most = Snapshot::LONGEST;
-        if most < bytes {
+        self.is_snapshot_too_large = most < bytes;
+        if self.is_snapshot_too_large {
             out.fired(Fired::SnapshotTooLong { last, bytes, most });
             return;
         }

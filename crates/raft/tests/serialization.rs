@@ -63,3 +63,25 @@ fn a_server_id_out_of_range_is_rejected() {
         assert!(from_str::<NodeSet>(&format!("[1,{id}]")).is_err());
     }
 }
+
+/// The README promises that later releases read what this one writes.
+#[test]
+fn the_names_in_the_serialized_form_stay() {
+    let snapshot = Arc::new(Snapshot {
+        last: LogPosition { term: Term(1), index: Index(2) },
+        configuration: Configuration::of(NodeSet::first(1)),
+        configured_at: Index(0),
+        state: [1].into(),
+    });
+    let writes = [
+        Write::Vote { term: Term(3), voted_for: NodeId::new(2) },
+        Write::Entries { previous: Index(0), entries: entries()[..2].into() },
+        Write::Snapshot { snapshot, keeps: true, compact: Index(1) },
+    ];
+    let mut disk = Persistent::default();
+    for write in &writes {
+        disk.write(write);
+    }
+    let stored: ([Write; 3], Persistent) = from_str(include_str!("serialized.json")).unwrap();
+    assert_eq!(stored, (writes, disk));
+}

@@ -1,4 +1,4 @@
-//! Three servers, each on its own thread, and a client that retries until one of them answers.
+//! Three servers, each on its own thread, and a client that follows their hints to the leader.
 
 use crate::network::{self, Peers};
 use crate::server::{Event, Operation, Reply, Server};
@@ -40,6 +40,8 @@ pub(crate) struct Cluster {
     addresses: BTreeMap<NodeId, SocketAddr>,
     inboxes: Inboxes,
     threads: BTreeMap<NodeId, JoinHandle<io::Result<()>>>,
+    /// The server that the client takes for the leader.
+    leader: NodeId,
     /// The last request ID. The client assigns them, so a restarted server never sees one reused.
     requests: u64,
 }
@@ -55,14 +57,15 @@ impl Cluster {
             addresses.insert(id, network::listen(move |it| inboxes.send(id, Event::Message(it)))?);
         }
         let (folder, threads) = (folder.to_owned(), BTreeMap::new());
-        let mut cluster = Self { folder, voters, addresses, inboxes, threads, requests: 0 };
+        let leader = NodeId::new(1).expect("1 is a valid ID");
+        let mut cluster = Self { folder, voters, addresses, inboxes, threads, leader, requests: 0 };
         voters.iter().try_for_each(|id| cluster.restart(id))?;
         Ok(cluster)
     }
 
     /// Starts a stopped server. It knows only what is in its file.
     pub(crate) fn restart(&mut self, id: NodeId) -> io::Result<()> {
-        let file = self.folder.join(format!("{id}.jsonl"));
+        let file = self.folder.join(format!("{id}.log"));
         let server = Server::open(id, self.voters, &file, Peers::new(self.addresses.clone()))?;
         let events = self.inboxes.open(id);
         self.threads.insert(id, thread::spawn(move || server.run(&events)));
@@ -84,32 +87,37 @@ impl Cluster {
     /// commands need client sessions (thesis §6.3).
     pub(crate) fn put(&mut self, key: &str, value: &str) -> io::Result<NodeId> {
         let put = Operation::Put { key: key.to_owned(), value: value.to_owned() };
-        self.retry(self.voters, &put).map(|(leader, _)| leader)
+        for _ in 0..ATTEMPTS {
+            let id = self.leader;
+            self.leader = match self.request(id, put.clone()) {
+                Some((Answer::Applied { .. }, _)) => return Ok(id),
+                Some((Answer::NotLeader { leader: Some(leader) }, _)) if leader != id => leader,
+                // The server is down, busy or knows no leader, or the outcome is unknown.
+                Some(_) | None => {
+                    thread::sleep(BACKOFF);
+                    self.server_after(id)
+                }
+            };
+        }
+        Err(timed_out())
     }
 
     /// Reads a value from one server, linearizably.
     pub(crate) fn get(&mut self, id: NodeId, key: &str) -> io::Result<Option<String>> {
         let get = Operation::Get { key: key.to_owned() };
-        self.retry([id].into_iter().collect(), &get).map(|(_, value)| value)
-    }
-
-    /// Tries these servers in turn until one succeeds.
-    fn retry(
-        &mut self,
-        servers: NodeSet,
-        operation: &Operation,
-    ) -> io::Result<(NodeId, Option<String>)> {
         for _ in 0..ATTEMPTS {
-            for id in servers.iter() {
-                if let Some((Answer::Applied { .. } | Answer::Readable { .. }, value)) =
-                    self.request(id, operation.clone())
-                {
-                    return Ok((id, value));
-                }
+            if let Some((Answer::Readable { .. }, value)) = self.request(id, get.clone()) {
+                return Ok(value);
             }
             thread::sleep(BACKOFF);
         }
-        Err(io::Error::new(io::ErrorKind::TimedOut, "no server completed the request"))
+        Err(timed_out())
+    }
+
+    /// The next voter in a circle.
+    fn server_after(&self, id: NodeId) -> NodeId {
+        let later = self.voters.iter().find(|it| id < *it);
+        later.or(self.voters.iter().next()).unwrap_or(id)
     }
 
     fn request(&mut self, id: NodeId, operation: Operation) -> Option<Reply> {
@@ -118,4 +126,8 @@ impl Cluster {
         self.inboxes.send(id, Event::Client(RequestId(self.requests), operation, sender));
         replies.recv_timeout(CLIENT_TIMEOUT).ok()
     }
+}
+
+fn timed_out() -> io::Error {
+    io::Error::new(io::ErrorKind::TimedOut, "no server completed the request")
 }

@@ -66,10 +66,13 @@ mod tests {
             for key in 0..20 {
                 cluster.put(&format!("{round}/{key}"), &key.to_string()).unwrap();
             }
+            let leader = cluster.put("last", "").unwrap();
             cluster.shut_down().unwrap();
+            let records = fs::read_to_string(folder.join(format!("{leader}.log"))).unwrap();
+            assert!(records.lines().count() < 21, "the file is compacted");
             for file in fs::read_dir(&folder).unwrap() {
                 let path = file.unwrap().path();
-                let torn = fs::read_to_string(&path).unwrap() + r#"{"Entries":{"prev"#;
+                let torn = fs::read_to_string(&path).unwrap() + r#"0badc0de {"Write":{"Entr"#;
                 fs::write(path, torn).unwrap();
             }
             cluster = Cluster::start(&folder).unwrap();
@@ -79,7 +82,8 @@ mod tests {
             assert_eq!(cluster.get(id, "1/19").unwrap().as_deref(), Some("19"));
         }
         cluster.shut_down().unwrap();
-        assert!(fs::read_to_string(folder.join("S1.jsonl")).unwrap().contains("Snapshot"));
+        let (_, state) = storage::Storage::open(&folder.join("S1.log")).unwrap();
+        assert!(state.snapshot.is_some() && raft::Index(16) <= state.log.compacted().index);
         fs::remove_dir_all(folder).unwrap();
     }
 }

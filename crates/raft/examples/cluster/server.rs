@@ -72,6 +72,9 @@ impl Server {
             let Some(input) = self.next_input(events)? else { return Ok(()) };
             let now = LocalTime(self.started.elapsed().as_micros() as u64);
             self.node.step(now, input, &mut out);
+            if self.node.is_snapshot_too_large() {
+                return Err(io::Error::other("the store has outgrown a snapshot"));
+            }
         }
     }
 
@@ -118,7 +121,7 @@ impl Server {
         match effect {
             Effect::Send(message) => self.peers.send(&message),
             Effect::Persist(id, write) => {
-                self.storage.append(&write)?;
+                self.storage.append(write)?;
                 self.inputs.push_back(Input::Persisted(id));
             }
             Effect::Reset(timer) => {

@@ -40,6 +40,8 @@ pub struct Node {
     pub(crate) last_applied: Index,
     /// The index of the last snapshot that was taken or requested.
     pub(crate) snapshot_requested: Index,
+    /// True if the last state that the caller offered for a snapshot was too large.
+    pub(crate) is_snapshot_too_large: bool,
     pub(crate) configurations: Configurations,
     pub(crate) role: Role,
     pub(crate) pending: Pending,
@@ -76,6 +78,7 @@ impl Node {
             commit_index: replaced,
             last_applied: replaced,
             snapshot_requested: replaced,
+            is_snapshot_too_large: false,
             role: Role::Follower(Follower::default()),
             pending: Pending::default(),
             now: LocalTime(0),

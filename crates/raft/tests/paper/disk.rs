@@ -115,9 +115,11 @@ fn for_a_snapshot_that_no_follower_takes_no_entry_is_thrown_away() {
     s1.act(Input::SnapshotTaken(Index(3), state.clone().into()));
     assert!(s1.fired(Rule::SnapshotTooLong) && s1.node.snapshot().is_none());
     assert_eq!((&s1.disk.log, &s1.disk.snapshot), (&log, &None));
+    assert!(s1.node.is_snapshot_too_large());
     let state = state[1..].into();
     s1.act(Input::SnapshotTaken(Index(3), state));
     assert!(s1.fired(Rule::SavesSnapshot) && s1.node.snapshot().is_some());
+    assert!(!s1.node.is_snapshot_too_large());
 }
 
 /// Figure 3, State Machine Safety: "no other server will ever apply a different log entry for the same
