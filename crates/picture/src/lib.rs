@@ -53,11 +53,11 @@ use pen::Pen;
 use stage::Staged;
 use std::fmt;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Frame, Motion};
+use view::frame::{Frame, Motion, Why};
 use view::geometry::Round;
 use view::geometry::text_width;
-use view::internal::Pinned;
 use view::internal::measures::figure;
+use view::internal::{Headline, Pinned};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -153,7 +153,18 @@ impl Picture {
         if self.panels.contains(&Panel::Timeline) {
             store.dispatch(Msg::Fit);
         }
-        let frame = view::internal::panels(&store);
+        let mut frame = view::internal::panels(&store);
+        if let Some(headline) = Headline::of_embed(&store) {
+            let term = frame.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
+            frame.why = vec![Why {
+                record: store.timeline().record(),
+                time: String::new(),
+                term,
+                headline: headline.sentence,
+                reasons: Vec::new(),
+                detail: String::new(),
+            }];
+        }
         let motion = Motion::of(&store);
         let palette = Palette::of(self.theme);
         let mut pen = Pen::new(palette, frame.language);

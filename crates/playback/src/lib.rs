@@ -46,7 +46,9 @@ pub use update::visit::Visit;
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::health::{Condition, Count, Group, Health, Repair, Wait, clusters, founder};
+    pub use crate::health::{
+        Condition, Count, Group, Health, Repair, Wait, clusters, founder, is_cut_off,
+    };
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::file::summary;
     pub use crate::messages::findings::{findings, sentence, symptoms};

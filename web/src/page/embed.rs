@@ -94,7 +94,7 @@ impl App {
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
-                    { why_line(frame, language) }
+                    { self.embedded_sentence() }
                 }
                 if embed.has_controls { { drawn("scrubber", scrubber) } }
                 <>{ for others.map(|panel| self.panel(*panel)) }</>
@@ -109,6 +109,22 @@ impl App {
         }
     }
 
+    /// The state of the cluster, or in manual mode the last step. `Headline::of_embed` decides the same for a picture.
+    fn embedded_sentence(&self) -> Html {
+        let frame = &self.page.frame;
+        match &self.page.headline {
+            Some(it) if self.page.pending.is_none() => html! {
+                <p
+                    key={it.sentence.clone()}
+                    class={classes!("panel", "why-line", "term-none", it.is_outdated.then_some("is-outdated"))}
+                >
+                    <b class="headline">{ &it.sentence }</b>
+                </p>
+            },
+            Some(_) | None => why_line(frame, frame.language),
+        }
+    }
+
     /// The stage with its one sentence.
     fn embedded_stage(&self, narration: &Narration) -> Html {
         let headline = self.page.headline.as_ref();
@@ -120,9 +136,7 @@ impl App {
         );
         html! {
             <div class="front is-embedded">
-                <h2 {class} aria-live="polite">
-                    { &narration.large }
-                </h2>
+                <h2 {class} aria-live="polite">{ &narration.large }</h2>
                 if let Some(row) = &self.page.annotations.clients {
                     { clients(row, &narration.scene) }
                 }

@@ -1,4 +1,4 @@
-//! One lamp a property.
+//! The checked properties: each violated one, and the number of those that hold.
 
 use super::button::on_click;
 use crate::dispatch::Dispatch;
@@ -9,76 +9,55 @@ use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
-/// The row of lamps. One that went out leads to the record that broke it. Where there is little
-/// room, names are shorter, then there are none.
+/// The list. A violated property leads to the record that violated it.
 pub(crate) fn badges(
     lamps: &frame::PropertyBadges,
-    is_log: bool,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    // A log shows only some of the properties.
-    let all_hold = !is_log && lamps.named.iter().all(|badge| badge.broken.is_none());
+    let named = lamps.named.iter().filter(|it| it.broken.is_none()).map(|it| it.property);
+    let holding: Vec<Property> = named.chain(lamps.others.iter().copied()).collect();
     html! {
         <ul class="lamps" aria-label={say!(language, "properties")}>
-            { for lamps.named.iter().map(|it| html! { <li>{ badge(it, language, dispatch) }</li> }) }
-            if !lamps.others.is_empty() { <li>{ others(&lamps.others, language) }</li> }
-            if all_hold { <li class="all" aria-hidden="true">{ say!(language, "all-hold") }</li> }
+            { for lamps.named.iter().filter_map(|it| violated(it, language, dispatch)) }
+            if !holding.is_empty() { <li>{ others(&holding, language) }</li> }
         </ul>
     }
 }
 
-fn badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Html {
+fn violated(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Html> {
+    let (record, says) = badge.broken.as_ref()?;
     let name = language.part("property", badge.property.id(), 0);
-    match &badge.broken {
-        None => html! {
-            <span class="lamp" title={format!("{name}: {}", say!(language, "holds"))}>
-                { tick() }
-                <span class="full" aria-hidden="true">{ name }</span>
+    Some(html! {
+        <li>
+            <button
+                class="lamp is-broken"
+                title={says.clone()}
+                onclick={on_click(dispatch, Msg::SeekRecord(*record))}
+            >
                 <span class="brief" aria-hidden="true">
+                    { "✗ " }
                     { language.part("property", badge.property.id(), 1) }
                 </span>
-                <span class="unseen">{ format!("{name}: {}", say!(language, "holds")) }</span>
-            </span>
-        },
-        Some((record, says)) => {
-            let record = *record;
-            html! {
-                <button
-                    class="lamp is-broken"
-                    title={says.clone()}
-                    onclick={on_click(dispatch, Msg::SeekRecord(record))}
-                >
-                    <span aria-hidden="true">{ "✗" }</span>
-                    <span class="full" aria-hidden="true">{ name }</span>
-                    <span class="brief" aria-hidden="true">
-                        { language.part("property", badge.property.id(), 1) }
-                    </span>
-                    <span class="unseen">
-                        { format!("{name}: {}. {says}", say!(language, "broken")) }
-                    </span>
-                </button>
-            }
-        }
-    }
+                <span class="unseen">
+                    { format!("{name}: {}. {says}", say!(language, "broken")) }
+                </span>
+            </button>
+        </li>
+    })
 }
 
-/// The other properties that hold: a click lists them.
+/// The properties that hold: a click lists them.
 fn others(others: &[Property], language: Language) -> Html {
-    let names: Vec<&str> =
-        others.iter().map(|one| language.part("property", one.id(), 0)).collect();
-    let says = format!("{}: {}", names.join(", "), say!(language, "holds"));
-    let count = say!(language, "others-hold", count = others.len());
+    let names = others.iter().map(|one| language.part("property", one.id(), 0));
+    let count = match others.len() {
+        1 => say!(language, "property-holds").to_owned(),
+        count => say!(language, "properties-hold", count = count),
+    };
     html! {
         <details class="others">
-            <summary class="lamp" title={says}>
-                { tick() }
-                <span class="full">{ &count }</span>
-                <span class="brief">{ say!(language, "more-count", count = others.len()) }</span>
-            </summary>
-            <ul>
-                { for names.iter().map(|name| html! { <li class="lamp">{ tick() }{ *name }</li> }) }
-            </ul>
+            <summary class="lamp">{ tick() }<span key={count.clone()}>{ count }</span></summary>
+            <ul>{ for names.map(|name| html! { <li class="lamp">{ tick() }{ name }</li> }) }</ul>
         </details>
     }
 }

@@ -105,6 +105,7 @@ impl Drawing for Logs {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
+                    if exception.is_none() { { super::badges::badges(lamps, *language, dispatch) } }
                     <p class={classes!("legend", term_class(term))}>
                         if has_conflict { { legend::conflict(*language) } }
                         if self.has_legend { { legend::entries(*language, *is_log) } }
@@ -148,8 +149,6 @@ impl Drawing for Logs {
                             { says }
                         </button>
                     </div>
-                } else {
-                    { super::badges::badges(lamps, *is_log, *language, dispatch) }
                 }
             </section>
         }

@@ -20,6 +20,12 @@ pub enum Condition {
     Deposed { leader: NodeId, term: Term, stale: NodeSet },
     /// The leader reaches too few voters. `write` is its oldest command on too few of them.
     CutOff { leader: NodeId, reach: Count, write: Option<(String, Count)> },
+    /// The leader's messages reach a majority, but those of too few voters reach the leader.
+    Deaf { leader: NodeId, heard: Count },
+    /// The heartbeats of that leader still reach a majority.
+    StillHeard,
+    /// Nobody leads, and no voter can get the votes of a majority before its election times out.
+    Slow,
     /// Nobody leads, and no voter reaches a majority.
     Split,
     /// These servers cannot write to their disks, and they lead or are needed for a majority.

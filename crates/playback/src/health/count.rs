@@ -66,3 +66,8 @@ pub(super) fn servers_where(world: &World, holds: impl Fn(&sim::Server) -> bool)
 pub(super) fn is_stalled(server: &sim::Server) -> bool {
     matches!(server.disk().state(), sim::DiskState::Stalled | sim::DiskState::Full)
 }
+
+/// True if the server is up and not frozen.
+pub(super) fn runs(server: &sim::Server) -> bool {
+    server.running().is_some() && !server.is_frozen() && !sim::internal::is_stopped(server)
+}

@@ -6,6 +6,7 @@
 mod clusters;
 mod condition;
 mod count;
+mod reach;
 mod repair;
 mod request;
 mod survey;
@@ -13,6 +14,7 @@ mod survey;
 pub use clusters::{clusters, founder};
 pub use condition::Condition;
 pub use count::{Count, Group};
+pub use reach::is_cut_off;
 pub use repair::Repair;
 pub use request::Wait;
 

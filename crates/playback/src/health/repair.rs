@@ -51,7 +51,7 @@ impl Repair {
                 [before.map(Self::Rewind), None]
             }
             Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],
-            Condition::Deposed { .. } => [Some(Self::Heal), None],
+            Condition::Deposed { .. } | Condition::Deaf { .. } => [Some(Self::Heal), None],
             Condition::CutOff { .. } | Condition::Split | Condition::Outdated(_) => {
                 [Some(Self::Heal), revive()]
             }
@@ -63,6 +63,8 @@ impl Repair {
             Condition::Clusters(_)
             | Condition::Joint { .. }
             | Condition::Electing
+            | Condition::StillHeard
+            | Condition::Slow
             | Condition::Leads { .. }
             | Condition::CanCommit(_)
             | Condition::CannotCommit(_)

@@ -49,11 +49,7 @@ impl Wait {
             None
         };
         if let Some(entry) = open_change.or(request.entry) {
-            let cannot_store = |it: &Server| {
-                is_stalled(it) && !it.disk().durable().log.holds(entry.index, entry.term)
-            };
-            let stored = copies(world, entry).without(servers_where(world, cannot_store));
-            let count = Count::of(world, configuration, stored);
+            let count = Count::of(world, configuration, copies(world, entry));
             return if count.is_majority() {
                 Self::Acknowledgements(count)
             } else {
@@ -73,7 +69,9 @@ impl Wait {
     }
 }
 
-/// The servers whose logs hold this entry.
+/// The servers whose logs hold this entry, without those whose disks cannot store it.
 pub(super) fn copies(world: &World, entry: LogPosition) -> NodeSet {
-    servers_where(world, |it| it.node().log().holds(entry.index, entry.term))
+    let holds = |log: &raft::Log| log.holds(entry.index, entry.term);
+    let can_store = |it: &Server| !is_stalled(it) || holds(&it.disk().durable().log);
+    servers_where(world, |it| holds(it.node().log()) && can_store(it))
 }

@@ -2,11 +2,11 @@
 
 use super::clusters::clusters;
 use super::condition::Condition;
-use super::count::{Count, is_stalled, servers_where};
+use super::count::{Count, is_stalled, runs, servers_where};
+use super::reach::{passes, reached_by};
 use super::request::copies;
 use raft::{Configuration, NodeId, NodeSet, Rule};
 use scenario::described;
-use sim::internal::is_stopped;
 use sim::{ClientOperation, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
@@ -102,6 +102,12 @@ impl<'a> Survey<'a> {
         let reached = self.reached_by(leader);
         let reach = self.count(reached);
         if !reach.is_majority() {
+            let hears = |id: &NodeId| passes(self.world, leader, *id);
+            if self.count(self.running.iter().filter(hears).collect()).is_majority() {
+                conditions.push(Condition::Deaf { leader, heard: reach });
+                conditions.push(Condition::StillHeard);
+                return conditions;
+            }
             conditions.push(Condition::CutOff { leader, reach, write: self.stuck_write(leader) });
             conditions.push(Condition::Successor(!self.well_connected().is_empty()));
             return conditions;
@@ -112,6 +118,9 @@ impl<'a> Survey<'a> {
         }
         if !self.count(self.able(reached)).is_majority() {
             conditions.extend(self.disk_faults(reached));
+            if self.is_standard() {
+                conditions.push(Condition::CannotCommit(leader));
+            }
             return conditions;
         }
 
@@ -142,6 +151,10 @@ impl<'a> Survey<'a> {
         let compares_logs = self.is_standard() && !self.world.settings().raft.paxos;
         if compares_logs && !can_elect {
             return vec![Condition::Outdated(candidates_with_disks)];
+        }
+        let has_timers = !self.world.settings().manual && self.is_standard();
+        if has_timers && !candidates.iter().any(|id| self.is_answered_in_time(id)) {
+            return vec![Condition::Slow];
         }
         let mut conditions = self.modes();
         conditions.push(Condition::Electing);
@@ -200,14 +213,18 @@ impl<'a> Survey<'a> {
         voters.filter(|id| self.count(self.reached_by(*id)).is_majority()).collect()
     }
 
-    /// The running servers with which this one can exchange messages, and itself.
     fn reached_by(&self, server: NodeId) -> NodeSet {
-        const ALL_LOST_PPM: u32 = 1_000_000;
-        let passes = |from, to| {
-            self.world.connects(from, to) && self.world.link(from, to).loss_ppm < ALL_LOST_PPM
+        reached_by(self.world, server).and(self.running)
+    }
+
+    /// True if the fastest round trip to a majority fits into the longest election timeout.
+    fn is_answered_in_time(&self, candidate: NodeId) -> bool {
+        let timeout = self.world.settings().election_timeout.most.0;
+        let latency = |from, to| self.world.link(from, to).latency.least.0;
+        let is_near = |id: &NodeId| {
+            *id == candidate || latency(candidate, *id) + latency(*id, candidate) <= timeout
         };
-        let is_reached = |id: &NodeId| *id == server || passes(server, *id) && passes(*id, server);
-        self.running.iter().filter(is_reached).collect()
+        self.count(self.reached_by(candidate).iter().filter(is_near).collect()).is_majority()
     }
 
     /// The servers that could vote for this one: it reaches them, and its log is as up-to-date as theirs.
@@ -231,10 +248,6 @@ impl<'a> Survey<'a> {
         let settings = self.world.settings();
         settings.raft.off.is_empty() && settings.own.is_none()
     }
-}
-
-fn runs(server: &Server) -> bool {
-    server.running().is_some() && !server.is_frozen() && !is_stopped(server)
 }
 
 fn leads(server: &Server) -> bool {

@@ -60,6 +60,18 @@ impl Condition {
                 count = share(*copies, language),
                 needed = copies.needed()
             ),
+            Self::Deaf { leader, heard } => {
+                let count = share(*heard, language);
+                say!(
+                    language,
+                    "health-deaf",
+                    leader = leader,
+                    count = count,
+                    needed = heard.needed()
+                )
+            }
+            Self::StillHeard => say!(language, "health-still-heard").to_owned(),
+            Self::Slow => say!(language, "health-slow").to_owned(),
             Self::Split => say!(language, "health-split").to_owned(),
             Self::Stalled(servers) => say!(language, "health-stalled", servers = list(servers)),
             Self::Wiped(servers) => say!(language, "health-wiped", servers = list(servers)),

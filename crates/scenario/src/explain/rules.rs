@@ -145,6 +145,12 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     if rule == Rule::StaleRequest && record.followed.sent.is_empty() {
         return Some(crate::say!(language, "stale-ignored"));
     }
+    if matches!(fired, Fired::SendsHeartbeat { .. }) && record.followed.sent.is_empty() {
+        return Some(crate::say!(language, "heartbeat-unsent"));
+    }
+    if let Fired::Commits { copies: 1, .. } = fired {
+        return Some(crate::say!(language, "commits-alone"));
+    }
     if let Fired::RemovedLeaderStepsDown { index: removal } = fired
         && !all.iter().any(|it| matches!(it, Fired::Commits { index, .. } if removal <= index))
     {

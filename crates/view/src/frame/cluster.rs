@@ -8,7 +8,7 @@ use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{self, Concern};
 use playback::{Observed, Seen};
-use raft::{Index, NodeId, NodeSet, Role, Term, VoteResult};
+use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::say;
 use sim::{Fate, InFlight, LinkAct, RoleKind, Server, Status, World};
 
@@ -59,7 +59,7 @@ pub struct ServerView {
     pub is_member: bool,
     /// While two configurations decide together: does it vote in the old one, and in the new one?
     pub in_joint: Option<(bool, bool)>,
-    /// True if the server believes that it leads, but cannot reach a majority.
+    /// True if the server believes that it leads, but the network keeps it from a majority.
     pub cut_off: bool,
     /// A candidate's votes so far.
     pub votes: NodeSet,
@@ -254,14 +254,8 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     // After a forced recovery each server is a member of its own cluster.
     let is_divided = !sim::internal::recoveries(world).is_empty();
     let members = if is_divided { *configuration } else { world.configuration().0 };
-    let can_reach = |other: &&Server| {
-        let there = other.node().id();
-        other.standing() != RoleKind::Down && world.connects(id, there)
-    };
-    let heard_by = world.servers().iter().filter(can_reach).map(|other| other.node().id());
-    let agreed = configuration.vote_result(heard_by.collect(), NodeSet::EMPTY);
     ServerView {
-        cut_off: server.standing() == RoleKind::Leader && agreed != VoteResult::Won,
+        cut_off: playback::internal::is_cut_off(world, server),
         is_member: members.members().contains(id),
         in_joint: members
             .is_joint()

@@ -1,5 +1,6 @@
 //! The sentence about the cluster, with its buttons.
 
+use crate::state::choice::{Panel, Tab};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
@@ -24,6 +25,20 @@ pub struct Headline {
 }
 
 impl Headline {
+    /// The sentence that an embed shows in the place of the last event: none if it has the panel Why, and none in manual
+    /// mode, where each step matters.
+    #[must_use]
+    pub fn of_embed(store: &Store) -> Option<Self> {
+        let panels = store.embedded.as_ref()?.embed.panels();
+        if panels.contains(&Panel::Tab(Tab::Why))
+            || store.play.is_manual()
+            || store.play.log().is_some()
+        {
+            return None;
+        }
+        Some(Self::of(store))
+    }
+
     pub(crate) fn of(store: &Store) -> Self {
         match &store.held_health {
             Some(held) => Self::of_health(store, &held.shown, held.is_outdated),

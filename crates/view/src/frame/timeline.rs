@@ -173,7 +173,7 @@ impl TimelineView {
             bands: servers.iter().map(|id| band(id, history, window, seen)).collect(),
             flights: flights(history, window, if is_run { until } else { end }),
             markers: if is_run { markers(store, window) } else { past.markers(window) },
-            ticks: if store.play.is_manual() {
+            ticks: if store.layout.shows_steps {
                 step_ticks(store)
             } else {
                 ticks(window.from, window.to(), 14)

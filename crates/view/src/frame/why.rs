@@ -7,7 +7,7 @@ use playback::{OpenLog, messages};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
 use sim::internal::is_loss;
-use sim::{Action, Record};
+use sim::{Action, Event, Record};
 
 /// The explanation of one record.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,13 +53,23 @@ impl Why {
         let current = store.timeline().world().record();
         let is_stepped_to =
             !store.is_moving() && 0 < current.number && current.time == store.timeline().now();
-        let current = is_stepped_to.then_some(current);
+        let has_news = store.code().is_some() || !is_idle_timer(current);
+        let current = if is_stepped_to && has_news { Some(current) } else { None };
         let is_earlier = |it: &&Record| current.is_none_or(|current| it.number < current.number);
         let records = current.into_iter().chain(listed(store).filter(is_earlier));
         let mut all = records.take(MAX).map(|record| why(store, record)).collect();
         add_console(&mut all, store.timeline().world());
         all
     }
+}
+
+/// True if the record is a timer that changed nothing.
+fn is_idle_timer(record: &Record) -> bool {
+    let is_timer = matches!(
+        record.action,
+        Action::Event(Event::Timeout(..) | Event::Batch(_) | Event::Trouble)
+    );
+    is_timer && record.followed.rules.is_empty() && record.did.is_none() && !record.is_notable()
 }
 
 /// The notable records, the newest first. Lost messages are folded, unless the user has asked for them.

@@ -12,10 +12,8 @@ pub struct Lanes {
 }
 
 impl Lanes {
-    /// From this height on there is an axis, and a name beside each line.
+    /// From this height on there is a name beside each line.
     const TALL: f64 = 44.0;
-    /// The height of the axis.
-    const AXIS: f64 = 15.0;
     /// From one line to the next, at most.
     const WIDEST: f64 = 17.0;
 
@@ -49,7 +47,7 @@ impl Lanes {
         Time::ZERO + Span((share.clamp(0.0, 1.0) * self.length()) as u64)
     }
 
-    /// True if there is room for an axis.
+    /// True if there is room for names, or for an axis.
     #[must_use]
     pub fn has_axis(&self) -> bool {
         Self::TALL <= self.size.height
@@ -57,8 +55,8 @@ impl Lanes {
 
     /// The lower edge of the lines.
     #[must_use]
-    pub fn bottom(&self) -> f64 {
-        if self.has_axis() { self.size.height - Self::AXIS } else { self.size.height }
+    pub const fn bottom(&self) -> f64 {
+        self.size.height
     }
 
     fn pitch(&self) -> f64 {
@@ -70,7 +68,7 @@ impl Lanes {
     pub fn y(&self, place: usize) -> f64 {
         let pitch = self.pitch();
         let used = pitch * self.count as f64;
-        let top = if self.has_axis() { 0.0 } else { (self.bottom() - used) / 2.0 };
+        let top = (self.bottom() - used) / 2.0;
         top + pitch * (place as f64 + 0.5)
     }
 

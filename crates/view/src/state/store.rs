@@ -303,11 +303,16 @@ impl Store {
 
     /// The timeline shows the part where the moment is.
     pub(crate) fn window_shows_now(&mut self) {
-        let is_manual = self.play.is_manual();
-        if core::mem::replace(&mut self.layout.shows_steps, is_manual) != is_manual {
-            self.window = match manual_since(self.timeline().world()) {
-                Some(since) if is_manual => Window { from: since, length: Window::STEPS },
-                _ => Window { from: Time::ZERO, length: Window::USUAL },
+        let since = manual_since(self.timeline().world()).unwrap_or_default();
+        // A run that has just become manual keeps showing its past, until there is a step to show.
+        let awaits_first_step =
+            Time::ZERO < since && since == self.play.now() && !self.layout.shows_steps;
+        let shows_steps = self.play.is_manual() && !awaits_first_step;
+        if core::mem::replace(&mut self.layout.shows_steps, shows_steps) != shows_steps {
+            self.window = if shows_steps {
+                Window { from: since, length: Window::STEPS }
+            } else {
+                Window { from: Time::ZERO, length: Window::USUAL }
             };
         }
         match self.reach() {

@@ -93,7 +93,7 @@ impl Store {
     pub(crate) fn fit(&mut self) {
         self.window.fit(self.play.known_end());
         if let Some(from) = manual_since(self.timeline().world())
-            && self.play.is_manual()
+            && self.layout.shows_steps
         {
             let steps = self.play.known_end().since(from).0;
             self.window = Window { from, length: Span(steps + steps / 8).max(Window::STEPS) };

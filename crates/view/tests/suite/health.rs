@@ -3,7 +3,7 @@
 use playback::internal::{Health, Wait};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-use raft::{NodeId, NodeSet};
+use raft::{NodeId, NodeSet, Rule};
 use sim::internal::{Recovery, RecoveryStyle, set, set_manual, wait_until};
 use sim::{
     Act, Amount, ClientAct, Command, DiskAct, DiskState, LinkAct, LinkSelector, MemberAct, Outcome,
@@ -17,6 +17,10 @@ use view::store::Store;
 use view::words::Language;
 
 const ENGLISH: Language = Language::ENGLISH;
+
+/// The rules that some runs disable.
+const DISABLED: [Rule; 4] =
+    [Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::OldTermNotCounted, Rule::LostItsIdentity];
 
 fn play(world: &mut World, ms: u64) {
     let until = world.now() + Span::ms(ms);
@@ -54,6 +58,8 @@ fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
         24 => Recovery { server: one, style: RecoveryStyle::Etcd }.act(),
         25 => set_manual(!world.settings().manual)?,
         26 => set("pre-vote", Amount::Switch(true))?,
+        27 => LinkAct::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
+            .into(),
         _ => put(Target::Leader, "x"),
     })
 }
@@ -101,6 +107,20 @@ fn leads(server: &Server) -> bool {
     is_up(server) && server.standing() == RoleKind::Leader
 }
 
+/// True if a change of members is under way, which can still alter which servers count.
+fn is_changing(world: &World) -> bool {
+    let disagrees = |it: &Server| {
+        let (configuration, index) = it.node().configuration();
+        *configuration != world.configuration().0 || it.node().commit_index() < index
+    };
+    let is_open_change = |it: &sim::RequestLife| {
+        let is_open = it.life == RequestStatus::Pending || world.now() < it.asked_at + Span::ms(50);
+        matches!(it.wish, sim::ClientOperation::Change(_)) && is_open
+    };
+    world.servers().iter().any(disagrees)
+        || world.ended_from(0).chain(world.pending()).any(is_open_change)
+}
+
 /// Panics unless the English sentence is true of this world. Returns a name for its kind.
 fn judge(sentence: &str, world: &World) -> &'static str {
     let words = || sentence.split(|it: char| !it.is_alphanumeric());
@@ -118,17 +138,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         })
     };
     let term_is = |server: &Server, term: usize| server.node().current_term().0 == term as u64;
-    // A change of members that is under way can still alter which servers count.
-    let disagrees = |it: &Server| {
-        let (configuration, index) = it.node().configuration();
-        *configuration != world.configuration().0 || it.node().commit_index() < index
-    };
-    let is_open_change = |it: &sim::RequestLife| {
-        let is_open = it.life == RequestStatus::Pending || world.now() < it.asked_at + Span::ms(50);
-        matches!(it.wish, sim::ClientOperation::Change(_)) && is_open
-    };
-    let is_changing = world.servers().iter().any(disagrees)
-        || world.ended_from(0).chain(world.pending()).any(is_open_change);
+    let is_changing = is_changing(world);
     let is_stuck = || is_changing || !commits(world, world.all());
     let is_leaderless = !world.servers().iter().any(leads);
 
@@ -150,6 +160,16 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         let is_behind = |it: &&Server| it.node().current_term() < named[0].node().current_term();
         let all_lead = named.iter().all(|it| leads(it));
         ("deposed", all_lead && term_is(named[0], numbers[0]) && named[1..].iter().all(is_behind))
+    } else if has("heartbeats still reach") {
+        let is_heard = |leader: &Server| {
+            let id = leader.node().id();
+            let hears = |it: &&Server| is_up(it) && world.connects(id, it.node().id());
+            let majority = leader.node().configuration().0.voters.majority();
+            leads(leader) && majority <= world.servers().iter().filter(hears).count()
+        };
+        ("still heard", is_changing || world.servers().iter().any(is_heard))
+    } else if has("round trip") {
+        ("slow", is_leaderless && Span::ms(150) < world.settings().link.latency.least)
     } else if has("is cut off") {
         let [.., have, of, needed] = numbers[..] else { panic!("{sentence}") };
         let leader = named[0].node().id();
@@ -209,6 +229,10 @@ fn every_sentence_is_true_of_its_state() {
         let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
         let mut settings = Settings { servers: rng.random_range(1..=5), ..Settings::default() };
         settings.raft.paxos = seed % 7 == 0;
+        if seed % 5 == 4 {
+            settings.raft.off =
+                settings.raft.off.with(DISABLED[rng.random_range(0..DISABLED.len())]);
+        }
         let mut world = World::new(settings, seed);
         play(&mut world, 500);
         for _ in 0..12 {
@@ -267,6 +291,16 @@ fn each_stuck_cluster_says_why_and_offers_its_repairs() {
             "No leader: the network is split, and no voter reaches a majority.",
             "Heal the network, Restart S1",
         ),
+        (
+            "at 400ms cut all->S1",
+            "The leader S1 is cut off one way: it hears from 1 of 5 servers and needs 3.",
+            "Heal the network",
+        ),
+        (
+            "at 400ms set network.latency 200ms\nat 400ms crash S1",
+            "No leader: a round trip to a majority takes longer than the election timeout.",
+            "",
+        ),
         ("at 400ms disk S1 stalled", "S1 cannot write to disk.", "Repair S1’s disk"),
         (
             constrained,
@@ -285,6 +319,40 @@ fn each_stuck_cluster_says_why_and_offers_its_repairs() {
         assert_eq!((shown.sentence.as_str(), labels.join(", ").as_str()), (sentence, repairs));
         judge(sentence, store.timeline().world());
     }
+}
+
+#[test]
+fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
+    for (faults, is_cut_off) in [
+        ("at 400ms crash S2\nat 400ms crash S3\nat 400ms crash S4", false),
+        ("at 400ms cut all->S1", true),
+        ("at 400ms crash S2\nat 400ms crash S3\nat 400ms cut S1<->S4", true),
+        ("at 400ms cut S1<->S4", false),
+    ] {
+        let mut store = open(&format!("{FIVE}{faults}\nend 2s"), 450);
+        let page = Page::of(&mut store, false);
+        assert_eq!(page.frame.cluster.servers[0].cut_off, is_cut_off, "{faults}");
+    }
+}
+
+#[test]
+fn a_timer_that_changed_nothing_is_no_event() {
+    let mut store = open(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
+    for record in 1..300 {
+        store.dispatch(Msg::SeekRecord(record));
+        let page = Page::of(&mut store, false);
+        assert!(page.frame.why.iter().all(|it| it.headline != "Nothing changed."), "{record}");
+    }
+}
+
+#[test]
+fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
+    let mut store = open(&format!("{FIVE}end 2s"), 500);
+    let start = |store: &mut Store| Page::of(store, false).frame.timeline.from;
+    store.dispatch(Msg::Act(set_manual(true).expect("a setting")));
+    assert_eq!(start(&mut store), Time::ZERO);
+    store.dispatch(Msg::Act(put(Target::Leader, "y")));
+    assert!(Time::ms(500) <= start(&mut store));
 }
 
 #[test]
