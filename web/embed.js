@@ -1,4 +1,4 @@
-// <raft-playground>: a run of Raft in a frame of its own. docs/embed.md tells all of it.
+// <raft-playground>: a run of Raft in a frame of its own. docs/embed-reference.md tells all of it.
 (() => {
   const scripts = [document.currentScript, ...document.scripts];
   const own = scripts.find((it) => /\/embed\.js([?#]|$)/.test(it?.src));
@@ -271,7 +271,7 @@
     }
 
     #language() {
-      const code = this.closest('[lang]')?.lang.slice(0, 2).toLowerCase();
+      const code = (this.querySelector('.raft-figure') ?? this).closest('[lang]')?.getAttribute('lang').slice(0, 2).toLowerCase();
       return code && (code in PLAY ? code : 'en');
     }
 

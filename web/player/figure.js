@@ -1,7 +1,7 @@
 // The Rust renderer (`crates/figure`), with access to files.
 
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
 import * as engine from './engine/engine.js';
 
 /**
@@ -13,7 +13,7 @@ import * as engine from './engine/engine.js';
  *
  * @typedef {object} Options
  * @property {string} [playground] the URL of the player, to which a picture links
- * @property {string} [lang] the language of the pictures
+ * @property {string} [lang] the language of the pictures, unless a folder such as `zh-cn` names one
  *
  * @typedef {object} Figure
  * @property {Record<string, string>} attributes those of the <raft-playground>
@@ -38,11 +38,17 @@ function read(path) {
   }
 }
 
+/** The folders above a file that could name its language, the nearest first. @param {string} file */
+function localeFolders(file) {
+  return relative('.', dirname(file)).split(sep).filter((it) => /^[a-z]{2}([-_][a-z]{2,4})?$/i.test(it)).reverse();
+}
+
 /** Throws an error with file and line if the block is invalid. @param {Block} block @param {Options} [options] @returns {Figure} */
 export function renderBlock({ info, text, file, line }, { playground = '/raft/', lang = 'en' } = {}) {
+  const languages = [...localeFolders(file), lang].join(',');
   /** @type {string[]} */
   const files = [];
-  const [picture, attributes] = load().renderBlock(info, text, file, line, playground.replace(/\/?$/, '/'), lang, (src) => {
+  const [picture, attributes] = load().renderBlock(info, text, file, line, playground.replace(/\/?$/, '/'), languages, (src) => {
     files.push(resolve(dirname(file), src));
     return read(files[files.length - 1]);
   });

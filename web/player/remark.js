@@ -1,5 +1,7 @@
 // The remark plugin, for Docusaurus, Astro and other sites.
 
+import { randomUUID } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { fromHtml } from 'hast-util-from-html';
 import { renderBlock } from './figure.js';
@@ -14,7 +16,7 @@ import { renderBlock } from './figure.js';
  * @property {Node[]} [children]
  * @property {object} [data]
  *
- * @typedef {{ path?: string, data?: { compilerName?: string } }} File
+ * @typedef {{ path?: string, value?: unknown, data?: { compilerName?: string } }} File
  * @typedef {import('./figure.js').Options} Options
  */
 
@@ -36,11 +38,20 @@ function required(request) {
   return { type: 'mdxJsxFlowElement', name: 'raft-playground', attributes, children: [] };
 }
 
+/** The number of lines that the site removed before it parsed a file, as Astro does with front matter. @param {File} file */
+function removedLines({ path, value }) {
+  if (!path || !existsSync(path)) return 0;
+  const whole = readFileSync(path, 'utf8');
+  const start = whole.lastIndexOf(String(value));
+  return start < 0 ? 0 : whole.slice(0, start).split('\n').length - 1;
+}
+
 /** @param {Node} node @param {File} file @param {Options} options @returns {Node} */
 function replace(node, file, options) {
   node.children &&= node.children.map((child) => replace(child, file, options));
   if (node.type !== 'code' || node.lang !== 'raft') return node;
-  const block = { info: node.meta ?? '', text: node.value ?? '', file: file.path ?? 'Markdown', line: node.position?.start.line ?? 1 };
+  const line = removedLines(file) + (node.position?.start.line ?? 1);
+  const block = { info: node.meta ?? '', text: node.value ?? '', file: file.path ?? 'Markdown', line };
   const { attributes, picture, files } = renderBlock(block, options);
   // Docusaurus caches a compiled page, so a scenario file must be a module of its own for an edit to count.
   if (files.length && file.data?.compilerName) {
@@ -55,3 +66,8 @@ export default function remarkRaft(options) {
   const all = { lang: process.env.DOCUSAURUS_CURRENT_LOCALE, ...options };
   return (/** @type {Node} */ tree, /** @type {File} */ file) => replace(tree, file, all);
 }
+
+// Astro reuses rendered Markdown while the JSON of its configuration stays the same, and a plugin cannot tell it
+// which files a page has read. With a new value in each build, it notices a changed scenario file.
+const BUILD = randomUUID();
+remarkRaft.toJSON = () => BUILD;

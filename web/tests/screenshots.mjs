@@ -9,6 +9,9 @@ import { click } from './support/lab.mjs';
 
 const RUN = '#servers=5&seed=7&at=1s';
 
+/** The address of a scenario with these lines. @param {string[]} lines */
+const scenario = (...lines) => `#scenario/${encodeURIComponent(['raft-scenario 1', ...lines].join('\n'))}`;
+
 /** Steps through the notes of a lesson. @param {number} steps */
 const notes = (steps) => async (/** @type {Page} */ page) => {
   for (let step = 1; step <= steps; step += 1) {
@@ -24,7 +27,7 @@ async function replaceLeader(page) {
   while (!await page.locator('.stage .is-leader').count()) await click(page, 'One step forward');
 }
 
-/** `part` is the selector of the element to capture. @type {{ file: string, address: string, ready?: string, part?: string, act: (page: Page) => Promise<void> }[]} */
+/** `part` is the selector of the element to capture. @type {{ file: string, address: string, ready?: string, part?: string, width?: number, act: (page: Page) => Promise<void> }[]} */
 const SHOTS = [
   { file: 'playground.png', address: '#lesson/cut-off-leader;lab', act: notes(4) },
   { file: 'lesson.png', address: '#lesson/old-entry', ready: '.telling', act: notes(2) },
@@ -69,12 +72,32 @@ const SHOTS = [
     file: 'guide/compare.png', address: '#lesson/raft-and-paxos;lab', part: '.timeline',
     act: (page) => page.keyboard.press('d'),
   },
+  {
+    file: 'guide/analyze.png', address: scenario('servers 3', 'manual on', 'rules off vote-on-disk'), part: '.panels',
+    async act(page) {
+      await click(page, 'Analyze');
+      await page.getByRole('button', { name: 'Search', exact: true }).click();
+      await page.getByRole('button', { name: 'Play it' }).waitFor();
+    },
+  },
+  {
+    file: 'guide/own.png', address: '#own', ready: '.cm-editor',
+    async act(page) {
+      await click(page, 'Now break it');
+      await page.getByText('the reply differs from').first().waitFor();
+    },
+  },
+  {
+    file: 'guide/figure.png', ready: '.scene', part: '.embed', width: 640,
+    address: `?embed&panels=stage&start=end${scenario('title Two of three are enough', 'servers 3', 'at 700ms crash follower', 'at 900ms put x 1')}`,
+    act: async () => {},
+  },
 ];
 
 const [browser, dist] = await Promise.all([launch(), serveDist()]);
 try {
-  for (const { file, address, ready = '.stage .server', part, act } of SHOTS) {
-    const watched = await openPage(browser, dist.url + address, { width: part ? 1280 : 1440, height: 800, ready });
+  for (const { file, address, ready = '.stage .server', part, width = part ? 1280 : 1440, act } of SHOTS) {
+    const watched = await openPage(browser, dist.url + address, { width, height: 800, ready });
     const { page } = watched;
     await act(page);
     await stands(page);

@@ -31,7 +31,7 @@ pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<(String, Vec<u8>)>, St
 pub struct Context<'a> {
     /// The URL of the player's folder, to which the picture links.
     pub playground: Option<&'a str>,
-    /// The language code of the page.
+    /// The language code of the page, or several with commas between them, of which the first known one counts.
     pub language: &'a str,
     /// The reader of scenario files.
     pub read: ReadFile<'a>,
@@ -102,8 +102,15 @@ impl Figure {
             figure.src = format!("scenario/{}", percent_encode(text));
         }
         let (home, run) = figure.src.split_once('#').unwrap_or(("", &figure.src));
-        let language = words::of_codes([context.language]).unwrap_or(Language::ENGLISH);
-        let store = open(run, &embed, language).map_err(Error::of_block)?;
+        let language = words::of_codes(context.language.split(',')).unwrap_or(Language::ENGLISH);
+        let mut store = open(run, &embed, language).map_err(Error::of_block)?;
+        let first_link = store.link().ok();
+        let has_moment = ["start", MOVING].iter().any(|it| figure.options.get(it).is_some());
+        if !has_moment && !figure.autoplays && starts_empty(&store) {
+            figure.options.set("start", view::embed::OUTCOME);
+            let embed = figure.options.embed().map_err(Error::of_block)?;
+            store = open(run, &embed, language).map_err(Error::of_block)?;
+        }
         let link = store.link().ok();
         let stage = embed.has_stage().then(|| Plan::of(&store.scenario())).flatten();
         let animation = figure.options.get(MOVING).map(|_| passage(run, &store, &embed));
@@ -116,7 +123,7 @@ impl Figure {
         let options = Responsive { stage, theme: embed.theme, href, height, animation };
         figure.picture =
             responsive(&store, options).map_err(|why| Error::of_block(why.to_string()))?;
-        figure.link = if text.is_some() { link } else { None };
+        figure.link = if text.is_some() { first_link } else { None };
         if figure.options.get("title").is_none() {
             figure.title = Frame::of(&store).header.title;
         }
@@ -170,6 +177,14 @@ impl Figure {
 #[must_use]
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', " ")
+}
+
+/// True if the first moment shows nothing of the run: it has no note, and is no table of logs without actions.
+fn starts_empty(store: &Store) -> bool {
+    let scenario = store.scenario();
+    let is_table =
+        !store.timeline().world().settings().start.is_empty() && scenario.script.acts.is_empty();
+    store.timeline().now().0 == 0 && scenario.notes.is_empty() && !is_table
 }
 
 /// The state with which the player starts, paused.

@@ -50,7 +50,6 @@ pub fn render_page(
         found.map(Some).ok_or(format!("cannot read {tried}; src is relative to the page's URL"))
     };
     let playground = given.as_deref().or(own.map(|it| if it.is_empty() { "./" } else { it }));
-    let context = Context { playground, language: &page.language, read: &read };
 
     let mut edits = Vec::new();
     let mut errors = Vec::new();
@@ -62,6 +61,7 @@ pub fn render_page(
                 if error.line == 0 { line(found.start) + 1 } else { line(found.text_start) };
             error.located(&name(path), start)
         };
+        let context = Context { playground, language: &found.language, read: &read };
         match render(found, &page, context) {
             Ok((edit, doubts)) => {
                 edits.extend(edit);

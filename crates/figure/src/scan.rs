@@ -17,7 +17,6 @@ const SOURCE: &str = "raft-scenario";
 /// The parts of a page that rendering needs. Positions are byte offsets.
 #[derive(Debug, Default)]
 pub(crate) struct Page {
-    pub(crate) language: String,
     /// The label of the declared encoding.
     charset: Option<String>,
     /// The `src` of the script `embed.js`; empty if an inline script names it.
@@ -38,6 +37,8 @@ pub(crate) struct Found {
     /// The number of open tags with that name.
     depth: usize,
     is_raft: bool,
+    /// The `lang` of the nearest element around it that has one.
+    pub(crate) language: String,
     /// The offset of its start tag.
     pub(crate) start: usize,
     /// The end tag; none if the page ends before it.
@@ -116,11 +117,21 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
+/// An element that has a `lang`.
+struct LanguageScope {
+    tag: String,
+    /// The number of open tags with that name.
+    depth: usize,
+    language: String,
+}
+
 #[derive(Default)]
 struct Scanner {
     page: Page,
     /// The `pre`, the wrapper or the element that is being read.
     open: Option<Found>,
+    /// The open elements that have a `lang`, the outermost first.
+    languages: Vec<LanguageScope>,
     svg_depth: usize,
     is_in_script: bool,
     is_in_line_number: bool,
@@ -172,9 +183,7 @@ impl Scanner {
     fn start(&mut self, tag: Tag) {
         self.is_in_script = tag.name == "script";
         self.svg_depth += usize::from(tag.name == "svg");
-        if tag.name == "html" {
-            self.page.language = tag.get("lang").unwrap_or_default().to_owned();
-        }
+        self.enter_language(&tag);
         if tag.name == "meta" && self.page.charset.is_none() {
             let content = tag.get("content").and_then(|it| Some(it.split_once("charset=")?.1));
             self.page.charset = tag.get("charset").or(content).map(str::to_owned);
@@ -193,7 +202,9 @@ impl Scanner {
             let start = tag.span.start;
             let text_start = tag.span.end;
             let (tag, is_collecting) = (tag.name.clone(), tag.name == ELEMENT);
-            self.open = Some(Found { tag, start, text_start, is_collecting, ..Found::default() });
+            let language = self.languages.last().map(|it| it.language.clone()).unwrap_or_default();
+            self.open =
+                Some(Found { tag, language, start, text_start, is_collecting, ..Found::default() });
         }
         let Some(found) = &mut self.open else { return };
         found.depth += usize::from(tag.name == found.tag);
@@ -216,9 +227,32 @@ impl Scanner {
         }
     }
 
+    fn enter_language(&mut self, tag: &Tag) {
+        // These hold blocks and need an end tag. A `pre` uses `lang` for the language of its code.
+        const CONTAINERS: [&str; 8] =
+            ["html", "body", "main", "article", "section", "aside", "div", "details"];
+        for scope in self.languages.iter_mut().filter(|it| it.tag == tag.name) {
+            scope.depth += 1;
+        }
+        if let Some(language) = tag.get("lang")
+            && CONTAINERS.contains(&tag.name.as_str())
+        {
+            let language = language.to_owned();
+            self.languages.push(LanguageScope { tag: tag.name.clone(), depth: 1, language });
+        }
+    }
+
+    fn leave_language(&mut self, name: &str) {
+        for scope in self.languages.iter_mut().filter(|it| it.tag == name) {
+            scope.depth -= 1;
+        }
+        self.languages.retain(|it| 0 < it.depth);
+    }
+
     fn end(&mut self, name: &str, span: Range<usize>) {
         self.is_in_script = false;
         self.is_in_line_number = false;
+        self.leave_language(name);
         if name == "head" {
             self.page.head_end.get_or_insert(span.start);
         }

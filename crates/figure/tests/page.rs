@@ -221,3 +221,29 @@ fn a_scenario_that_is_no_figure_is_named_unless_it_is_marked_as_source() {
         assert_eq!(places, if is_named { vec!["site/a.html:2:"] } else { vec![] }, "{html}");
     }
 }
+
+#[test]
+fn a_picture_has_the_language_of_the_nearest_element_that_names_one() {
+    let figure = block("");
+    let html = format!(
+        "<html lang=zh_CN>{figure}<div lang=KO><div></div>{figure}</div><img lang=ko>{figure}"
+    );
+    let page = render(&html, None);
+    let languages: Vec<&str> =
+        page.split("role=\"img\" lang=\"").skip(1).map(|it| &it[..2]).collect();
+    assert_eq!(languages, ["zh", "ko", "zh"]);
+}
+
+#[test]
+fn without_a_moment_a_picture_shows_the_outcome_but_a_table_of_logs_stays() {
+    let page = |text: &str| {
+        render(&format!("<pre class=raft>raft-scenario 1\nservers 3\n{text}</pre>"), None)
+    };
+    let story = page("at 700ms crash follower\nend 2s");
+    assert!(story.contains(" start=\"end\"") && story.contains("0:02.000"), "{story}");
+    assert!(story.contains("and 2 of 3 servers are up."), "{story}");
+    for text in ["log S1 1 1 2", "at 0s\nnote Empty.", "# embed: autoplay", "# embed: start=0s"] {
+        let page = page(text);
+        assert!(!page.contains("start=\"end\"") && page.contains("0:00.000"), "{text}");
+    }
+}

@@ -60,6 +60,10 @@ fn player() -> Outcome {
     let player = packages.join("player");
     empty(&player)?;
     written_files("web/player", &player)?;
+    empty(&player.join("types"))?;
+    written_files("web/player/types", &player.join("types"))?;
+    fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))
+        .map_err(|why| format!("LICENSE.md: {why}"))?;
     site::copy_player(&player.join("page"))?;
     bindings("figure", &player.join(ENGINE))?;
     setup::node()?;

@@ -21,6 +21,7 @@ const ALL = {
   sphinx: { copy: '_static/raft', pages: '.', build: 'python3 -m sphinx -W -D exclude_patterns=node_modules . site', output: 'site', isPython: true, reloads: true },
   vitepress: { copy: 'public/raft', pages: '.', build: 'npx vitepress build', output: '.vitepress/dist', validates: true },
   docusaurus: { copy: 'static/raft', pages: 'docs', build: 'npx docusaurus build', output: 'build', validates: true },
+  starlight: { copy: 'public/raft', pages: 'src/content/docs', build: 'ASTRO_TELEMETRY_DISABLED=1 npx astro build', output: 'dist', validates: true, reloads: true },
   hugo: { copy: 'static/raft', pages: 'static', build: 'hugo', output: 'public', reloads: true },
   revealjs: { copy: 'slides/raft', pages: 'slides', build: 'npm run build', output: 'slides', isDeck: true },
 };
@@ -77,6 +78,7 @@ async function checkSlides(page) {
 for (const name of SITES.split(',')) {
   const { copy, pages, build, output, isPython, isDeck, reloads, validates } = ALL[name];
   const skip = isPython && !SITE_TOOLS && 'MkDocs and Sphinx are not installed'
+    || name === 'starlight' && Number.parseInt(process.versions.node, 10) < 22 && 'Astro needs Node.js 22'
     || name === 'hugo' && Boolean(spawnSync('hugo', ['version']).error) && 'hugo is not on PATH';
   test(`${name} shows the run that raft-lab plays, from a code block and from a file`, { skip }, async (t) => {
     const folder = await project(t, name);
@@ -109,6 +111,9 @@ for (const name of SITES.split(',')) {
     if (SCREENSHOTS) await plain.page.screenshot({ path: join(SCREENSHOTS, `plain-${name}.png`) });
 
     if (!validates) return;
+    await writeFile(join(folder, pages, 'quorum.raft'), (await readFile(SCENARIO, 'utf8')).replace(/^title .*/m, 'title Changed'));
+    await shell(build, folder);
+    assert.match((await shell(`grep -rl --include='*.html' 'Changed, 0:01' ${output}`, folder)).stdout, /file/);
     await writeFile(join(folder, pages, 'quorum.raft'), 'raft-scenario 1\nservers seven\n');
     await assert.rejects(shell(build, folder), ({ stdout, stderr }) => /quorum\.raft:2:9: expected/.test(stdout + stderr) || assert.fail(stdout + stderr));
     await cp(SCENARIO, join(folder, pages, 'quorum.raft'));

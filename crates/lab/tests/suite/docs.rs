@@ -99,3 +99,39 @@ fn every_terminal_example_prints_what_it_shows() {
     let commands: usize = pages.chain([root.join("README.md")]).map(|page| check(&page)).sum();
     assert!(15 <= commands, "only {commands} commands ran");
 }
+
+/// The cells of the table row that starts with `first`.
+fn row<'a>(document: &'a str, first: &str) -> Vec<&'a str> {
+    let line = document.lines().find(|it| it.starts_with(&format!("| {first} |")));
+    line.unwrap_or_else(|| panic!("no row {first}")).split('|').map(str::trim).skip(1).collect()
+}
+
+#[test]
+fn the_figures_in_the_readme_equal_their_source() {
+    let readme = include_str!("../../../../README.md");
+    let source = include_str!("../../../../docs/figures.md");
+    let cell = |first: &str, column: usize| -> f64 {
+        row(source, first)[column].replace(',', "").parse().unwrap()
+    };
+    let seconds = |first: &str, column: usize| format!("{:.1} s", cell(first, column) / 1e3);
+    let speed_ups = ["3 | 1", "3 | 64", "5 | 1", "5 | 64", "7 | 1", "7 | 64"].map(|it| cell(it, 4));
+    let least = speed_ups.into_iter().fold(f64::MAX, f64::min);
+    let most = speed_ups.into_iter().fold(0.0, f64::max);
+    let first_screen = "first screen, 1.6 Mbit/s, 150 ms";
+    let expected = [
+        format!("shown after {}", seconds("a lesson's article, 1.6 Mbit/s, 150 ms", 1)),
+        format!(
+            "first paint after {}, interactive after {}",
+            seconds(first_screen, 1),
+            seconds(first_screen, 2)
+        ),
+        format!("interactive after {}", seconds("share link, 1.6 Mbit/s, 150 ms", 2)),
+        format!("{:.1} million events per second", cell("none", 1) / 1e6),
+        format!("{least} to {most} times as fast per proposal as TiKV's `raft` 0.7"),
+    ];
+    let table = readme.split_once("| Measurement | Result |").unwrap().1.lines().skip(2);
+    let results =
+        table.take_while(|it| !it.is_empty()).map(|it| it.split('|').nth(2).unwrap().trim());
+    assert_eq!(results.collect::<Vec<_>>(), expected);
+    assert!(readme.contains(&format!("[{} lessons]", scenario::lessons::ALL.len())));
+}

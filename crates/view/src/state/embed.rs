@@ -29,6 +29,8 @@ pub struct Embed {
     pub(crate) loops: bool,
     /// The start, if it differs from the link's moment.
     pub(crate) start: Option<Time>,
+    /// True if it shows its outcome at first, and plays from the beginning: `start=end`.
+    pub(crate) shows_outcome: bool,
     /// The first moment shown, if it differs from the start: an element that was moved in its page
     /// keeps its moment.
     pub(crate) at: Option<Time>,
@@ -48,6 +50,8 @@ pub(crate) struct Embedded {
     pub(crate) embed: Embed,
     /// The link to this moment for the full playground.
     pub(crate) link: String,
+    /// The time of the outcome that it showed at first, and the number of actions in that run, until the first Play.
+    pub(crate) outcome: Option<(Time, usize)>,
 }
 
 /// An option that cannot be.
@@ -81,6 +85,7 @@ impl Default for Embed {
             autoplay: false,
             loops: false,
             start: None,
+            shows_outcome: false,
             at: None,
             end: None,
             speed: None,
@@ -165,6 +170,7 @@ impl Embed {
             "readonly" => self.is_readonly = switch(value)?,
             "autoplay" => self.autoplay = switch(value)?,
             "loop" => self.loops = switch(value)?,
+            "start" if value == OUTCOME => self.shows_outcome = true,
             "start" => self.start = Some(moment(value)?),
             "at" => self.at = Some(moment(value)?),
             "end" => self.end = Some(moment(value)?),
@@ -193,6 +199,10 @@ impl Embed {
 pub const fn autoplays(embed: &Embed) -> bool {
     embed.autoplay
 }
+
+/// The value of `start` with which an embed shows its outcome.
+#[doc(hidden)]
+pub const OUTCOME: &str = "end";
 
 /// The name of the stage among the panels.
 pub const STAGE: &str = "stage";
@@ -281,6 +291,7 @@ mod tests {
         assert_eq!(errors, []);
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tool(Tool::Settings)];
         let expected = Embed {
+            shows_outcome: false,
             has_stage: false,
             panels,
             names_panels: true,

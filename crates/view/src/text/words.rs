@@ -5,7 +5,9 @@ pub use scenario::Language;
 
 /// The first of these codes (BCP 47) that the page speaks, whatever region follows it.
 pub fn of_codes<'a>(codes: impl IntoIterator<Item = &'a str>) -> Option<Language> {
-    codes.into_iter().find_map(|code| Language::from_code(code.split('-').next()?))
+    codes.into_iter().find_map(|code| {
+        Language::from_code(&code.trim().split(['-', '_']).next()?.to_ascii_lowercase())
+    })
 }
 
 /// The parts of a text between ` | `. Those that it does not have are empty.

@@ -35,7 +35,7 @@ impl Store {
         let language = embed.language.unwrap_or(preferred);
         let address = address.split('?').next().unwrap_or(address);
         let mut store = Self::open_with(address, fragment.as_bytes(), language, embed.theme, tools);
-        store.embedded = Some(Embedded { embed, link: String::new() });
+        store.embedded = Some(Embedded { embed, link: String::new(), outcome: None });
         store.begin();
         if !errors.is_empty() && store.embed_error().is_none() {
             store.notices.show(Notice::BadOptions(errors));
@@ -54,6 +54,7 @@ impl Store {
         self.open_fragment(fragment);
         if let Some(Embedded { embed, .. }) = &mut self.embedded {
             embed.start = None;
+            embed.shows_outcome = false;
             embed.at = None;
             embed.end = None;
             embed.autoplay = false;
@@ -67,7 +68,16 @@ impl Store {
         if self.embed_error().is_some() {
             return self.player.pause();
         }
-        if let Some(at) = embed.at.or(embed.start) {
+        let outcome = if embed.shows_outcome && embed.at.is_none() && !embed.autoplay {
+            Some(embed.end.unwrap_or_else(|| self.end_of(self.scenario().end)))
+        } else {
+            None
+        };
+        let acts = self.timeline().branch().script().acts.len();
+        if let Some(embedded) = &mut self.embedded {
+            embedded.outcome = outcome.map(|time| (time, acts));
+        }
+        if let Some(at) = embed.at.or(embed.start).or(outcome) {
             let remark = self.play.go(playback::Destination::Time(at));
             self.notices.remark(remark);
             self.play.show_note_at(at);
@@ -165,7 +175,12 @@ impl Store {
     const SHORTEST_REACH: Span = Span::ms(10);
 
     pub(crate) fn play_or_pause(&mut self) {
-        if !self.player.is_playing() && self.is_at_end() {
+        let outcome = self.embedded.as_mut().and_then(|it| it.outcome.take());
+        let acts = self.timeline().branch().script().acts.len();
+        let is_at_outcome = outcome.is_some_and(|(time, written)| {
+            written == acts && (time == self.play.now() || self.play.is_on_its_way())
+        });
+        if !self.player.is_playing() && (is_at_outcome || self.is_at_end()) {
             self.seek(self.start());
         }
         self.player.toggle();
@@ -244,6 +259,22 @@ mod tests {
         store.dispatch(Msg::PlayOrPause);
         assert!(store.is_moving());
         assert_eq!(store.timeline().now(), Time::ms(500));
+    }
+
+    #[test]
+    fn an_outcome_plays_from_the_beginning_unless_the_reader_has_acted() {
+        let run = "raft-scenario 1\nat 400ms put x 1\nend 2s";
+        for (acts, expected) in [(false, Time::ZERO), (true, Time::ms(2_000))] {
+            let mut store = embedded("?embed&start=end", run);
+            assert_eq!(store.timeline().now(), Time::ms(2_000));
+            if acts {
+                let id = store.timeline().world().servers()[0].node().id();
+                store.dispatch(Msg::Act(ServerAct::Crash(id).into()));
+            }
+            store.dispatch(Msg::PlayOrPause);
+            assert!(store.is_moving());
+            assert_eq!(store.timeline().now(), expected);
+        }
     }
 
     #[test]

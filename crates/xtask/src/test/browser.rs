@@ -90,14 +90,14 @@ pub(super) fn published(counts: &mut Counts) -> Outcome {
     run::read(&mut node, |line| counts.read_node(line))
 }
 
-/// Builds and opens all example sites. The release tests leave out Sphinx, Docusaurus and Hugo.
+/// Builds and opens all example sites. The release tests leave out Sphinx, Docusaurus, Starlight and Hugo.
 pub(crate) fn sites() -> Outcome {
     package::build()?;
     setup::test_packages()?;
     let mut node = run::program("node");
     node.args(["--test", "--test-reporter=spec", "web/tests/release/sites.test.mjs"]);
     node.env("CHROME", setup::chromium()?).env("SITE_TOOLS", setup::site_tools()?);
-    run::succeed(node.env("SITES", "mkdocs,sphinx,vitepress,docusaurus,hugo,revealjs"))
+    run::succeed(node.env("SITES", "mkdocs,sphinx,vitepress,docusaurus,starlight,hugo,revealjs"))
 }
 
 /// Node's test runner, for this build of the page and this Chromium.
