@@ -1,5 +1,6 @@
 // Captures the screenshots in docs/ from dist/. `cargo xtask screenshots` runs it.
 
+import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { launch, openPage, serveDist, stands } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
@@ -85,6 +86,19 @@ const SHOTS = [
     async act(page) {
       await click(page, 'Now break it');
       await page.getByText('the reply differs from').first().waitFor();
+    },
+  },
+  {
+    file: 'guide/log.png', address: RUN,
+    async act(page) {
+      const manual = await readFile(new URL('../../docs/own-log.md', import.meta.url), 'utf8');
+      const log = manual.split('title="etcd.log"\n')[1].split('```')[0];
+      await page.evaluate((/** @type {string} */ text) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([text], 'etcd.log'));
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      }, log);
+      await page.locator('.server-rows').waitFor();
     },
   },
   {

@@ -51,8 +51,10 @@ pub mod internal {
     };
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::file::summary;
-    pub use crate::messages::findings::{findings, sentence, symptoms};
+    pub use crate::messages::findings::sentence;
     pub use crate::messages::quote::{Quoted, named, noun, place, when};
+    pub use crate::messages::status::cause;
+    pub use crate::shown::Gaps;
     pub use crate::state::log::Position;
     pub use crate::state::reading::{Chunk, Reading, is_tar};
     pub use crate::update::visit::SavedView;

@@ -4,7 +4,8 @@ use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
-use trace::Moment;
+use trace::internal::Details;
+use trace::{Field, Moment};
 
 /// A cluster at a moment.
 #[derive(Clone, Debug)]
@@ -110,6 +111,46 @@ fn seen(server: &Server) -> Seen {
     }
 }
 
+/// The servers of an imported log whose values no line states at this moment. [`Seen`] has defaults for them, and
+/// `Down` for an unknown role.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Gaps {
+    /// The servers without a role.
+    pub role: NodeSet,
+    /// The servers without a term.
+    pub term: NodeSet,
+    /// The servers without a commit index.
+    pub commit: NodeSet,
+    /// The servers without an applied index.
+    pub applied: NodeSet,
+}
+
+impl Gaps {
+    /// The gaps at the moment that is shown. A simulated run has none.
+    #[must_use]
+    pub fn of(play: &Playback) -> Self {
+        let Some(log) = &play.log else { return Self::default() };
+        let ids = || log.trace.servers().iter().map(|(id, _)| *id);
+        let without =
+            |field| ids().filter(|id| !log.trace.is_stated(*id, field, log.record)).collect();
+        Self {
+            role: ids().filter(|id| is_unknown(log, *id)).collect(),
+            term: without(Field::Term),
+            commit: without(Field::Commit),
+            applied: without(Field::Applied),
+        }
+    }
+}
+
+/// True if a server has stated nothing about its state so far, or is gone after its last line.
+fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
+    let trace = &log.trace;
+    let has_ended = trace.life(id).last().is_some_and(|it| it.record <= log.record);
+    let is_gone = has_ended && trace.gone_since(id).is_some_and(|since| since <= log.now);
+    let fields = [Field::Role, Field::Term, Field::Vote, Field::Commit, Field::Applied, Field::Log];
+    is_gone || !fields.into_iter().any(|it| trace.is_stated(id, it, log.record))
+}
+
 fn of_log(log: &OpenLog) -> Observed<'_> {
     let servers = log.trace.servers();
     let moments: Vec<&Moment> =
@@ -122,7 +163,7 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
         let asks = matches!(state.standing, RoleKind::Candidate | RoleKind::PreCandidate);
         Seen {
             id,
-            standing: state.standing,
+            standing: if is_unknown(log, id) { RoleKind::Down } else { state.standing },
             term: state.term,
             voted_for: state.vote,
             votes: if asks { votes_for(id, state.term) } else { NodeSet::EMPTY },

@@ -25,6 +25,8 @@ pub(crate) struct File {
     /// The user's patterns, followed by the guessed ones, and the number of the user's.
     pub(crate) patterns: Vec<Pattern>,
     pub(crate) own_patterns: usize,
+    /// The pairs of names that a line ties to one server.
+    pub(crate) aliases: Vec<(String, String)>,
     pub(crate) unit: Option<Unit>,
     /// True if the unit is a guess from the distance between timestamps.
     pub(crate) is_unit_guessed: bool,

@@ -5,6 +5,10 @@ pub use crate::cluster::findings::{Finding, Quote};
 pub use crate::cluster::outage::{Opening, Outage};
 pub use crate::cluster::proof::Assumption;
 pub use crate::cluster::status::Status;
+/// The diagnosis at the end of a log.
+pub mod diagnosis {
+    pub use crate::diagnosis::*;
+}
 pub use crate::file::{Limit, Note, Skipped};
 pub use crate::format::symptom::{ConnectionError, Symptom};
 pub use crate::log::{Log, Options, most};
@@ -13,12 +17,14 @@ pub use crate::text::scan::unescaped;
 
 use crate::cluster::trace::Trace;
 use crate::format::pattern::{NoPattern, Pattern};
+use crate::line::prose::is_term;
 use crate::text::date::Date;
 use crate::text::field::Field;
 use crate::text::heading::{Heading, heading};
 use crate::text::stamp::Written;
 use alloc::vec::Vec;
 use raft::NodeId;
+use sim::Time;
 
 /// The diagnosis of a cluster, and the sources of its lines.
 pub trait Details {
@@ -34,6 +40,14 @@ pub trait Details {
     fn suspects(&self) -> &[Suspect];
     /// The number of the run from 1, if the reader split the log into runs.
     fn run(&self) -> Option<u32>;
+    /// True if the cluster has no leader at the end of the log. Unlike [`Details::status`], it computes nothing.
+    fn is_leaderless(&self) -> bool;
+    /// The time from which a server's state is unknown, after its last line.
+    fn gone_since(&self, server: NodeId) -> Option<Time>;
+    /// True if a line of this server, up to this record, has stated or implied the field.
+    fn is_stated(&self, server: NodeId, field: Field, record: u64) -> bool;
+    /// True if the events were guessed from free-form text, and the user has not confirmed its wording.
+    fn is_guessed(&self) -> bool;
     /// True if a server's name is that of its file.
     fn has_file_names(&self) -> bool;
     /// True if a plain word was taken for a server's name.
@@ -46,6 +60,8 @@ pub trait Details {
     fn timestamp(&self, line: u32) -> Option<&str>;
     /// The patterns that the user gave, without the guessed ones.
     fn own_patterns(&self) -> &[Pattern];
+    /// The patterns that show how free-form lines were read.
+    fn guessed_patterns(&self) -> &[Pattern];
     /// True if the unit of the timestamps is a guess.
     fn is_unit_guessed(&self) -> bool;
     /// True if the day or the year of some timestamps is a guess.
@@ -83,6 +99,24 @@ impl Details for Trace {
         self.run
     }
 
+    fn is_leaderless(&self) -> bool {
+        self.is_leaderless
+    }
+
+    fn gone_since(&self, server: NodeId) -> Option<Time> {
+        self.gone.iter().find(|(id, _)| *id == server).map(|(_, time)| *time)
+    }
+
+    fn is_stated(&self, server: NodeId, field: Field, record: u64) -> bool {
+        let stated = self.stated.get(usize::from(server.number()));
+        stated.is_some_and(|it| it.has(field, record))
+    }
+
+    fn is_guessed(&self) -> bool {
+        // A product's few other lines do not make its log a guess.
+        self.has_guesses && !(self.has_product && self.has_known_roles)
+    }
+
     fn has_file_names(&self) -> bool {
         self.has_file_names
     }
@@ -109,7 +143,10 @@ impl Details for Trace {
             let value = |at: usize| field[at..].trim_matches(['"', '\'', ' ', '{', '}']);
             let starts =
                 core::iter::once(0).chain(field.match_indices([':', '=']).map(|(at, _)| at + 1));
-            starts.take(3).map(value).find(|value| Written::read(value).is_some())
+            starts
+                .take(3)
+                .map(value)
+                .find(|value| Written::read(value).is_some() && !is_term(text, value))
         };
         let first = text.trim_start_matches(['[', ' ']).split([' ', ']']).next();
         let leading = if Written::at_start(text).is_some() { first } else { None };
@@ -129,6 +166,10 @@ impl Details for Trace {
 
     fn own_patterns(&self) -> &[Pattern] {
         &self.file.patterns[..self.file.own_patterns]
+    }
+
+    fn guessed_patterns(&self) -> &[Pattern] {
+        &self.file.patterns[self.file.own_patterns..]
     }
 
     fn is_unit_guessed(&self) -> bool {

@@ -16,7 +16,7 @@
 //! servers and runs. A check that needs an `Assumption` from either yields a warning. The diagnosis
 //! starts from `findings.rs`, which groups the symptoms that lines state, with or without roles.
 //! `outage.rs` adds the leaderless periods, and `status.rs` weighs all witnesses at the end of the
-//! log.
+//! log. `diagnosis` then ranks the causes, and lists the servers.
 //!
 //! # Invariants
 //!
@@ -39,6 +39,7 @@ extern crate alloc;
 
 mod cluster;
 mod compat;
+mod diagnosis;
 mod file;
 mod format;
 #[doc(hidden)]

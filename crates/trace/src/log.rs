@@ -179,6 +179,7 @@ impl Log {
         let Options { patterns, unit, assumed, .. } = &self.options;
         file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();
         file.own_patterns = patterns.len();
+        file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
         self.assembly.update(&self.reader, file, (*unit, assumed));
         file.left_out.clone_from(&self.left_out);
         self.assembly.share(&mut self.file, self.lines);
@@ -284,7 +285,7 @@ fn read_line(
         return true;
     }
     let Err(why) = reader.read(file.count, (line, above), file.next_offset()) else { return true };
-    let is_near = why == Unread::Print
+    let is_near = matches!(why, Unread::Print | Unread::Nothing)
         && heading.is_none()
         && file.unread.len() < MAX_UNREAD
         && reader.is_noticing()

@@ -17,7 +17,7 @@ use crate::tools::scenario::view::DraftView;
 use crate::tools::share::view::Sharing;
 use crate::tools::table::view::EditorView;
 use crate::tools::views::{Viewers, Views};
-use playback::internal::clusters;
+use playback::internal::{Gaps, clusters};
 use playback::messages::is_usual;
 use raft::{NodeId, NodeSet};
 use sim::internal::{self, Stamped};
@@ -33,6 +33,8 @@ pub struct Page {
     pub annex: Rc<Annex>,
     /// The sentence about the cluster; none for an imported log or a lesson in the lab, which have their own text.
     pub headline: Option<Rc<Headline>>,
+    /// The values that an imported log does not state.
+    pub gaps: Gaps,
     /// True if the menu lists the forced recoveries.
     pub lists_recoveries: bool,
     /// True if Why lists lost messages; none if there are none to list.
@@ -113,6 +115,7 @@ impl Page {
         let has_losses = !frame.is_log && store.timeline().recent().any(internal::is_loss);
         Self {
             headline: has_headline.then(|| Rc::new(Headline::of(store))),
+            gaps: Gaps::of(&store.play),
             lists_recoveries: frame.menu.is_some() && store.selected.is_recovery_open,
             shows_losses: has_losses.then_some(store.layout.shows_losses),
             clusters: if frame.is_log {

@@ -53,6 +53,7 @@ pub(crate) struct Cluster {
     pub(crate) is_log: bool,
     /// The names of the servers in that log.
     pub(crate) names: super::names::Names,
+    pub(crate) gaps: playback::internal::Gaps,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) has_legend: bool,
@@ -60,6 +61,45 @@ pub(crate) struct Cluster {
     pub(crate) clusters: Vec<NodeSet>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
+}
+
+impl Cluster {
+    /// One server. `has_borders` is true if a line shows the groups of a partition.
+    fn server(&self, server: &frame::ServerView, has_borders: bool) -> Html {
+        let Self { cluster, ring, language, dispatch, .. } = self;
+        let composing = cluster.composing.as_ref();
+        // If a border cannot show the groups, each server has the letter of its own.
+        let mut group = None;
+        if !has_borders {
+            group = cluster.groups.iter().position(|group| group.contains(server.id));
+        }
+        let composed = composing.map(|composer| {
+            let parts = composer.parts.iter();
+            (composer.of, parts.take_while(|part| !part.contains(server.id)).count())
+        });
+        let is_partition =
+            composing.is_some_and(|it| it.of == Composed::Partition && 1 < it.parts.len());
+        if is_partition && group.is_none() {
+            group = composed.map(|(_, place)| place);
+        }
+        let place = ring.place(server.id).unwrap_or_default();
+        let (label, anchor) = ring.label(place);
+        let of = Server {
+            server: server.clone(),
+            log_name: super::names::find(&self.names, server.id).map(str::to_owned),
+            is_unknown: self.gaps.role.contains(server.id),
+            has_term: !self.gaps.term.contains(server.id),
+            composed,
+            group,
+            radius: ring.radius,
+            has_labels: ring.has_labels(),
+            label,
+            anchor,
+            language: *language,
+            dispatch: dispatch.clone(),
+        };
+        drawn(server.id.number(), of)
+    }
 }
 
 impl Drawing for Cluster {
@@ -72,37 +112,7 @@ impl Drawing for Cluster {
         let composing = cluster.composing.as_ref();
         let borders = ring.border(&cluster.groups);
         let cluster_borders = ring.border(&self.clusters);
-        let servers = cluster.servers.iter().map(|server| {
-            // If a border cannot show the groups, each server has the letter of its own.
-            let mut group = None;
-            if borders.is_none() {
-                group = cluster.groups.iter().position(|group| group.contains(server.id));
-            }
-            let composed = composing.map(|composer| {
-                let parts = composer.parts.iter();
-                (composer.of, parts.take_while(|part| !part.contains(server.id)).count())
-            });
-            let is_partition =
-                composing.is_some_and(|it| it.of == Composed::Partition && 1 < it.parts.len());
-            if is_partition && group.is_none() {
-                group = composed.map(|(_, place)| place);
-            }
-            let place = ring.place(server.id).unwrap_or_default();
-            let (label, anchor) = ring.label(place);
-            let of = Server {
-                server: server.clone(),
-                log_name: super::names::find(&self.names, server.id).map(str::to_owned),
-                composed,
-                group,
-                radius: ring.radius,
-                has_labels: ring.has_labels(),
-                label,
-                anchor,
-                language: *language,
-                dispatch: dispatch.clone(),
-            };
-            drawn(server.id.number(), of)
-        });
+        let servers = cluster.servers.iter().map(|it| self.server(it, borders.is_some()));
         let is_even = cluster.servers.len().is_multiple_of(2);
         let panel_head_class =
             classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"));

@@ -12,7 +12,8 @@ use super::sign::sign;
 use super::word::named;
 use super::{standing_class, term_class};
 use crate::dispatch::Dispatch;
-use raft::{Index, LogPosition, NodeId, Term};
+use playback::internal::Gaps;
+use raft::{Index, LogPosition, NodeId, NodeSet, Term};
 use scenario::say;
 use sim::RoleKind;
 use std::rc::Rc;
@@ -50,6 +51,7 @@ pub(crate) struct Logs {
     /// True if the run is an imported log, which says nothing about disks and peers.
     pub(crate) is_log: bool,
     pub(crate) names: Names,
+    pub(crate) gaps: Gaps,
     pub(crate) language: Language,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,
@@ -72,7 +74,7 @@ impl Drawing for Logs {
             let values =
                 values.map(|it| html! { <td class="number is-pinned">{ pins::value(it) }</td> });
             let beside = if variables.is_empty() {
-                volatile(row, *language)
+                volatile(row, self.gaps, *language)
             } else {
                 html! { <>{ for values }</> }
             };
@@ -82,8 +84,14 @@ impl Drawing for Logs {
                 _ => None,
             };
             let name = names::find(&self.names, row.id);
-            let context =
-                RowContext { name, first: logs.first, hidden, leader_term: term, selected };
+            let context = RowContext {
+                name,
+                is_unknown: self.gaps.role.contains(row.id),
+                first: logs.first,
+                hidden,
+                leader_term: term,
+                selected,
+            };
             if self.shows_progress || pins_progress {
                 return log_row(row, context, beside, *language);
             }
@@ -217,6 +225,8 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
 struct RowContext<'a> {
     /// The server's name in an imported log.
     name: Option<&'a str>,
+    /// True if that log does not say what its role is now.
+    is_unknown: bool,
     /// The index of the first column.
     first: Index,
     /// The number of entries before and after the columns.
@@ -229,7 +239,7 @@ struct RowContext<'a> {
 
 /// A server's row. `beside` has the cells that follow its log.
 fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Language) -> Html {
-    let RowContext { name, first, hidden, leader_term, selected } = context;
+    let RowContext { name, is_unknown, first, hidden, leader_term, selected } = context;
     let first_entry = row.snapshot.map_or(Index::ZERO, |last| last.index.next());
     let snapshot_columns = (first_entry.0.saturating_sub(first.0) as usize).min(row.cells.len());
     let cells = row.cells.iter().zip(first.0..).skip(snapshot_columns).map(|(entry, index)| {
@@ -264,7 +274,11 @@ fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Langua
             class={standing_class(row.standing)}
         >
             <th scope="row">
-                { sign(row.standing, row.term, language) }
+                if is_unknown {
+                    <span class="sign is-unknown" role="img" aria-label={language.part("standing", "unknown", 0)}>{ "?" }</span>
+                } else {
+                    { sign(row.standing, row.term, language) }
+                }
                 { row.id.to_string() }
                 if hidden != [0, 0] { { outside(hidden, language) } }
                 if let Some(name) = name {
@@ -314,24 +328,29 @@ fn snapshot(last: LogPosition, columns: usize, marks: Html, language: Language) 
 }
 
 /// The state in memory, which a server that is down does not have.
-fn volatile(row: &LogRow, language: Language) -> Html {
+fn volatile(row: &LogRow, gaps: Gaps, language: Language) -> Html {
     let Some(held) = &row.volatile else {
+        let title =
+            if gaps.role.contains(row.id) { None } else { Some(say!(language, "volatile")) };
         let gone = |class: &'static str| {
             html! {
-                <td class={classes!(class, "is-gone")} title={say!(language, "volatile")}>
+                <td class={classes!(class, "is-gone")} {title}>
                     { "–" }
                 </td>
             }
         };
         return html! { <>{ gone("number") }{ gone("number applied") }{ gone("stored") }</> };
     };
+    let stated = |missing: NodeSet, index: Index| {
+        if missing.contains(row.id) { "–".to_owned() } else { index.0.to_string() }
+    };
+    let commit = stated(gaps.commit, held.commit);
+    let applied = stated(gaps.applied, held.applied);
     // A new key replaces the text node, which a browser that translates may have taken over.
     html! {
         <>
-            <td key={format!("commit {}", held.commit)} class="number">{ held.commit.0 }</td>
-            <td key={format!("applied {}", held.applied)} class="number applied">
-                { held.applied.0 }
-            </td>
+            <td key={format!("commit {commit}")} class="number">{ &commit }</td>
+            <td key={format!("applied {applied}")} class="number applied">{ &applied }</td>
             <td key={format!("stored {}", held.store)} class="stored" title={held.store.clone()}>
                 { &held.store }
             </td>

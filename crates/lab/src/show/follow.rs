@@ -120,6 +120,9 @@ impl Reported {
         let is_later_run = trace.run().is_some_and(|run| 1 < run);
         let first_of_run = if is_later_run { trace.moment(1).map(|it| it.line) } else { None };
         let mut news = guesses(trace, language);
+        if trace.is_guessed() {
+            news.insert(0, say!(language, "log-guessed").to_owned());
+        }
         news.retain(|note| self.keys.insert(note.clone()));
         let omitted =
             if records == 0 && !args.verbose { all.len().saturating_sub(MAX_OLD) } else { 0 };
@@ -160,7 +163,7 @@ impl Reported {
         if self.keys.insert(format!("outage {}", open.start.line)) {
             news.push(Diagnosis::of(trace, language).status);
         }
-        for it in playback::internal::findings(open) {
+        for it in trace::internal::diagnosis::findings(open) {
             if self.keys.insert(format!(
                 "{} {:?}",
                 open.start.line,

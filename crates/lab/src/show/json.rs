@@ -3,14 +3,15 @@
 use crate::Outcome;
 use playback::OpenLog;
 use playback::internal::{
-    Diagnosis, PROPERTIES, file_notes, findings, guesses, lesson, named, sentence, skipped_id,
-    symptoms, violation, warnings,
+    Diagnosis, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id, violation,
+    warnings,
 };
 use scenario::Language;
 use serde::Serialize;
 use sim::Time;
 use std::collections::BTreeSet;
 use trace::Trace;
+use trace::internal::diagnosis::{self, CauseKind, OutageCause, ServerRow, findings, symptoms};
 use trace::internal::{Details, Opening, Quote, Status};
 
 #[derive(Debug, Serialize)]
@@ -23,6 +24,8 @@ struct Report<'a> {
     skipped: Vec<Skipped>,
     /// The sentences about skipped files and guesses.
     notes: Vec<String>,
+    /// The patterns that were guessed, if a cluster is.
+    guessed_patterns: Vec<String>,
 }
 
 #[derive(Debug, Serialize)]
@@ -35,6 +38,8 @@ struct Skipped {
 struct Cluster<'a> {
     /// The name of its group, test or run.
     name: Option<&'a str>,
+    /// True if its events were guessed from free-form text.
+    guessed: bool,
     diagnosis: Summary<'a>,
     servers: Vec<&'a str>,
     leaders: Vec<Leader<'a>>,
@@ -55,6 +60,32 @@ struct Summary<'a> {
     missing: Option<String>,
     outages: Vec<Outage<'a>>,
     symptoms: Vec<Finding<'a>>,
+    causes: Vec<Cause<'a>>,
+    servers: Vec<Server<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+struct Cause<'a> {
+    rank: u8,
+    /// The event of a finding, `no-majority`, or `unreachable` with several peers.
+    event: &'static str,
+    server: Option<&'a str>,
+    peers: Vec<&'a str>,
+    /// The number of voters, for `no-majority`.
+    voters: Option<usize>,
+    sentence: String,
+    line: Line<'a>,
+}
+
+#[derive(Debug, Serialize)]
+struct Server<'a> {
+    name: &'a str,
+    aliases: Vec<&'a str>,
+    role: Option<&'static str>,
+    term: Option<u64>,
+    last: Option<Line<'a>>,
+    gone: bool,
+    unreachable_from: Vec<&'a str>,
 }
 
 #[derive(Debug, Serialize)]
@@ -140,7 +171,10 @@ pub(super) fn report(log: &OpenLog, language: Language) -> Outcome<String> {
         .notes()
         .into_iter()
         .map(|it| Skipped { file: it.path, reason: skipped_id(it.why) });
+    let is_guessed = clusters.iter().any(|it| it.guessed);
+    let guessed = if is_guessed { log.trace.guessed_patterns() } else { &[] };
     let report = Report {
+        guessed_patterns: guessed.iter().map(ToString::to_string).collect(),
         servers: servers.filter(|it| seen.insert(*it)).collect(),
         lines: log.trace.counts().lines,
         read: log.trace.counts().read,
@@ -180,6 +214,7 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
     };
     Cluster {
         name: trace.name(),
+        guessed: trace.is_guessed(),
         diagnosis: summary(trace, language),
         servers: trace.servers().iter().map(|(_, name)| name.as_str()).collect(),
         leaders: trace.leaders().iter().map(|it| leader(trace, it)).collect(),
@@ -235,7 +270,47 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
     });
     let Diagnosis { status: sentence, missing, .. } = Diagnosis::of(trace, language);
     let symptoms = symptoms(trace).map(|it| finding(trace, it, language)).collect();
-    Summary { state, leader, sentence, missing, outages: outages.collect(), symptoms }
+    let causes =
+        diagnosis::causes(trace).into_iter().map(|it| cause(trace, it, language)).collect();
+    let servers = diagnosis::servers(trace).into_iter().map(|it| server(trace, it)).collect();
+    Summary {
+        state,
+        leader,
+        sentence,
+        missing,
+        outages: outages.collect(),
+        symptoms,
+        causes,
+        servers,
+    }
+}
+
+fn cause<'a>(trace: &'a Trace, it: OutageCause<'a>, language: Language) -> Cause<'a> {
+    let (event, voters) = match it.kind {
+        CauseKind::Stated | CauseKind::Unreachable => (it.finding.symptom.id(), None),
+        CauseKind::NoQuorum(voters) => ("no-majority", Some(voters)),
+    };
+    Cause {
+        rank: it.rank as u8,
+        event,
+        server: it.finding.reporter.as_deref(),
+        voters,
+        sentence: playback::internal::cause(&it, language),
+        line: line(trace, it.finding.quote),
+        peers: it.peers,
+    }
+}
+
+fn server<'a>(trace: &'a Trace, row: ServerRow<'a>) -> Server<'a> {
+    Server {
+        name: row.name,
+        aliases: row.aliases,
+        role: row.role.map(sim::RoleKind::id),
+        term: row.term.map(|it| it.0),
+        last: row.last.map(|it| line(trace, it)),
+        gone: row.is_gone,
+        unreachable_from: row.unreachable_from,
+    }
 }
 
 fn finding<'a>(

@@ -11,6 +11,7 @@ use scenario::{Language, say};
 use sim::Sorted;
 use trace::internal::{Details, Status, Suspect};
 use trace::{Leadership, Trace};
+use unicode_width::UnicodeWidthStr;
 
 /// The most clusters, the most leaders of each, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;
@@ -21,6 +22,10 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
     let language = args.language.of;
     let all = &log.clusters;
     let mut lines = Vec::new();
+    let is_guessed = all.iter().any(|it| it.is_guessed());
+    if is_guessed {
+        lines.push(say!(language, "log-guessed").to_owned());
+    }
     if 1 < all.len() {
         let broken = all.iter().filter(|it| !it.broken().is_empty()).count();
         let with = |status: Status| all.iter().filter(|it| it.status() == status).count();
@@ -58,9 +63,36 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
     if shown.len() < all.len() {
         lines.push(say!(language, "log-clusters-omitted", count = all.len() - shown.len()));
     }
+    if is_guessed {
+        lines.push(guessed_patterns(&log.trace, language));
+    }
     lines.extend(hint(&log.trace, args));
     lines.extend(footer(log, args));
     lines.join("\n") + "\n"
+}
+
+/// The patterns that were guessed, and the options that confirm or correct them.
+fn guessed_patterns(trace: &Trace, language: Language) -> String {
+    let mut lines: Vec<String> =
+        trace.guessed_patterns().iter().map(|it| format!("  {it}")).collect();
+    if !lines.is_empty() {
+        lines.insert(0, say!(language, "log-guessed-patterns").to_owned());
+    }
+    lines.push(say!(language, "log-guessed-confirm").to_owned());
+    lines.join("\n") + "\n"
+}
+
+/// The rows of a table, in aligned columns.
+fn aligned(rows: &[[String; 4]]) -> String {
+    let widths = [0, 1, 2, 3].map(|it| rows.iter().map(|row| row[it].width()).max().unwrap_or(0));
+    let line = |row: &[String; 4]| {
+        let cells = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width()));
+        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
+    };
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
 /// The refusal of a log without Raft events, with a tested pattern if there is one.
@@ -133,6 +165,7 @@ fn cluster(trace: &Trace, args: &Show) -> String {
         ]
         .concat()
         .join("\n"),
+        aligned(&diagnosis.servers),
     ];
     let is_first = |it: &&Suspect| it.assumptions.is_empty() && trace.broken().contains(&it.broken);
     let claims: Vec<&Suspect> = if args.verbose {

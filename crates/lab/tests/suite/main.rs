@@ -3,6 +3,7 @@
 mod answers;
 mod combinations;
 mod command;
+mod diagnosis;
 mod docs;
 mod emitters;
 mod free_form;

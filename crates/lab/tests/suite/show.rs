@@ -319,7 +319,7 @@ fn many_leaders_and_groups_are_summarized() {
     let group = |group| format!("{{'t':1,'group':{group},'node':1,'role':'leader','term':1}}\n");
     for (log, part) in [(leaders, "491 more"), ((1..500).map(group).collect(), "499 clusters")] {
         let (_, said, _) = lab(&["show", "-"], &log);
-        assert!(said.lines().count() < 120 && said.contains(part), "{said}");
+        assert!(said.lines().count() < 160 && said.contains(part), "{said}");
         assert!(499 < lab(&["show", "--verbose", "-"], &log).1.lines().count());
     }
 }

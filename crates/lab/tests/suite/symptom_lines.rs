@@ -8,7 +8,7 @@ const LINES: &[(&str, &str)] = &[
         "rafthttp: request sent was ignored (cluster ID mismatch: remote[91bc3c398fb3c146]=5b3f, local=cc55)",
         "and 91bc3c398fb3c146 have different cluster IDs",
     ),
-    ("[WRN] 10.1.0.2:6222 - rid:7 - Readloop processing time: 21.5s", "late heartbeat"),
+    ("[WRN] 10.1.0.2:6222 - rid:7 - Readloop processing time: 21.5s", "stalled"),
     (
         "groups.go:800] While sending membership update: rpc error: dial tcp 10.1.0.2:5080: connect: connection refused",
         "could not reach 10.1.0.2:5080",

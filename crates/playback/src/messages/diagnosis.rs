@@ -1,13 +1,14 @@
 //! The diagnosis of an imported log, in sentences: its final state and its leaderless periods.
 
-use super::findings::{findings, opening, quoted, select, symptoms};
-use super::quote::{Quoted, named, when};
+use super::findings::{opening, quoted, select};
+use super::quote::{Quoted, named, range, when};
 use super::status::{missing, status};
 use crate::clock::span;
 use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
 use trace::Trace;
+use trace::internal::diagnosis::{findings, symptoms};
 use trace::internal::{Details, Finding, Opening, Outage, Status, Symptom};
 
 /// The diagnosis of one cluster.
@@ -15,6 +16,8 @@ use trace::internal::{Details, Finding, Opening, Outage, Status, Symptom};
 pub struct Diagnosis {
     /// The state at the end of the log, in one to three sentences.
     pub status: String,
+    /// The heads of a table, followed by a row for each server.
+    pub servers: Vec<[String; 4]>,
     /// The logs or the log level that would say more.
     pub missing: Option<String>,
     /// True if the cluster has no leader at the end.
@@ -87,6 +90,7 @@ impl Diagnosis {
         let listed: Vec<&Outage> = kinds.iter().map(|(outage, _)| *outage).collect();
         Self {
             status: status(trace, language),
+            servers: super::servers::table(trace, language),
             missing: missing(trace, language),
             symptoms: other_symptoms(trace, &listed, MAX_FINDINGS, language),
             is_leaderless: trace.status() == Status::NoLeader,
@@ -169,27 +173,28 @@ fn other_symptoms(
 }
 
 fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
-    let from = when(trace, outage.start.line, language);
+    let [from, to] = match outage.end {
+        Some((end, _)) => range(trace, outage.start.line, end.line, language),
+        None => [when(trace, outage.start.line, language), String::new()],
+    };
     let server = named(trace, outage.server, language);
     let is_only_server = outage.end.is_none() && (outage.is_partial || trace.cut_off().is_some());
     let mut lines = Vec::from([match outage.end {
-        Some((end, _)) if outage.has_gap => {
-            say!(
-                language,
-                "outage-between-unknown",
-                from = from,
-                to = when(trace, end.line, language)
-            )
-        }
-        Some((end, _)) => {
-            say!(language, "outage-between", from = from, to = when(trace, end.line, language))
-        }
+        Some(_) if outage.has_gap => say!(language, "outage-between-unknown", from = from, to = to),
+        Some(_) => say!(language, "outage-between", from = from, to = to),
         None if is_only_server => say!(language, "outage-since-on", server = server, from = from),
         None => say!(language, "outage-since", from = from),
     }]);
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
     if !trace.is_unit_guessed() && !trace.is_timeless() && outage.start.time < end {
-        lines.push(span(end.since(outage.start.time)));
+        let length = span(end.since(outage.start.time));
+        // A follower notices a silent leader only after its election timeout.
+        let began_earlier = outage.previous.is_some() && !outage.opening.is_confirmed();
+        lines.push(if began_earlier {
+            say!(language, "outage-at-least", time = length)
+        } else {
+            length
+        });
     }
     match outage.elections {
         0 => {}

@@ -159,6 +159,21 @@ pub fn broken_pattern(wrong: &NoPattern, language: Language) -> String {
 /// The verdict on a cluster in a few words.
 #[must_use]
 pub fn summary(trace: &Trace, language: Language) -> String {
+    let verdict = verdict(trace, language);
+    let mut parts = Vec::new();
+    if trace.is_leaderless() {
+        parts.push(say!(language, "log-leaderless"));
+    }
+    if !trace.is_leaderless() || !trace.suspects().is_empty() {
+        parts.push(&verdict);
+    }
+    if trace.is_guessed() {
+        parts.push(say!(language, "log-guessed-badge"));
+    }
+    parts.join(" · ")
+}
+
+fn verdict(trace: &Trace, language: Language) -> String {
     match (trace.broken().len(), warnings(trace).count()) {
         _ if trace.records() == 0 => say!(language, "log-nothing").to_owned(),
         (0, 0) if trace.judged().is_empty() => say!(language, "log-unchecked").to_owned(),

@@ -1,114 +1,10 @@
 //! The symptoms in an imported log, in sentences.
 
-use super::quote::{Quoted, named, noun, when};
+use super::quote::{Quoted, named, noun, range};
 use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
-use sim::Time;
-use trace::internal::{Details, Finding, Opening, Outage, Symptom};
-use trace::{Leadership, Trace};
-
-/// The findings of a period that are worth a sentence.
-pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
-    outage.findings.iter().filter(|it| {
-        let is_deposed = it.server == Some(outage.server) && outage.opening == Opening::SteppedDown;
-        if it.symptom == Symptom::Unreachable {
-            !it.is_over || outage.end.is_some()
-        } else if matches!(it.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
-            is_deposed || 1 < it.count || outage.end.is_none()
-        } else if it.symptom == Symptom::LostLeadership {
-            // The period of a known leader reports its end already.
-            outage.previous.is_none() && is_notable(it, &outage.findings)
-        } else if it.symptom == Symptom::Asked {
-            let is_answer = |other: &Finding| {
-                other.symptom.is_rejection()
-                    && (&other.reporter, &other.peer) == (&it.peer, &it.reporter)
-            };
-            // The last request of a won election may not have been needed.
-            1 < it.count || outage.end.is_none() && !outage.findings.iter().any(is_answer)
-        } else {
-            is_notable(it, &outage.findings)
-        }
-    })
-}
-
-/// The findings of the whole log that are worth a sentence.
-pub fn symptoms(trace: &Trace) -> impl Iterator<Item = &Finding> {
-    // Each election has these, so they are notable only within one period.
-    let routine = [Symptom::Asked, Symptom::HigherVote, Symptom::HigherTerm];
-    let is_routine = move |it: &Finding| {
-        let is_listed = |known: &Leadership| Some(&known.server) == it.reporter.as_ref();
-        routine.contains(&it.symptom) && !trace.outages().is_empty()
-            || it.symptom == Symptom::LostLeader && is_in_period(trace, it.quote.time)
-            || it.symptom == Symptom::LostLeadership && trace.leaders().iter().any(is_listed)
-    };
-    trace.symptoms().iter().filter(move |it| is_notable(it, trace.symptoms()) && !is_routine(it))
-}
-
-fn is_in_period(trace: &Trace, time: Time) -> bool {
-    let all = trace.outages();
-    let started = &all[..all.partition_point(|it| it.start.time <= time)];
-    started.last().is_some_and(|it| it.end.is_none_or(|(end, _)| time <= end.time))
-}
-
-/// True if a finding among `all` is more than a part of an ordinary election.
-fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
-    let has_reason = |other: &Finding| {
-        let is_reason = (Symptom::RejectedLog..Symptom::Rejected).contains(&other.symptom);
-        is_reason && other.server == finding.server && other.peer.is_none()
-    };
-    let names_voter = |other: &Finding| {
-        other.symptom.is_denial() && other.server == finding.server && other.peer.is_some()
-    };
-    let explains = |other: &Finding| {
-        let causes = [Symptom::LostQuorum, Symptom::Transfer, Symptom::Stop];
-        causes.contains(&other.symptom) && other.server == finding.server
-    };
-    match finding.symptom {
-        Symptom::Answered
-        | Symptom::Reachable
-        | Symptom::Start
-        | Symptom::Deleted
-        | Symptom::Disconnected
-        | Symptom::NewLeader
-        | Symptom::Resigned => false,
-        // The first timeout opens a period, which reports it, but not its leader.
-        Symptom::LostLeader => 1 < finding.count || finding.lost_leader().is_some(),
-        // Kafka reports each rejection twice, once with its reason.
-        Symptom::Rejected => !all.iter().any(has_reason),
-        // Some lines sum up the refusals that others have already named.
-        Symptom::Denied | Symptom::ElectionLost => {
-            finding.peer.is_some() || !all.iter().any(names_voter)
-        }
-        Symptom::LostLeadership => !all.iter().any(explains),
-        Symptom::Corrupt
-        | Symptom::NoSpace
-        | Symptom::LostQuorum
-        | Symptom::WrongCluster
-        | Symptom::NotMember
-        | Symptom::Transfer
-        | Symptom::Stop
-        | Symptom::HigherVote
-        | Symptom::HigherTerm
-        | Symptom::Unreachable
-        | Symptom::ErrorResponse
-        | Symptom::StaleLeader
-        | Symptom::SnapshotFailed
-        | Symptom::Asked
-        | Symptom::FewAnswers
-        | Symptom::RejectedLog
-        | Symptom::RejectedVoted
-        | Symptom::RejectedLeader
-        | Symptom::RejectedMember
-        | Symptom::DeniedLeader
-        | Symptom::DeniedLog
-        | Symptom::Slow
-        | Symptom::ClockSkew
-        | Symptom::NoQuorum
-        | Symptom::RejectedConnection
-        | Symptom::ElectionTimeout
-        | Symptom::RequestTimeout => true,
-    }
-}
+use trace::Trace;
+use trace::internal::{Finding, Opening, Outage, Symptom};
 
 /// The server that reports a finding, as the subject of a sentence.
 pub(super) fn reporter(finding: &Finding, language: Language) -> String {
@@ -193,7 +89,7 @@ pub(super) fn with_errors(text: String, findings: &[&Finding], language: Languag
 pub(super) fn quoted(trace: &Trace, finding: &Finding, language: Language) -> Quoted {
     let mut text = sentence(finding, language);
     if 1 < finding.count {
-        let [from, to] = [finding.quote, finding.last].map(|it| when(trace, it.line, language));
+        let [from, to] = range(trace, finding.quote.line, finding.last.line, language);
         let count = finding.count;
         text =
             say!(language, "finding-times", sentence = text, count = count, from = from, to = to);
@@ -211,7 +107,7 @@ pub(super) fn select(
     max: usize,
     language: Language,
 ) -> (Vec<&Finding>, Vec<String>) {
-    sim::ascend(&mut all, |it| it.symptom);
+    sim::ascend(&mut all, |it| it.symptom.rank());
     let omitted = all.len().saturating_sub(max);
     all.truncate(max);
     sim::ascend(&mut all, |it| (it.quote.time, it.quote.line));

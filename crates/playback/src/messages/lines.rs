@@ -9,7 +9,8 @@ use crate::state::log::OpenLog;
 use raft::NodeId;
 use scenario::{Language, say};
 use sim::RoleKind;
-use trace::{Evidence, Fact, Moment, Trace};
+use trace::internal::Details;
+use trace::{Evidence, Fact, Field, Moment, Trace};
 
 /// The explanation of the violation at the log's current position.
 #[must_use]
@@ -109,6 +110,8 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     let before = log.trace.state(now.server, now.record - 1).map(|before| before.state);
     let old = before.as_ref();
     let new = &now.state;
+    let server = drawn(&log.trace, now.server);
+    let is_stated = |field| log.trace.is_stated(now.server, field, now.record);
     let was = |same: &dyn Fn(&trace::State) -> bool| old.is_some_and(same);
     let role = || match new.standing {
         RoleKind::Leader => Fact::Leads,
@@ -137,6 +140,18 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     } else {
         role()
     };
+    let is_role = matches!(fact, Fact::Leads | Fact::Stands | Fact::Follows | Fact::VotesFor(_));
+    if is_role && !is_stated(Field::Term) || fact == Fact::Follows && !is_stated(Field::Role) {
+        let role = language.part("standing", new.standing.id(), 0);
+        return match (is_stated(Field::Role), is_stated(Field::Term)) {
+            (true, _) => say!(language, "tells.role", server = server, role = role),
+            (false, true) => say!(language, "tells.in-term", server = server, term = new.term),
+            (false, false) => say!(language, "tells.line", server = server),
+        };
+    }
+    if fact == Fact::Follows && new.standing == RoleKind::PreCandidate {
+        return say!(language, "tells.pre-candidate", server = server, term = new.term);
+    }
     sentence(now, fact, &|id| drawn(&log.trace, id), language)
 }
 

@@ -65,6 +65,14 @@ pub fn when(trace: &Trace, line: u32, language: Language) -> String {
     trace.timestamp(line).map_or_else(|| place(trace, line, language), str::to_owned)
 }
 
+/// The timestamps of two lines, or the locations of both if one has none.
+pub(super) fn range(trace: &Trace, from: u32, to: u32, language: Language) -> [String; 2] {
+    match (trace.timestamp(from), trace.timestamp(to)) {
+        (Some(from), Some(to)) => [from.to_owned(), to.to_owned()],
+        (None, _) | (_, None) => [place(trace, from, language), place(trace, to, language)],
+    }
+}
+
 /// The sentence about a fact, with the servers as `name` calls them.
 pub(super) fn sentence(
     now: &Moment,

@@ -5,9 +5,11 @@ use crate::cluster::event::{Event, merge, sort};
 use crate::cluster::members::{Members, Products, members, stands_alone};
 use crate::cluster::proof::Assumption;
 use crate::cluster::speakers::Speakers;
+use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
 use crate::cluster::{clocks, runs};
+use crate::diagnosis::gone;
 use crate::file::{File, Limit, leave_out};
 use crate::line::message::{Message, flights};
 use crate::line::names::{Roster, Slot};
@@ -96,6 +98,12 @@ impl Assembly {
         // The other lines of a product are no state changes.
         if !self.products.is_empty() {
             file.unread.clear();
+        }
+        for trace in self.traces.iter_mut().map(Rc::make_mut) {
+            let status = trace.final_status();
+            trace.is_leaderless = status == Status::NoLeader;
+            // A simulated run omits no change.
+            trace.gone = if reader.is_simulated { Vec::new() } else { gone(trace, status) };
         }
         file.unit = self.times.unit;
         file.is_unit_guessed = self.times.is_unit_guessed;

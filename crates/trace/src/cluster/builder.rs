@@ -119,6 +119,12 @@ impl Builder {
         trace.has_word_names |=
             naming == Naming::Word && !context.assumed.contains(&Assumption::Names);
         trace.has_prose |= report.origin == Origin::General;
+        trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
+        trace.has_product |= report.origin == Origin::Product;
+        trace.has_known_roles |=
+            matches!(report.origin, Origin::Product | Origin::Format) && report.standing.is_some();
+        trace.stated.resize_with(self.servers.len(), Default::default);
+        trace.stated[number].note(report, &now);
         count(&mut trace.counts, report, starts);
     }
 
@@ -260,6 +266,9 @@ impl Builder {
                 let more = self.doubts.assumptions(&broken);
                 assumptions.retain(|it| !more.contains(it));
                 assumptions.splice(..0, more);
+                if assumptions.is_empty() && self.doubts.rests_on_guess(&broken) {
+                    assumptions.push(Assumption::Wording);
+                }
             }
             assumptions.retain(|it| !context.assumed.contains(it));
             let is_known = known().any(|it| it.broken.violation.term == term);

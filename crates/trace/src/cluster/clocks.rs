@@ -1,4 +1,7 @@
 //! The servers' clocks: how far they are apart, by what every server says of the same events.
+//!
+//! Offsets from half a second to 26 hours are corrected, by the terms and commits that several
+//! servers report. A server's first value does not count, because it may come from its disk.
 
 use crate::cluster::event::Event;
 use crate::line::names::Slot;

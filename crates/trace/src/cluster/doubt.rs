@@ -1,4 +1,9 @@
 //! The difference between a violation and a warning: certain servers, and a single run.
+//!
+//! `OneRun` is needed if the terms start again or most servers restart; if the term is 1 or 2, and
+//! the lines are a minute apart or its leader later votes in it again; or if two servers of a
+//! product never mention each other. `ServerPerFile` is not needed for several files of a product,
+//! or if two files each report a win of the same term.
 
 use crate::cluster::check::{Broken, Fact};
 use crate::cluster::event::Event;
@@ -31,6 +36,8 @@ struct Witness {
     is_product: bool,
     is_event: bool,
     is_loose: bool,
+    /// True if the line is free-form text that lacks its server or its term.
+    is_guess: bool,
 }
 
 /// The facts about a cluster that weaken its evidence.
@@ -71,6 +78,8 @@ impl Doubts {
         let Some(server) = report.server else { return };
         let is_product = report.origin == Origin::Product;
         let is_event = report.basis == Basis::Event;
+        let is_complete =
+            naming == Naming::Stated && report.own_term().is_some() && !report.inherits_term;
         self.witnesses.push(Witness {
             server,
             stream,
@@ -79,6 +88,7 @@ impl Doubts {
             is_product,
             is_event,
             is_loose: report.is_loose,
+            is_guess: report.origin == Origin::General && !is_complete,
         });
         let record = self.witnesses.len() as u64;
         if event.is_boundary {
@@ -100,11 +110,19 @@ impl Doubts {
         }
     }
 
+    /// True if a violation needs a free-form line that does not itself state its server and its term.
+    pub(crate) fn rests_on_guess(&self, broken: &Broken) -> bool {
+        broken.evidence.iter().filter_map(|it| self.witness(it.record)).any(|it| it.is_guess)
+    }
+
+    fn witness(&self, record: u64) -> Option<Witness> {
+        self.witnesses.get(record.wrapping_sub(1) as usize).copied()
+    }
+
     /// Returns the assumptions about servers and runs that a violation needs.
     pub(crate) fn assumptions(&self, broken: &Broken) -> Vec<Assumption> {
-        let witness = |record: u64| self.witnesses.get(record.wrapping_sub(1) as usize).copied();
         let all: Vec<Witness> =
-            broken.evidence.iter().filter_map(|it| witness(it.record)).collect();
+            broken.evidence.iter().filter_map(|it| self.witness(it.record)).collect();
         let (Some(one), Some(other), Some(first)) =
             (all.first(), all.last(), broken.evidence.first())
         else {

@@ -1,4 +1,6 @@
 //! The lines that start an election. Several lines about one attempt count once.
+//!
+//! Each attempt counts, including a repeated pre-vote. A pre-vote and the vote after it are one.
 
 use crate::cluster::state::{Moment, State};
 use crate::format::symptom::Symptom;

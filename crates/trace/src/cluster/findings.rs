@@ -1,4 +1,8 @@
 //! The symptoms that lines state, grouped by their servers. They do not depend on any role.
+//!
+//! A period has its own symptoms and those of the 30 seconds before it. A failure to reach a peer
+//! ends when a line shows that the peer answers, restarts or follows that server. Failures that are
+//! more than 30 seconds apart do not add up to a lost majority.
 
 use crate::format::symptom::{ConnectionError, Symptom};
 use alloc::collections::VecDeque;
@@ -188,10 +192,11 @@ impl Statement<'_> {
             known.error = self.error.or(lasting_error);
             known.add(self.quote, scope);
             known.is_lasting |= is_lasting;
-        } else if symptom < Symptom::Reachable {
+        } else if !symptom.is_marker() {
             if findings.len() == MAX_FINDINGS {
-                // Symptoms are ordered by importance. The oldest of the least important one makes room.
-                let rank = |at: &usize| (findings[*at].symptom, Reverse(findings[*at].last.time));
+                // The oldest of the least important symptom makes room.
+                let rank =
+                    |at: &usize| (findings[*at].symptom.rank(), Reverse(findings[*at].last.time));
                 findings.remove((0..MAX_FINDINGS).max_by_key(rank).unwrap_or(0));
             }
             findings.push(Finding {

@@ -1,4 +1,7 @@
 //! The leaderships of a cluster, from the leaders' own lines and from those of their followers.
+//!
+//! A leader that is announced within five seconds of an election is taken for its winner, under
+//! another name.
 
 use crate::cluster::state::Moment;
 use alloc::collections::BTreeMap;

@@ -1,4 +1,8 @@
 //! The reports that count, and the cluster that each belongs to.
+//!
+//! Each test and each Raft group is a cluster. Symptoms in lines without a group form a cluster
+//! without a name. Files that each start at the first terms with several of the same servers are
+//! separate clusters.
 
 use crate::cluster::event::Event;
 use crate::format::symptom::Symptom;
@@ -66,7 +70,8 @@ fn states_role(report: &Report) -> bool {
 
 /// True if the report counts even without a group, in a log that has groups.
 pub(crate) fn stands_alone(report: &Report) -> bool {
-    let is_trouble = |it: Symptom| it <= Symptom::RequestTimeout && it != Symptom::Stop;
+    let is_trouble =
+        |it: Symptom| !it.is_marker() && !matches!(it, Symptom::Stop | Symptom::Answered);
     states_role(report) || report.symptom.is_some_and(is_trouble)
 }
 

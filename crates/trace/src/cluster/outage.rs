@@ -1,6 +1,12 @@
 //! The periods without a leader, and what the lines say about them.
 //!
 //! A period lists symptoms, each with one line. It claims no deeper cause.
+//!
+//! A period starts when a server notices the loss, which can be an election timeout after the
+//! leader failed. Many products do not log a follower's leader, so 20 silent seconds of a follower
+//! make a period uncertain. If that follower then times out again and no leader is known to have
+//! failed, the period starts there. Otherwise it has a gap, and counts from the first line after
+//! the last silence of ten minutes.
 
 use crate::cluster::elections::{Elections, is_campaigning};
 use crate::cluster::findings::{Finding, Quote, end_failures};
@@ -281,6 +287,10 @@ impl Outages {
         // Earlier vote requests belong to an election that is over.
         let is_vote = |it: &Finding| it.symptom == Symptom::Asked || it.symptom.is_answer();
         findings.retain(|it| !is_vote(it) || it.last.line == quote.line);
+        // A higher term ends a leadership at once, so an older one was the winner's.
+        let is_higher =
+            |it: &Finding| matches!(it.symptom, Symptom::HigherVote | Symptom::HigherTerm);
+        findings.retain(|it| !is_higher(it) || now.time.0 <= it.last.time.0 + OUTLIVES);
         findings.retain_mut(|it| it.narrow(now.time));
         Outage {
             start: quote,

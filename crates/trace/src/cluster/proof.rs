@@ -1,4 +1,8 @@
 //! The line that states each value of a server, and what must be assumed to use that value now.
+//!
+//! A falling commit index needs `NoRestart` if the lines are at least 50 ms apart and the log
+//! reports no starts. A follower whose commit index falls to 0 always needs it; if that server
+//! never logs `start`, it counts as restarted.
 
 use crate::cluster::event::Event;
 use crate::cluster::state::{Moment, State};
@@ -21,7 +25,7 @@ pub enum Assumption {
     Unchanged,
     /// The server did not restart between the lines.
     NoRestart,
-    /// A sentence with unknown words means what its known words say.
+    /// A free-form sentence means what was read from it.
     Wording,
 }
 
@@ -270,7 +274,12 @@ impl Sources {
             // The server has not read its disk yet, or it is a new one.
             let before = self.term.as_mut()?;
             before.support = before.support.assuming(true, Assumption::OneRun);
-            return None;
+            // A product that becomes a follower of term 0 has read its disk, and found nothing.
+            let is_wiped = report.origin == Origin::Product
+                && report.basis == Basis::Event
+                && report.standing == Some(RoleKind::Follower)
+                && before.index < here.index;
+            return if is_wiped { Some((before.term, before.support)) } else { None };
         }
         let is_role = report.standing.is_some() && report.basis != Basis::Description;
         let is_own = is_role || report.basis == Basis::State || report.origin != Origin::General;

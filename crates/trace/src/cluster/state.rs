@@ -1,6 +1,8 @@
 //! The known state of a server at a moment.
 
 use crate::cluster::entries::Place;
+use crate::line::report::{Basis, Report};
+use crate::text::field::Field;
 use raft::{Index, NodeId, Term};
 use sim::{RoleKind, Time};
 
@@ -56,4 +58,39 @@ pub struct Moment {
     pub starts: bool,
     /// The state after it.
     pub state: State,
+}
+
+/// The first record in which a server stated or implied each field. Until then, its [`State`] has only a default.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Stated([Option<u64>; Self::FIELDS.len()]);
+
+impl Stated {
+    const FIELDS: [Field; 6] =
+        [Field::Role, Field::Term, Field::Vote, Field::Commit, Field::Applied, Field::Log];
+
+    /// Notes the fields of a line, which led to this moment.
+    pub(crate) fn note(&mut self, report: &Report, now: &Moment) {
+        let is_own = !matches!(report.basis, Basis::Mention | Basis::Begins);
+        let states = [
+            is_own && report.standing.is_some()
+                || now.state.standing != RoleKind::Follower
+                || now.starts,
+            report.own_term().is_some() || Term(0) < now.state.term,
+            is_own && report.vote.is_some() || now.state.vote.is_some(),
+            is_own && report.commit.index().is_some(),
+            is_own && report.applied.index().is_some(),
+            report.log.is_some(),
+        ];
+        for (first, is_stated) in self.0.iter_mut().zip(states) {
+            if is_stated {
+                first.get_or_insert(now.record);
+            }
+        }
+    }
+
+    /// True if the field was stated in this record or before.
+    pub(crate) fn has(&self, field: Field, record: u64) -> bool {
+        let mut all = Self::FIELDS.iter().zip(self.0);
+        all.any(|(known, first)| *known == field && first.is_some_and(|first| first <= record))
+    }
 }

@@ -1,4 +1,15 @@
 //! The state of a cluster at the end of its log, by all witnesses.
+//!
+//! `Followed`: over two election rounds or more, a server or a majority refuses a candidate because
+//! it has a leader, and no other server times out afterwards.
+//!
+//! `NoLeader`: a server is still campaigning, keeps reporting that it has no leader, has no quorum
+//! or is not a voter. In free-form text, an earlier leader must also have been recognized.
+//!
+//! `Unknown`: a server then becomes a follower in a new term or gives up its candidacy, and no line
+//! names the leader. Or a voter refuses it once because it has a leader. Or one server campaigns
+//! while the logs of the leader and another follower stay silent, unless it reports that it cannot
+//! reach half of the servers.
 
 use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::Finding;
@@ -6,6 +17,7 @@ use crate::cluster::outage::{LONGEST_TIMEOUT, Opening, Outage};
 use crate::cluster::state::Moment;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
+use raft::NodeId;
 
 /// The state of a cluster at the end of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,9 +88,13 @@ impl Trace {
         };
         let last = || self.names.iter().filter_map(|(server, _)| self.life(*server).last());
         // If the leader had failed, the other followers would have timed out too, unless they have failed as well.
+        let has_failed = |server: NodeId| {
+            let is_failure = |it: &Finding| it.symptom.is_fault() || it.symptom == Symptom::Stop;
+            open.findings.iter().any(|it| it.server == Some(server) && is_failure(it))
+        };
         let is_alone = open.previous.is_some()
             && matches!(open.opening, Opening::Election | Opening::TimedOut)
-            && 2 < last().count()
+            && 1 < last().filter(|it| it.server != open.server && !has_failed(it.server)).count()
             && last().all(|it| it.server == open.server || it.time < open.start.time)
             && !lacks_majority(open, self.names.len());
         let since = open.named.unwrap_or(open.start.time);

@@ -5,10 +5,10 @@ use crate::cluster::entries::{Entries, Place};
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
 use crate::cluster::outage::Outage;
-use crate::cluster::state::Moment;
+use crate::cluster::state::{Moment, Stated};
 use crate::file::{File, LeftOut, Limit};
 use crate::format::pattern::Pattern;
-use crate::format::suggest::suggest;
+use crate::format::suggest::{role, suggest};
 use crate::line::values::MAX_DEPTH;
 use crate::text::field::Field;
 use crate::text::scan::{Pairs, Value};
@@ -18,7 +18,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
 use raft::{Index, NodeId, Term};
-use sim::{History, Property, Time};
+use sim::{History, Property, RoleKind, Time};
 
 /// A cluster whose log was read, and the file that tells of it.
 #[derive(Clone, Debug)]
@@ -52,7 +52,19 @@ pub struct Trace {
     pub(crate) has_word_names: bool,
     /// True if the general reader of sentences has read a line.
     pub(crate) has_prose: bool,
+    /// True if a line was guessed, and the user has not confirmed the wording.
+    pub(crate) has_guesses: bool,
+    /// True if a line identifies a known product.
+    pub(crate) has_product: bool,
+    /// True if a built-in pattern has read a role.
+    pub(crate) has_known_roles: bool,
     pub(crate) is_timeless: bool,
+    /// True if the cluster has no leader at the end of the log.
+    pub(crate) is_leaderless: bool,
+    /// The servers whose state is unknown after their last line, each with the time from which it is.
+    pub(crate) gone: Vec<(NodeId, Time)>,
+    /// The fields that each server has stated, by its number.
+    pub(crate) stated: Vec<Stated>,
 }
 
 /// The number of lines, by what they say.
@@ -114,7 +126,13 @@ impl Trace {
             has_file_names: false,
             has_word_names: false,
             has_prose: false,
+            has_guesses: false,
+            has_product: false,
+            has_known_roles: false,
             is_timeless: false,
+            is_leaderless: false,
+            gone: Vec::new(),
+            stated: Vec::new(),
         }
     }
 
@@ -252,7 +270,9 @@ impl Trace {
         }
         let unread = self.file.unread.iter();
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
-        let first = if self.order.is_empty() { lines.first() } else { None };
+        let about_leader = lines.iter().find(|(_, line)| role(line) == Some(RoleKind::Leader));
+        let first =
+            if self.order.is_empty() { about_leader.or(lines.first()) } else { about_leader };
         suggest(&lines, !self.order.is_empty()).or(first.map(|(line, _)| (*line, String::new())))
     }
 

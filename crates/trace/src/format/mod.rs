@@ -176,7 +176,7 @@ impl Patterns {
     /// Matches one pattern against the print of a line. A symptom may also stand in a field, such as `error`.
     fn captures<'a>(&self, place: u16, line: &'a str, print: &'a str) -> Option<Captured<'a>> {
         let pattern = &self.all[usize::from(place)];
-        let has_fields = print.len() < line.len() && pattern.has_symptom();
+        let has_fields = print.len() < line.len() && pattern.reads_fields();
         pattern.captures(print).or_else(|| has_fields.then(|| pattern.captures(line))?)
     }
 

@@ -1,10 +1,9 @@
 //! Patterns for plain prints: `{server} became {role} in term {term}`.
 
 use crate::format::symptom::Symptom;
-use crate::text::date::Date;
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
-use crate::text::words::{has_digit, start};
+use crate::text::words::start;
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -75,6 +74,8 @@ pub(crate) enum Capture {
     Leader,
     /// The other server in a symptom.
     Peer,
+    /// Another name or the address of that server.
+    Alias,
     /// The last term or the last index of this server's log, in that order.
     Last,
     /// The same for the peer's log.
@@ -86,10 +87,11 @@ pub(crate) enum Capture {
 
 impl Capture {
     /// The captures that are no [`Field`], by their names.
-    const OTHERS: [(&str, Self); 6] = [
+    const OTHERS: [(&str, Self); 7] = [
         ("group", Self::Group),
         ("leader", Self::Leader),
         ("peer", Self::Peer),
+        ("alias", Self::Alias),
         ("last", Self::Last),
         ("peer-last", Self::PeerLast),
         ("_", Self::Nothing),
@@ -125,74 +127,6 @@ pub enum NoPattern {
     NothingBetween,
 }
 
-/// The verbs before a new role: `became leader`, `converting to leader`.
-const BECOMES: [&str; 26] = [
-    "became",
-    "becomes",
-    "become",
-    "becoming",
-    "is",
-    "now",
-    "turned",
-    "turns",
-    "turning",
-    "converted",
-    "converts",
-    "convert",
-    "converting",
-    "changed",
-    "changes",
-    "changing",
-    "switched",
-    "switches",
-    "switching",
-    "entering",
-    "enters",
-    "entered",
-    "elected",
-    "starts",
-    "started",
-    "state",
-];
-
-/// The words that may stand between such a verb and the role.
-const BETWEEN: [&str; 9] = ["to", "into", "as", "the", "a", "an", "new", "state", "role"];
-
-/// The words that say that it did not happen, or to another server.
-const NOT: [&str; 15] = [
-    "not", "no", "failed", "fails", "fail", "cannot", "lost", "try", "trying", "tries", "wants",
-    "from", "rejects", "rejected", "if",
-];
-
-/// The words between a server and the one that it votes for.
-const VOTES: [&str; 15] = [
-    "vote", "votes", "voted", "voting", "grants", "granted", "granting", "gives", "gave", "casts",
-    "its", "a", "for", "to", "the",
-];
-
-fn is_one_of(word: &str, words: &[&str]) -> bool {
-    words.iter().any(|known| word.eq_ignore_ascii_case(known))
-}
-
-/// The digits of a term in one word: `T2`, `term=2`.
-fn term_in(word: &str) -> Option<&str> {
-    let letters = word.bytes().take_while(u8::is_ascii_alphabetic).count();
-    let (name, rest) = word.split_at(letters);
-    let digits = rest.trim_start_matches([':', '=']);
-    let is_term = is_one_of(name, &["t", "term"]) && !digits.is_empty();
-    (is_term && digits.bytes().all(|digit| digit.is_ascii_digit())).then_some(digits)
-}
-
-/// True if a line's first word counts time: `008261`.
-fn is_clock(place: usize, word: &str) -> bool {
-    place == 0 && 6 <= word.len() && word.bytes().all(|digit| digit.is_ascii_digit())
-}
-
-/// A word without the signs around it.
-fn plain(word: &str) -> &str {
-    word.trim_matches(|it: char| !it.is_alphanumeric())
-}
-
 impl Pattern {
     /// The fields that a pattern can name.
     pub const FIELDS: [Field; 7] = [
@@ -220,7 +154,9 @@ impl Pattern {
         let pattern = Self::of_format(text)?;
         let is_informative = |part: &Part| match part {
             Part::Word(Capture::Group) => pattern.is_around,
-            Part::Word(capture) => matches!(capture, Capture::Field(_) | Capture::Leader),
+            Part::Word(capture) => {
+                matches!(capture, Capture::Field(_) | Capture::Leader | Capture::Alias)
+            }
             Part::Role(_) | Part::Symptom(_) => true,
             Part::Text(_) | Part::Words | Part::Group(_) => false,
         };
@@ -275,6 +211,11 @@ impl Pattern {
         self.parts.iter().any(|part| matches!(part, Part::Symptom(_)))
     }
 
+    /// True if it may also match the fields beside a message text.
+    pub(crate) fn reads_fields(&self) -> bool {
+        self.has_symptom() || self.parts.contains(&Part::Word(Capture::Alias))
+    }
+
     /// The number of characters of fixed text, without spaces.
     pub(crate) fn weight(&self) -> usize {
         self.parts.iter().filter_map(Part::text).flat_map(str::split_whitespace).map(str::len).sum()
@@ -283,55 +224,6 @@ impl Pattern {
     /// True if it is about what stands around a sentence.
     pub(crate) fn is_around(&self) -> bool {
         self.is_around
-    }
-
-    /// The pattern of this line, if it tells a server's new role or its vote.
-    pub(crate) fn guess(line: &str) -> Option<Self> {
-        let words: Vec<&str> = start(line, 600).split_whitespace().collect();
-        let time = Date::place(&words);
-        // The server is the first word that has a number and is no time.
-        let names = |(place, word): (usize, &&str)| {
-            let is_time = time.contains(&place) || is_clock(place, word);
-            has_digit(word) && !word.contains([':', '/', '.']) && !is_time
-        };
-        let server = words.iter().enumerate().position(names)?;
-        let rest = || (server + 1..words.len()).map(|place| (place, plain(words[place])));
-        let role = rest().find(|(_, word)| field::role(word).is_some()).map(|(place, _)| place);
-        let role = role.filter(|role| {
-            let mut before = words[server + 1..*role].iter().map(|word| plain(word));
-            let is_denied = before.clone().any(|word| is_one_of(word, &NOT));
-            let verb = before.rfind(|word| !is_one_of(word, &BETWEEN));
-            !is_denied && verb.is_some_and(|verb| is_one_of(verb, &BECOMES))
-        });
-        let vote = rest().find(|(_, word)| has_digit(word)).map(|(place, _)| place);
-        let vote = vote.filter(|vote| {
-            let mut before = words[server + 1..*vote].iter().map(|word| plain(word));
-            role.is_none() && server + 1 < *vote && before.all(|word| is_one_of(word, &VOTES))
-        });
-        let position = role.or(vote)?;
-        let is_number = |place: &usize| words.get(*place).and_then(|it| Value(plain(it)).number());
-        let named = |word: &str| is_one_of(word, &["term"]);
-        let term = rest().find(|(place, word)| {
-            term_in(word).is_some() || named(plain(words[place - 1])) && is_number(place).is_some()
-        });
-        let last = position.max(term.map_or(0, |(place, _)| place));
-        let mut text = String::new();
-        for (place, word) in words.iter().enumerate().take(last + 1).skip(server) {
-            let plain = plain(word);
-            let (sentence, field) = match place {
-                _ if place == server => (plain, "{server}"),
-                _ if Some(place) == role => (plain, "{role}"),
-                _ if Some(place) == vote => (plain, "{vote}"),
-                _ if term.is_some_and(|(term, _)| term == place) => {
-                    (term_in(plain).unwrap_or(plain), "{term}")
-                }
-                _ if has_digit(word) => (plain, "{_}"),
-                _ => (plain, plain),
-            };
-            text += if text.is_empty() { "" } else { " " };
-            text += &word.replace('{', "{{").replace('}', "}}").replacen(sentence, field, 1);
-        }
-        Self::read(&text).ok()
     }
 
     /// The fields in this line; none if it does not fit.
@@ -440,6 +332,7 @@ fn fits(capture: Capture, word: &str) -> bool {
         }
         Capture::Field(Field::Time | Field::Log | Field::From | Field::Start | Field::Stop)
         | Capture::Group
+        | Capture::Alias
         | Capture::Symptom(_)
         | Capture::Nothing => true,
     }
@@ -549,10 +442,10 @@ mod tests {
             ("8e9e05c52164694d became leader at term 2", "{server} became {role} at term {term}"),
             (
                 "Server 2 converting to Leader in term 3!",
-                "{server} converting to {role} in term {term}!",
+                "{server} converting to {role} in term {term}",
             ),
             ("[1] Becomes LEADER", "[{server}] Becomes {role}"),
-            ("node 1 become leader in term 2.", "{server} become {role} in term {term}."),
+            ("node 1 become leader in term 2.", "{server} become {role} in term {term}"),
             (
                 "008261 LEAD S0 Achieved Majority for T1 (2), converting to Leader",
                 "{server} Achieved Majority for T{term} ({_}), converting to {role}",
@@ -566,9 +459,9 @@ mod tests {
             ("Fri Jan  2 12:00:00 UTC 2026 node1 became leader", "{server} became {role}"),
             ("[02/Jan/2026:12:00:00 +0000] node1 became leader", "{server} became {role}"),
             ("I0102 12:00:00.320 4711 raft.go:30] node1 became leader", "{server} became {role}"),
-            ("1 12:00:00 became leader", "{server} {_} became {role}"),
-            ("[1] 2026-01-02 12:00:00 became leader", "[{server}] {_} {_} became {role}"),
-            ("mars1  | 2026/01/02 12:00:00 became leader", "{server} | {_} {_} became {role}"),
+            ("1 12:00:00 became leader", "{server} {...} became {role}"),
+            ("[1] 2026-01-02 12:00:00 became leader", "[{server}] {...} became {role}"),
+            ("mars1  | 2026/01/02 12:00:00 became leader", "{server}  | {...} became {role}"),
             ("2026-01-02 12:00:00,123 INFO node 8001 became leader", "{server} became {role}"),
             ("[100001] became leader", "[{server}] became {role}"),
             (

@@ -1,7 +1,7 @@
 //! The events that explain an outage. A pattern sets one with `{event=NAME}`.
 
 /// An event in a log line, other than a change of role, term or vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symptom {
     /// The server's log or snapshot is damaged or incomplete.
     Corrupt,
@@ -51,6 +51,8 @@ pub enum Symptom {
     Denied,
     /// The server's disk or its heartbeats were slow.
     Slow,
+    /// The server was slow to process the messages of its peers.
+    Stalled,
     /// The server's clock differs too much from the peer's.
     ClockSkew,
     /// The server rejected an incoming connection.
@@ -67,6 +69,8 @@ pub enum Symptom {
     ElectionTimeout,
     /// A request on the server timed out.
     RequestTimeout,
+    /// The server started without knowing any voter, as a new observer also does.
+    NoVoters,
     /// The peer answered a vote request.
     Answered,
     /// The server reached the peer again.
@@ -84,8 +88,8 @@ pub enum Symptom {
 }
 
 impl Symptom {
-    /// All symptoms with their names.
-    pub const ALL: [(Self, &str); 39] = [
+    /// All symptoms with their names. The order is their [rank](Self::rank): the first explains an outage best.
+    pub const ALL: [(Self, &str); 41] = [
         (Self::Corrupt, "corrupt"),
         (Self::NoSpace, "no-space"),
         (Self::LostQuorum, "lost-quorum"),
@@ -110,6 +114,7 @@ impl Symptom {
         (Self::DeniedLog, "denied-log"),
         (Self::Denied, "denied"),
         (Self::Slow, "slow"),
+        (Self::Stalled, "stalled"),
         (Self::ClockSkew, "clock-skew"),
         (Self::RejectedConnection, "rejected-connection"),
         (Self::NoQuorum, "no-quorum"),
@@ -118,6 +123,7 @@ impl Symptom {
         (Self::ElectionLost, "election-lost"),
         (Self::ElectionTimeout, "election-timeout"),
         (Self::RequestTimeout, "request-timeout"),
+        (Self::NoVoters, "no-voters"),
         (Self::Answered, "answered"),
         (Self::Reachable, "reachable"),
         (Self::Start, "start"),
@@ -137,10 +143,66 @@ impl Symptom {
         matches!(self, Self::DeniedLeader | Self::DeniedLog | Self::Denied)
     }
 
+    /// The position in [`Self::ALL`]. A lower one explains more.
+    #[must_use]
+    pub fn rank(self) -> usize {
+        Self::ALL.iter().position(|(symptom, _)| *symptom == self).unwrap_or(usize::MAX)
+    }
+
+    /// True if the line itself states why its server cannot lead or vote.
+    pub(crate) const fn is_fault(self) -> bool {
+        matches!(
+            self,
+            Self::Corrupt | Self::NoSpace | Self::LostQuorum | Self::WrongCluster | Self::NotMember
+        )
+    }
+
+    /// True if it describes a condition that goes on, and not the event that ended a leadership.
+    pub(crate) const fn is_condition(self) -> bool {
+        self.is_about_vote()
+            || matches!(
+                self,
+                Self::Unreachable
+                    | Self::ErrorResponse
+                    | Self::StaleLeader
+                    | Self::SnapshotFailed
+                    | Self::Slow
+                    | Self::Stalled
+                    | Self::ClockSkew
+                    | Self::RejectedConnection
+                    | Self::NoQuorum
+            )
+    }
+
+    /// True if it only ends other symptoms, or changes how its line is read.
+    pub(crate) const fn is_marker(self) -> bool {
+        matches!(
+            self,
+            Self::Reachable
+                | Self::Start
+                | Self::Deleted
+                | Self::Disconnected
+                | Self::NewLeader
+                | Self::Resigned
+        )
+    }
+
+    /// True if a vote was refused or not answered.
+    pub(crate) const fn is_about_vote(self) -> bool {
+        self.is_rejection() || self.is_denial() || matches!(self, Self::Asked | Self::FewAnswers)
+    }
+
     /// True if the server refused to vote for the peer.
     #[must_use]
-    pub fn is_rejection(self) -> bool {
-        (Self::RejectedLog..=Self::Rejected).contains(&self)
+    pub const fn is_rejection(self) -> bool {
+        matches!(
+            self,
+            Self::RejectedLog
+                | Self::RejectedVoted
+                | Self::RejectedLeader
+                | Self::RejectedMember
+                | Self::Rejected
+        )
     }
 
     /// True if the peer answered the server's request for a vote.

@@ -1,4 +1,7 @@
 //! One line of the file, as reports about servers.
+//!
+//! A line is ignored if it seems to end in the middle of its term, such as `term 6` after `term
+//! 61`. A first line with a cut date gets the day of the next one.
 
 pub(crate) mod context;
 pub(crate) mod message;
@@ -24,6 +27,7 @@ use crate::text::date::Date;
 use crate::text::field::{self, Field};
 use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::{Cycle, Unit, Written};
+use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Term;
 use sim::{RoleKind, Sorted};
@@ -67,6 +71,8 @@ pub(crate) struct Reader {
     noticed: u32,
     /// The address of each server id, where a line has both.
     pub(crate) addresses: Sorted<Slot, Slot>,
+    /// The pairs of names that a line ties to one server. They are only shown.
+    pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
     /// True if the file says that its leaders are elected as in Paxos.
     pub(crate) is_paxos: bool,
@@ -214,12 +220,11 @@ impl Reader {
             let mut pairs = Pairs::of(rest);
             values.take_all(&mut pairs);
             has_words = pairs.has_words;
-            // In a sentence that has its own timestamp, `T:2` is a term and `time=500ms` a duration.
-            let is_number = |time: Value<'_>| time.0.len() < 12;
-            if has_words
-                && values.get(Field::Time).is_some_and(is_number)
-                && Date::of_line(text).is_some()
-            {
+            // In a sentence that has its own timestamp, `time=500ms` is a duration. After a server, `T:2` is a term.
+            let is_no_time = |time: Value<'_>| {
+                time.0.len() < 12 && (Date::of_line(text).is_some() || prose::is_term(text, time.0))
+            };
+            if has_words && values.get(Field::Time).is_some_and(is_no_time) {
                 values.set(Field::Time, None);
             }
         }
@@ -399,6 +404,7 @@ impl Reader {
             writer,
             standing: standing(values),
             term,
+            inherits_term: numbered(Field::Term).term().is_none(),
             vote,
             commit: numbered(Field::Commit),
             applied: numbered(Field::Applied),

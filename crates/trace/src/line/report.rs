@@ -28,6 +28,8 @@ pub(crate) struct Report {
     pub(crate) writer: Option<Slot>,
     pub(crate) standing: Option<RoleKind>,
     pub(crate) term: Number,
+    /// True if the line has no term, but perhaps that of the line above.
+    pub(crate) inherits_term: bool,
     /// The vote; for nobody if the line says so.
     pub(crate) vote: Option<Option<Slot>>,
     pub(crate) commit: Number,

@@ -132,6 +132,12 @@ impl Reader {
         (around, captured): (Captured<'a>, Captured<'a>),
         origin: Origin,
     ) -> Result<(), Unread> {
+        let word =
+            |wanted: Capture| captured.iter().find(|(it, _)| *it == wanted).map(|(_, it)| it.0);
+        if let (Some(name), Some(alias)) = (word(Capture::Peer), word(Capture::Alias)) {
+            self.note_alias(name, alias);
+            return Ok(());
+        }
         let mut all = Values::default();
         all.print = values.print;
         all.of_time = values.of_time;
@@ -167,6 +173,7 @@ impl Reader {
                 Capture::Leader => all.leader = Some(value),
                 Capture::Peer => all.peer = Some(value.0),
                 Capture::Group
+                | Capture::Alias
                 | Capture::Last
                 | Capture::PeerLast
                 | Capture::Symptom(_)
@@ -202,7 +209,9 @@ impl Reader {
         let symptom::Servers { own, peer, leader, member } =
             symptom::Servers::of(line.text, symptom);
         all.set(Field::Server, all.get(Field::Server).or(own.map(Value)));
-        all.peer = all.peer.or(peer);
+        // A higher term that comes from a leader has that leader as its peer.
+        let sender = if symptom == Symptom::HigherTerm { all.leader.map(|it| it.0) } else { None };
+        all.peer = all.peer.or(sender).or(peer);
         if symptom == Symptom::RejectedLeader {
             all.leader = all.leader.or(leader.map(Value));
         }
@@ -226,6 +235,15 @@ impl Reader {
         self.take_of(line, &all, basis, writer)
     }
 
+    /// Remembers another name of a server, without the scheme of a URL.
+    fn note_alias(&mut self, name: &str, alias: &str) {
+        let alias = alias.split_once("://").map_or(alias, |(_, rest)| rest);
+        let is_known = self.aliases.iter().any(|it| it.0 == name && it.1 == alias);
+        if !is_known && self.aliases.len() < MAX_ADDRESSES {
+            self.aliases.push((name.into(), alias.into()));
+        }
+    }
+
     /// Remembers the first address of a server id.
     fn note_address(&mut self, member: Option<(&str, &str)>) {
         let Some((id, address)) = member.filter(|(id, address)| {
@@ -233,6 +251,7 @@ impl Reader {
         }) else {
             return;
         };
+        self.note_alias(id, address);
         if self.addresses.values().nth(MAX_ADDRESSES).is_none() {
             let id = self.names.slot(id);
             let address = self.names.slot(address);
@@ -304,7 +323,6 @@ impl Reader {
                 values.set(Field::Server, Some(value));
             }
         }
-        values.symptom = values.symptom.or(event.lacks_quorum.then_some(Symptom::LostQuorum));
         let has_fields = values.says(&OF_SENTENCES) || values.leader.is_some();
         let needs_term = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
         let has_term = needs_term && values.says(&[Field::Term]);
@@ -340,21 +358,18 @@ impl Reader {
         writer: Option<&'a str>,
         found: PeerSymptom<'a>,
     ) {
-        let error = ConnectionError::of(found.symptom, line.text);
-        let field = || symptom::Servers::of(line.text, found.symptom).peer;
-        let Some(name) = found.peer.or_else(|| error.and_then(|_| field())) else { return };
         let server = values.get(Field::Server).or(values.perhaps).map(Value::text).or(writer);
-        let server = server.map(|it| self.names.slot(it)).or(self.parts.writer());
-        let peer = self.names.find(name);
+        let Some(server) = server.map(|it| self.names.slot(it)) else { return };
+        let peer = self.names.find(found.peer);
         let has_role = |it: Slot| self.last.get(it.place()).is_some_and(|it| it.0.is_some());
         let is_known = peer.is_some_and(|it| has_role(it) || self.parts.is_file(it));
         let is_voter = found.symptom.is_rejection() && is_known;
-        if (is_voter || values.says(&OF_SENTENCES) || server.is_some_and(has_role))
+        if (is_voter || values.says(&OF_SENTENCES) || has_role(server))
             && (found.is_server || is_known)
         {
             values.symptom = Some(found.symptom);
-            values.peer = Some(name);
-            values.error = error;
+            values.peer = Some(found.peer);
+            values.error = ConnectionError::of(found.symptom, line.text);
             values.leader = values.leader.or(found.leader.map(Value));
         }
     }

@@ -207,7 +207,7 @@ fn files_are_servers_or_runs_as_their_lines_show() {
     let wins = "12:00:01 became leader in term 3\n";
     assert_eq!(
         verdicts(&[("a/raft.log", wins), ("b/raft.log", wins)], &[]),
-        ["election-safety [1, 1]"]
+        ["election-safety [1, 1] if wording"]
     );
     let one = "100000 S1 became leader in term 1\n100005 S2 became follower in term 1\n";
     let other = "100001 S2 became leader in term 1\n100004 S1 became follower in term 1\n";

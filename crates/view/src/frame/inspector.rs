@@ -12,6 +12,8 @@ use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
 use sim::internal::ActKind;
 use sim::{Act, InFlight, LinkAct, LinkSelector, MessageAct, RoleKind, Server, ServerAct};
+use trace::Field;
+use trace::internal::Details;
 
 /// The inspector.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,12 +75,17 @@ impl Inspector {
 
 /// A server, as far as a log tells of it.
 fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
+    let state = log.trace.state(seen.id, log.record).map(|it| it.state.standing);
+    let is_unknown = seen.standing == RoleKind::Down && state != Some(RoleKind::Down);
+    let stated = |field, value: String| {
+        if log.trace.is_stated(seen.id, field, log.record) { value } else { NONE.to_owned() }
+    };
     let mut fields = vec![
-        ("currentTerm", seen.term.to_string()),
-        ("commitIndex", seen.commit.to_string()),
-        ("votedFor", list(seen.voted_for)),
-        ("lastApplied", seen.applied.to_string()),
-        ("lastLogIndex", seen.last.to_string()),
+        ("currentTerm", stated(Field::Term, seen.term.to_string())),
+        ("commitIndex", stated(Field::Commit, seen.commit.to_string())),
+        ("votedFor", stated(Field::Vote, list(seen.voted_for))),
+        ("lastApplied", stated(Field::Applied, seen.applied.to_string())),
+        ("lastLogIndex", stated(Field::Log, seen.last.to_string())),
     ];
     if let Some(moment) = log.trace.state(seen.id, log.record) {
         fields.push((say!(language, "log-last-line"), (moment.line + 1).to_string()));
@@ -91,7 +98,9 @@ fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
         title: seen.id.to_string(),
         server: Some(seen.id),
         term: seen.term,
-        state: language.part("standing", seen.standing.id(), 0).to_owned(),
+        state: language
+            .part("standing", if is_unknown { "unknown" } else { seen.standing.id() }, 0)
+            .to_owned(),
         fields,
         peers: Vec::new(),
         doings: Vec::new(),

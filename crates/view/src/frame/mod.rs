@@ -154,7 +154,7 @@ impl Frame {
             is_log,
             header: Header::of(store),
             cluster: Cluster::of(store, &shown),
-            roles: Roles::of(&shown, language),
+            roles: Roles::of(&shown, playback::internal::Gaps::of(&store.play).role, language),
             broken: if breaks { BrokenView::of(&store.play, language) } else { None },
             logs: Logs::of(store, &shown),
             lamps: PropertyBadges::of(&shown, store.open_trace(), language),

@@ -3,7 +3,7 @@
 use super::clock::clock;
 use crate::geometry::Occurs;
 use playback::Observed;
-use raft::{NodeId, Term};
+use raft::{NodeId, NodeSet, Term};
 use scenario::{Language, say};
 use sim::{Edge, RoleChange, RoleKind};
 
@@ -49,7 +49,7 @@ impl Roles {
         Edge::BecomesVoter,
     ];
 
-    pub(super) fn of(shown: &Observed<'_>, language: Language) -> Self {
+    pub(super) fn of(shown: &Observed<'_>, unknown: NodeSet, language: Language) -> Self {
         let history = shown.history;
         let here = shown.record;
         let last = history.last_taken_by(here);
@@ -70,7 +70,12 @@ impl Roles {
         };
         let has_pre_vote = shown.world.is_some_and(|world| world.settings().raft.pre_vote);
         Self {
-            servers: shown.servers.iter().map(|it| (it.id, it.standing, it.term)).collect(),
+            servers: shown
+                .servers
+                .iter()
+                .filter(|it| !unknown.contains(it.id))
+                .map(|it| (it.id, it.standing, it.term))
+                .collect(),
             edges: Self::EDGES.into_iter().map(view).collect(),
             occurs: Occurs {
                 pre_vote: has_pre_vote || occurs(RoleKind::PreCandidate, Edge::StartsPreVote),

@@ -15,6 +15,7 @@ use scenario::say;
 use sim::MessageKind;
 use sim::internal::{ActKind, is_routine, manual_since, steps, switches_manual};
 use sim::{Act, Flight, History, Mark, MarkKind, Marker, RoleKind, Span, Time, TimedAction};
+use trace::internal::Details;
 
 /// The timeline.
 #[derive(Clone, Debug, PartialEq)]
@@ -160,6 +161,10 @@ impl TimelineView {
             None => store.timeline().world().all(),
         };
         let is_run = shown.world.is_some();
+        let known_until = |id| {
+            let gone = store.open_trace().and_then(|it| it.gone_since(id));
+            gone.map_or(seen, |it| it.min(seen))
+        };
         Self {
             from: window.from,
             to: window.to(),
@@ -170,7 +175,7 @@ impl TimelineView {
             speed: store.player.speed(),
             speed_label: store.player.speed_label(),
             jumps: past.jumps(),
-            bands: servers.iter().map(|id| band(id, history, window, seen)).collect(),
+            bands: servers.iter().map(|id| band(id, history, window, known_until(id))).collect(),
             flights: flights(history, window, if is_run { until } else { end }),
             markers: if is_run { markers(store, window) } else { past.markers(window) },
             ticks: if store.layout.shows_steps {

@@ -42,6 +42,10 @@ pub(crate) struct Server {
     pub(crate) server: ServerView,
     /// Its name in an imported log.
     pub(crate) log_name: Option<String>,
+    /// True if that log does not say what its role is now.
+    pub(crate) is_unknown: bool,
+    /// False if that log has not stated its term.
+    pub(crate) has_term: bool,
     /// The purpose of the current selection, and the part in which this server is.
     pub(crate) composed: Option<(Composed, usize)>,
     /// The number of its group, if only a letter can show it.
@@ -227,7 +231,7 @@ fn fault_at(label: f64) -> f64 {
 /// The contents of the circle.
 fn inside(props: &Server, language: Language) -> Html {
     let Server { server, radius, has_labels, .. } = props;
-    let is_down = server.standing == RoleKind::Down && !server.refuses;
+    let is_down = server.standing == RoleKind::Down && !server.refuses && !props.is_unknown;
     let leads = server.standing == RoleKind::Leader;
     if !has_labels {
         let cross = radius * 0.5;
@@ -264,7 +268,9 @@ fn inside(props: &Server, language: Language) -> Html {
             </text>
             <text class="of-term" y={if leads { "17" } else if votes_shown { "10" } else { "15" }}>
                 // The number of the term has room even in clusters that ran for years.
-                { if server.term.0 < 100 {
+                { if !props.has_term {
+                    String::new()
+                } else if server.term.0 < 100 {
                     say!(language, "term", term = server.term.0)
                 } else {
                     server.term.0.to_string()
@@ -337,7 +343,9 @@ fn label(props: &Server, language: Language) -> Option<String> {
     label.extend(letter.map(|letter| char::from(letter).to_string()));
     // While members or groups are composed, what counts is what a server will be.
     let is_told = matches!(composed, Some((Composed::Members | Composed::Partition, _)));
-    if !is_told || label.is_empty() {
+    if props.is_unknown {
+        label.insert(0, language.part("standing", "unknown", 0).to_owned());
+    } else if !is_told || label.is_empty() {
         label.insert(0, server.role(language).to_owned());
     }
     let is_plain = server.standing == RoleKind::Follower
@@ -349,11 +357,11 @@ fn label(props: &Server, language: Language) -> Option<String> {
 /// The name for screen readers.
 fn name(props: &Server, language: Language) -> String {
     let Server { server, .. } = props;
-    let mut name = vec![
-        server.id.to_string(),
-        language.part("standing", server.standing.id(), 0).to_owned(),
-        say!(language, "term", term = server.term.0),
-    ];
+    let role = if props.is_unknown { "unknown" } else { server.standing.id() };
+    let mut name = vec![server.id.to_string(), language.part("standing", role, 0).to_owned()];
+    if props.has_term {
+        name.push(say!(language, "term", term = server.term.0));
+    }
     name.extend(props.log_name.clone());
     name.extend(besides(props, language));
     name.extend(props.server.goes_on(language));

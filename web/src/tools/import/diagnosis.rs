@@ -10,7 +10,7 @@ use view::words::Language;
 use yew::prelude::*;
 
 pub(crate) fn diagnosis(
-    LogReport { diagnosis, warnings, checked }: &LogReport,
+    LogReport { is_guessed, diagnosis, warnings, checked }: &LogReport,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -58,9 +58,15 @@ pub(crate) fn diagnosis(
     html! {
         <div class="diagnosis">
             <h3>{ say!(language, "log-diagnosis") }</h3>
+            if *is_guessed {
+                <p key="guessed" class="guessed">
+                    { say!(language, "log-guessed") }{ " " }{ say!(language, "log-guessed-edit") }
+                </p>
+            }
             <p key={diagnosis.status.clone()} class={diagnosis.is_leaderless.then_some("error")}>
                 <b>{ &diagnosis.status }</b>
             </p>
+            { servers(&diagnosis.servers) }
             { for diagnosis.missing.iter().map(hint) }
             { hint(checked) }
             { for warnings.iter().map(warning) }
@@ -68,4 +74,20 @@ pub(crate) fn diagnosis(
             { for diagnosis.omitted.iter().map(hint) }
         </div>
     }
+}
+
+/// The table of servers. A drawer is too narrow for four columns, so each row has its heads beside its values.
+fn servers(table: &[[String; 4]]) -> Html {
+    let Some((heads, rows)) = table.split_first() else { return Html::default() };
+    let row = |cells: &[String; 4]| {
+        let fact =
+            |(head, cell): (&String, &String)| html! { <><dt>{ head }</dt><dd>{ cell }</dd></> };
+        html! {
+            <li key={cells.join(" ")}>
+                <b translate="no">{ &cells[0] }</b>
+                <dl>{ for heads.iter().zip(cells).skip(1).map(fact) }</dl>
+            </li>
+        }
+    };
+    html! { <ul class="server-rows">{ for rows.iter().map(row) }</ul> }
 }

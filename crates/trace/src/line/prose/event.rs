@@ -37,8 +37,6 @@ pub(crate) struct Event<'a> {
     pub(crate) described: Option<&'a str>,
     /// True if the sentence shows only that its server is still running.
     pub(crate) is_mention: bool,
-    /// True if the server steps down because it has no majority.
-    pub(crate) lacks_quorum: bool,
     /// The refused vote or the failed connection.
     pub(crate) peer_symptom: Option<PeerSymptom<'a>>,
 }
@@ -47,8 +45,7 @@ pub(crate) struct Event<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct PeerSymptom<'a> {
     pub(crate) symptom: Symptom,
-    /// The peer; none if only a field of the line can name it.
-    pub(crate) peer: Option<&'a str>,
+    pub(crate) peer: &'a str,
     /// The leader for whose sake a vote is refused.
     pub(crate) leader: Option<&'a str>,
     /// True if the sentence shows that the peer is a Raft server, and not a client or a database.

@@ -51,15 +51,6 @@ impl<'a> Print<'a> {
         Some(Event { standing: Some(RoleKind::Follower), term: None, ..self.about(down - 1, down) })
     }
 
-    /// True if the event is a step down for want of a majority.
-    pub(super) fn lacks_quorum(&self, event: &Event<'_>) -> bool {
-        let all = || 0..self.words.len();
-        event.standing == Some(RoleKind::Follower)
-            && all().any(|it| self.is_step_down(it))
-            && self.has(all(), "majority quorum")
-            && self.has(all(), "lost no not without cannot")
-    }
-
     /// The event of `S1 started as follower`, `starting node 1 on port 8001` or `[S1] server initialized`.
     pub(super) fn start(&self) -> Option<Event<'a>> {
         let count = self.words.len();

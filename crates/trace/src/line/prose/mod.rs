@@ -4,6 +4,7 @@
 //! sentences that say that something happened, and tells a server's own words from those about others.
 
 mod event;
+mod guess;
 mod lifecycle;
 mod names;
 mod symptoms;
@@ -81,6 +82,11 @@ pub(crate) fn denies(line: &str, value: &str) -> bool {
     let print = Print::of(line, 0..0);
     let place = print.words.iter().position(|word| word.text.as_ptr() == value.as_ptr());
     place.is_some_and(|place| print.is_denied(place))
+}
+
+/// True if `value`, which is a part of the line, is the term of its server.
+pub(crate) fn is_term(line: &str, value: &str) -> bool {
+    Print::of(line, 0..0).tagged_term().is_some_and(|term| term.as_ptr() == value.as_ptr())
 }
 
 /// True if a word without a digit is a level or a noun, such as `INFO` or `Node`, and not a name.
@@ -167,12 +173,10 @@ impl<'a> Print<'a> {
             return Some(event);
         }
         let state = self.election_event().or_else(|| self.step_down());
-        let state = state.map(|it| Event { lacks_quorum: self.lacks_quorum(&it), ..it });
         let Some(other) = self.peer_symptom() else { return state };
         // `timed out` may be the error of a connection, and `request vote failed` starts no election.
-        let names_peer = other.peer_symptom.is_some_and(|it| it.peer.is_some());
         let is_weak = |it: &Event<'_>| {
-            it.begins && names_peer && !self.has(0..self.words.len(), "election")
+            it.begins && !self.has(0..self.words.len(), "election")
                 || (it.begins || it.asks) && it.term.is_none() && it.standing.is_none()
         };
         let Some(state) = state.filter(|it| !is_weak(it)) else { return Some(other) };
@@ -523,7 +527,7 @@ impl<'a> Print<'a> {
         Some(next.map_or(term, |(next, (before, _))| &self.text(next)[before.len()..]))
     }
 
-    /// The term of the server itself: `[term 1]`, or a column `T0001`.
+    /// The term of the server itself: `[term 1]`, a column `T0001`, or `S1 T:1`.
     fn tagged_term(&self) -> Option<&'a str> {
         let is_tag = |place: &usize| {
             let (before, number) = numbered(self.text(*place));
@@ -534,7 +538,11 @@ impl<'a> Print<'a> {
             let is_column = *place < 4 && is_in(before, "t");
             let is_named =
                 0 < *place && opens(place - 1) && self.is(place - 1, "term epoch") && closes;
-            number.is_some() && (is_column || is_named)
+            let follows_server = (2..5).contains(place)
+                && self.text(place - 1) == "T"
+                && matches!(self.gap(*place), ":" | "=")
+                && self.is_name(place - 2);
+            number.is_some() && (is_column || is_named || follows_server)
         };
         let place = (0..self.words.len()).find(is_tag)?;
         let (before, _) = numbered(self.text(place));

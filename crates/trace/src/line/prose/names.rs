@@ -91,7 +91,7 @@ impl Print<'_> {
         is_number(self.text(place)) && (begins || is_alone)
     }
 
-    /// True if the word is a small number after a noun that is not in the vocabulary: `box 2`.
+    /// True if the word is a small number after a noun that is not in the vocabulary, or after a topic: `box 2`, `ELEC 2`.
     pub(super) fn follows_noun(&self, place: usize) -> bool {
         let number = self.text(place);
         let noun = place.wrapping_sub(1);
@@ -99,7 +99,8 @@ impl Print<'_> {
             && number.len() <= 2
             && self.gap(place) == " "
             && 2 < self.text(noun).len()
-            && self.is_plain_name(noun)
+            && (self.is_plain_name(noun)
+                || self.text(noun).bytes().all(|it| it.is_ascii_uppercase()))
             && !self.is(noun, OTHERS)
     }
 

@@ -1,4 +1,9 @@
 //! Sentences about a refused vote or a failed connection: `S2 denied vote to S3`, `node 1 could not reach node 2`.
+//!
+//! A line counts only if it names both servers, each with a number.
+//!
+//! Its server must have stated a role or refuse a known server. The peer must be known, or the
+//! sentence must call it a node or name a Raft message.
 
 use super::vocabulary::{REFUSES, SERVERS};
 use super::{Event, PeerSymptom, Print, is_arrow};
@@ -16,24 +21,13 @@ impl<'a> Print<'a> {
     /// The event of a refused vote or a failed connection.
     pub(super) fn peer_symptom(&self) -> Option<Event<'a>> {
         let count = self.words.len();
-        let named = (0..count).find_map(|it| self.refusal(it).or_else(|| self.failure(it)));
-        let (start, peer_symptom) = if let Some((start, symptom, peer)) = named {
-            let is_server = !self.is_plain_name(peer)
-                && (self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES));
-            let leader =
-                (peer..count).find(|it| self.is(*it, "leader")).and_then(|it| self.name_after(it));
-            let leader = leader.filter(|it| symptom.shows_leader() && !self.is_plain_name(*it));
-            let leader = leader.map(|it| self.text(it));
-            (start, PeerSymptom { symptom, peer: Some(self.text(peer)), leader, is_server })
-        } else {
-            // `append entries failed`.
-            let start = (0..count).find(|it| self.is(*it, "failed"))?;
-            let symptom = Symptom::Unreachable;
-            let is_server = self.has(0..count, MESSAGES);
-            let found = PeerSymptom { symptom, peer: None, leader: None, is_server };
-            (is_server || self.has(0..count, "rpc")).then_some((start, found))?
-        };
-        let peer_symptom = Some(peer_symptom);
+        let (start, symptom, peer) =
+            (0..count).find_map(|it| self.refusal(it).or_else(|| self.failure(it)))?;
+        let is_server = self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES);
+        let leader =
+            (peer..count).find(|it| self.is(*it, "leader")).and_then(|it| self.name_after(it));
+        let leader = if symptom.shows_leader() { leader.map(|it| self.text(it)) } else { None };
+        let peer_symptom = Some(PeerSymptom { symptom, peer: self.text(peer), leader, is_server });
         let event = Event { peer_symptom, term: None, is_state: true, ..self.about(start, count) };
         let is_fact = !self.has(self.clause(start)..start, "will would should may if no never");
         (is_fact && event.speaker.is_none()).then_some(event)
@@ -43,8 +37,8 @@ impl<'a> Print<'a> {
     fn name_after(&self, word: usize) -> Option<usize> {
         let place = word + 1 + usize::from(self.is(word + 1, SERVERS));
         let is_alone = !self.gap(place + 1).trim().is_empty() || self.text(place + 1).is_empty();
-        let is_word = place < self.words.len() && self.is_plain_name(place);
-        (self.is_name(place) || is_word || is_number(self.text(place)) && is_alone).then_some(place)
+        let is_named = self.is_name(place) || is_number(self.text(place)) && is_alone;
+        if is_named { Some(place) } else { None }
     }
 
     /// The first word, the symptom and the peer of `denied vote to S3` or `vote denied by S3`.

@@ -247,12 +247,42 @@ mod tests {
     }
 
     #[test]
+    fn the_picture_crowns_a_quiet_leader_but_none_that_the_diagnosis_has_lost() {
+        let start = "12:00:00 a1 became leader at term 2\n12:00:00 b2 became follower at term 2\n";
+        let election =
+            "12:00:09 b2 became candidate at term 3\n12:00:10 b2 became candidate at term 4\n";
+        for (rest, is_lost) in
+            [("12:09:00 b2 became follower at term 2\n", false), (election, true)]
+        {
+            let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
+            let log = format!("{start}{rest}").into_bytes();
+            store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log)));
+            store.dispatch(Msg::SeekRecord(u64::MAX));
+            let page = crate::page::Page::of(&mut store, false);
+            let leader = &page.frame.cluster.servers[0];
+            assert_eq!(leader.standing != sim::RoleKind::Leader, is_lost);
+            assert_eq!(page.gaps.role.contains(leader.id), is_lost);
+            assert_eq!(page.frame.header.raft.contains("no leader"), is_lost);
+            assert_eq!(
+                page.frame.timeline.bands[0].pieces[0].to < page.frame.timeline.end,
+                is_lost
+            );
+            assert_eq!((page.gaps.commit.len(), page.gaps.term.len()), (2, 0));
+            store.dispatch(Msg::SeekRecord(2));
+            assert_eq!(Frame::of(&store).cluster.servers[0].standing, sim::RoleKind::Leader);
+        }
+    }
+
+    #[test]
     fn a_property_with_a_warning_is_not_shown_as_holding() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
         store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         let frame = Frame::of(&store);
-        assert_eq!((frame.header.raft.as_str(), frame.header.is_standard), ("1 warning", false));
+        assert_eq!(
+            (frame.header.raft.as_str(), frame.header.is_standard),
+            ("1 warning · guessed", false)
+        );
         let lamps = &frame.lamps.named;
         assert!(lamps.iter().all(|it| it.property != sim::Property::ElectionSafety), "{lamps:?}");
     }

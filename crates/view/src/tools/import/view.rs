@@ -4,6 +4,7 @@ use crate::state::store::Store;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
 use playback::messages::LogFile;
 use scenario::say;
+use trace::internal::Details;
 
 /// The drawer of a log.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +31,8 @@ impl LogView {
 /// The verdict on the cluster of an imported log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogReport {
+    /// True if the events were guessed from free-form text.
+    pub is_guessed: bool,
     /// The final state and the leaderless periods.
     pub diagnosis: Diagnosis,
     /// The warnings.
@@ -43,6 +46,7 @@ impl LogReport {
         let trace = store.open_trace()?;
         let language = store.language;
         (0 < trace.records()).then(|| Self {
+            is_guessed: trace.is_guessed(),
             diagnosis: Diagnosis::of(trace, language),
             warnings: warnings(trace).map(|it| Claim::of(trace, it, language)).collect(),
             checked: checked(trace, language),

@@ -1,0 +1,44 @@
+//! The table of an imported log's servers.
+
+use super::findings::list;
+use super::quote::{noun, when};
+use scenario::internal::typography::{comma, parenthesized};
+use scenario::{Language, say};
+use trace::Trace;
+use trace::internal::diagnosis::{ServerRow, servers};
+
+/// The text in the place of a value that no line states.
+const NONE: &str = "–";
+
+/// The heads of the columns, followed by a row for each server.
+pub(super) fn table(trace: &Trace, language: Language) -> Vec<[String; 4]> {
+    let heads = [
+        say!(language, "log-server"),
+        say!(language, "log-last-role"),
+        say!(language, "log-last-time"),
+        say!(language, "log-unreachable-from"),
+    ];
+    let mut rows = vec![heads.map(str::to_owned)];
+    rows.extend(servers(trace).iter().map(|it| cells(trace, it, language)));
+    rows
+}
+
+fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] {
+    let mut name = noun(row.name, language);
+    if !row.aliases.is_empty() {
+        name = parenthesized(&name, &row.aliases.join(comma(language)), language);
+    }
+    let mut parts =
+        Vec::from_iter(row.role.map(|it| language.part("standing", it.id(), 0).to_owned()));
+    parts.extend(row.term.map(|it| say!(language, "term", term = it.0)));
+    if row.is_gone {
+        parts.push(say!(language, "log-then-unknown").to_owned());
+    }
+    let last = match row.last {
+        Some(last) => when(trace, last.line, language),
+        None => say!(language, "log-no-lines").to_owned(),
+    };
+    let or_none = |text: String| if text.is_empty() { NONE.to_owned() } else { text };
+    let unreachable_from = list(&mut row.unreachable_from.iter().copied(), language);
+    [name, or_none(parts.join(comma(language))), last, or_none(unreachable_from)]
+}

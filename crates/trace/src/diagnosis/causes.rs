@@ -1,0 +1,248 @@
+//! The causes that explain the end of a log.
+//!
+//! Invariant: a fault hides only the symptoms of the server that reports it, so the log of a further server adds
+//! causes and removes no lost majority.
+
+use super::notable::{RECENT, current, findings};
+use crate::cluster::findings::Finding;
+use crate::cluster::outage::{Opening, Outage};
+use crate::cluster::status::Status;
+use crate::cluster::trace::Trace;
+use crate::format::symptom::Symptom;
+use alloc::vec::Vec;
+use sim::{Span, Time};
+
+/// The kinds of causes, in the order in which a headline names them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    /// A server names the leader that it lost.
+    LostLeader = 1,
+    /// A line states why its server cannot lead or vote.
+    Fault = 2,
+    /// A server reaches too few of the others.
+    Majority = 3,
+    /// Any other symptom.
+    Symptom = 4,
+    /// The cause of the last change of leader, which is over.
+    Past = 5,
+}
+
+/// The statement of a cause.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CauseKind {
+    /// The symptom of its findings, which differ only in their peers.
+    Stated,
+    /// The server gets no answer from too many of this number of voters.
+    NoQuorum(usize),
+    /// The server cannot reach several peers, and the number of voters is unknown.
+    Unreachable,
+}
+
+/// One cause.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutageCause<'a> {
+    /// The rank.
+    pub rank: Rank,
+    /// The statement.
+    pub kind: CauseKind,
+    /// The finding that shows it best. Its reporter is the server that the cause is about.
+    pub finding: &'a Finding,
+    /// The other servers in the statement.
+    pub peers: Vec<&'a str>,
+    /// The failed connections whose errors belong to it.
+    pub failures: Vec<&'a Finding>,
+}
+
+/// The causes, by rank. A candidate that is only cut off from its leader has none.
+#[must_use]
+pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
+    if trace.lasting_refusal().is_some() {
+        return Vec::new();
+    }
+    let mut causes = match super::open(trace) {
+        Some(outage) => of_outage(trace, outage),
+        None => Vec::from_iter(of_symptoms(trace).or_else(|| of_last_change(trace))),
+    };
+    sim::ascend(&mut causes, |it| it.rank);
+    causes
+}
+
+fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
+    // A leader that the server had before the period does not explain it.
+    let is_own_refusal =
+        |it: &Finding| it.symptom == Symptom::RejectedLeader && it.server == Some(outage.server);
+    let mut all: Vec<&Finding> = findings(outage).filter(|it| !is_own_refusal(it)).collect();
+    sim::ascend(&mut all, |it| (it.symptom.rank(), it.quote != outage.shown_by));
+
+    let mut causes: Vec<OutageCause<'a>> = Vec::new();
+    for finding in &all {
+        let is_shutdown = finding.symptom == Symptom::Stop && finding.quote == outage.shown_by;
+        let is_known = |it: &OutageCause<'_>| {
+            it.finding.reporter == finding.reporter || it.finding.symptom == finding.symptom
+        };
+        if (finding.symptom.is_fault() || is_shutdown) && !causes.iter().any(is_known) {
+            causes.push(stated(Rank::Fault, finding, &all));
+        }
+    }
+    let has_fault = !causes.is_empty();
+    let has_only_stopped = outage.opening == Opening::Stopped && outage.elections == 0;
+    // A server that was stopped may have started again.
+    let is_hidden = |it: &Finding| {
+        causes
+            .iter()
+            .any(|cause| cause.finding.reporter == it.reporter && cause.finding.symptom.is_fault())
+    };
+    all.retain(|it| !is_hidden(it));
+
+    let symptom = lost_quorum(trace, outage, &all).or_else(|| best_symptom(outage, &all));
+    let adds_to_fault = |it: &OutageCause<'_>| {
+        let is_repeated = it.finding.symptom.is_condition() && 1 < it.finding.count;
+        it.rank == Rank::Majority || is_repeated && !has_only_stopped
+    };
+    causes.extend(symptom.filter(|it| !has_fault || adds_to_fault(it)));
+
+    // Peers that refuse connections may only be restarting, because of a certificate.
+    let rejection = all.iter().copied().find(|it| it.symptom == Symptom::RejectedConnection);
+    for (rank, finding) in [(Rank::LostLeader, lost_leader(outage)), (Rank::Symptom, rejection)] {
+        if let Some(finding) = finding {
+            causes.retain(|it| it.finding != finding);
+            causes.push(stated(rank, finding, &[]));
+        }
+    }
+    causes
+}
+
+/// The finding that names the leader whose loss began a period.
+fn lost_leader(outage: &Outage) -> Option<&Finding> {
+    outage.findings.iter().find(|it| it.server == Some(outage.server) && it.lost_leader().is_some())
+}
+
+/// The first server among these findings whose vote requests show that it reaches no majority.
+fn lost_quorum<'a>(
+    trace: &Trace,
+    outage: &'a Outage,
+    all: &[&'a Finding],
+) -> Option<OutageCause<'a>> {
+    trace.names.iter().find_map(|(id, name)| {
+        let own = || outage.findings.iter().filter(|it| it.server == Some(*id));
+        // Answers alone show only some of the voters.
+        let finding = own().find(|it| it.symptom == Symptom::Asked)?;
+        let mut peers: Vec<&str> = Vec::new();
+        for it in own().filter(|it| it.symptom == Symptom::Asked || it.symptom.is_answer()) {
+            peers.extend(it.peer.as_deref().filter(|peer| !peers.contains(peer)));
+        }
+        let voters = peers.len() + 1;
+        let is_silent =
+            |it: &Finding| it.symptom == Symptom::Asked && 1 < it.count || it.is_failure();
+        peers.retain(|peer| own().any(|it| it.peer.as_deref() == Some(peer) && is_silent(it)));
+        let lacks_majority = 1 < voters && voters - peers.len() <= voters / 2;
+        if !lacks_majority || !all.iter().any(|it| it.server == Some(*id)) {
+            return None;
+        }
+        let failures = failures(Some(name), all);
+        Some(OutageCause {
+            rank: Rank::Majority,
+            kind: CauseKind::NoQuorum(voters),
+            finding,
+            peers,
+            failures,
+        })
+    })
+}
+
+/// The symptom that explains a period best. A condition explains more than the event that ended a leadership.
+fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<'a>> {
+    const OLD: Span = Span::ms(30_000);
+    let is_weak = |it: &Finding| {
+        let is_old = it.quote.time + OLD < outage.start.time;
+        it.count == 1 && (is_old || it.symptom == Symptom::Asked)
+    };
+    let conditions = all.iter().filter(|it| it.symptom.is_condition());
+    let candidates = conditions.map(|it| stated(Rank::Symptom, it, all));
+    let best =
+        candidates.min_by_key(|it| (it.rank, is_weak(it.finding), it.finding.symptom.rank()));
+    best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
+}
+
+/// The most telling symptom at the end of a log without an open period.
+fn of_symptoms(trace: &Trace) -> Option<OutageCause<'_>> {
+    let all = current(trace);
+    // One refused vote says little about the end of the log.
+    let telling = all.iter().filter(|it| 1 < it.count || !it.symptom.is_about_vote());
+    let finding = telling.min_by_key(|it| it.symptom.rank())?;
+    let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
+    Some(stated(rank, finding, &all))
+}
+
+/// The failure of the previous leader, if the log ends soon after it was replaced.
+fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
+    const ENDINGS: [Symptom; 5] = [
+        Symptom::LostQuorum,
+        Symptom::Transfer,
+        Symptom::Stop,
+        Symptom::Slow,
+        Symptom::LostLeadership,
+    ];
+    let outage = trace.outages.last().filter(|it| !it.is_partial)?;
+    let (end, place) = outage.end?;
+    let is_recent =
+        trace.final_status() == Status::Leader(place) && trace.end() <= end.time + RECENT;
+    if !is_recent {
+        return None;
+    }
+    let previous = outage.previous.and_then(|it| trace.leaders.get(it)).map(|it| &it.server);
+    let is_previous = |it: &Finding| {
+        // A server that steps down was the leader, even if no earlier line says so.
+        let stepped_down =
+            outage.opening == Opening::SteppedDown && it.server == Some(outage.server);
+        stepped_down || previous.is_some() && it.reporter.as_ref() == previous
+    };
+    let explains = |it: &&Finding| {
+        it.symptom == Symptom::Stalled || is_previous(it) && ENDINGS.contains(&it.symptom)
+    };
+    let finding = findings(outage).filter(explains).min_by_key(|it| it.symptom.rank());
+    Some(stated(Rank::Past, finding.or_else(|| lost_leader(outage))?, &[]))
+}
+
+/// The cause for a finding. One about a failure or an answer has all peers among `all` to which it applies.
+fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCause<'a> {
+    let peers_of = |all: &[&'a Finding]| all.iter().filter_map(|it| it.peer.as_deref()).collect();
+    let mut cause = OutageCause {
+        rank,
+        kind: CauseKind::Stated,
+        finding,
+        peers: peers_of(&[finding]),
+        failures: Vec::new(),
+    };
+    let is_single = (finding.symptom, finding.count) == (Symptom::Asked, 1);
+    let is_answer = matches!(finding.symptom, Symptom::Denied | Symptom::ErrorResponse);
+    if finding.peer.is_some() && (is_single || is_answer) {
+        let mut same = all.to_vec();
+        same.retain(|it| (it.symptom, &it.reporter) == (finding.symptom, &finding.reporter));
+        cause.peers = peers_of(&same);
+    }
+    if !finding.is_failure() {
+        return cause;
+    }
+    let failures = failures(finding.reporter.as_deref(), all);
+    let peers = peers_of(&failures);
+    match failures[..] {
+        [] => cause,
+        [only] => OutageCause { finding: only, peers, ..cause },
+        [..] => OutageCause {
+            rank: Rank::Majority,
+            kind: CauseKind::Unreachable,
+            finding,
+            peers,
+            failures,
+        },
+    }
+}
+
+/// The simultaneous failures of one reporter to reach a named peer.
+fn failures<'a>(reporter: Option<&str>, all: &[&'a Finding]) -> Vec<&'a Finding> {
+    let is_own = |it: &&Finding| it.reporter.as_deref() == reporter && it.peer.is_some();
+    let own = all.iter().copied().filter(|it| it.is_failure()).filter(is_own);
+    let latest = own.clone().map(|it| it.quote.time).max().unwrap_or(Time::ZERO);
+    own.filter(|it| it.may_last_until(latest)).collect()
+}

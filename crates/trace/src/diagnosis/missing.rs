@@ -1,0 +1,59 @@
+//! The logs that would show what this log cannot.
+
+use super::notable::current;
+use crate::cluster::status::Status;
+use crate::cluster::trace::Trace;
+use crate::format::symptom::Symptom;
+use alloc::vec::Vec;
+
+/// The logs that would say more.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Missing<'a> {
+    /// That of a leader that does not reach all followers.
+    DistantLeader(&'a str),
+    /// That of a server that may still lead.
+    PossibleLeader(&'a str),
+    /// Those of these peers.
+    Peers(Vec<&'a str>),
+    /// Those of all other servers.
+    Others,
+}
+
+/// The logs that would say more, if any.
+#[must_use]
+pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
+    let status = trace.final_status();
+    let open = super::open(trace);
+    let all = current(trace);
+    let is_absent = |name: &&str| trace.names.iter().all(|(_, known)| known != name);
+    let previous = open.and_then(|it| super::silent_leader(trace, it));
+    let failures = all.iter().filter(|it| {
+        let is_request = matches!(it.symptom, Symptom::Asked | Symptom::ErrorResponse);
+        it.is_failure() || is_request || it.lost_leader().is_some()
+    });
+    let mut peers: Vec<&str> =
+        failures.filter_map(|it| it.peer.as_deref()).filter(is_absent).collect();
+    // The leader may be one of these peers under another name.
+    if peers.is_empty() {
+        peers.extend(previous.filter(is_absent));
+    }
+    let named = all.iter().rev().find_map(|it| it.leader.as_deref());
+    let has_left = open.is_some_and(|it| it.opening.is_confirmed()) && status == Status::Unknown;
+    let leader = if has_left { previous } else { named.or(previous) };
+    match (status, leader) {
+        (Status::Leader(_), _) => None,
+        (Status::Followed, Some(leader)) => Some(Missing::DistantLeader(leader)),
+        (Status::Unknown, Some(leader)) => Some(Missing::PossibleLeader(leader)),
+        _ if !peers.is_empty() => Some(Missing::Peers(peers)),
+        _ if trace.names.len() == 1 => Some(Missing::Others),
+        _ => None,
+    }
+}
+
+/// True if the log has symptoms but no change of role, as at the level WARN.
+#[must_use]
+pub fn lacks_roles(trace: &Trace) -> bool {
+    let steps_down = |it: Symptom| matches!(it, Symptom::LostQuorum | Symptom::LostLeadership);
+    let has_step_down = trace.symptoms.iter().any(|it| steps_down(it.symptom));
+    trace.counts.roles == 0 && !trace.symptoms.is_empty() && !has_step_down
+}

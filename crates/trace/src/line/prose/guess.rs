@@ -1,0 +1,90 @@
+//! The pattern that says how the general reader understood a line, so that people can check and correct it.
+
+use super::{Event, Print};
+use crate::format::pattern::Pattern;
+use crate::text::date::Date;
+use crate::text::field;
+use crate::text::words::has_digit;
+use alloc::format;
+use alloc::string::String;
+use sim::RoleKind;
+
+impl Pattern {
+    /// The pattern of this line, if it tells a role, a vote, a leader or a symptom.
+    pub(crate) fn guess(line: &str) -> Option<Self> {
+        let print = Print::of(line, Date::range(line));
+        let event = print.event()?;
+        let standing = event.standing.or(if event.asks { Some(RoleKind::Candidate) } else { None });
+        let names_role =
+            |it: &usize| standing.is_some() && field::role_word(print.text(*it)) == standing;
+        let role = (0..print.words.len()).rfind(names_role);
+        let mut constants = String::new();
+        if let (Some(standing), None) = (standing, role) {
+            constants += &format!("{{role={}}}", field::name_of(standing));
+        }
+        if let Some(found) = event.peer_symptom {
+            constants += &format!("{{event={}}}", found.symptom.id());
+        }
+        if event.stops {
+            constants += "{event=stop}";
+        }
+        if role.is_none() && constants.is_empty() && event.vote.or(event.leader).is_none() {
+            return None;
+        }
+
+        let has_value =
+            |it: &usize| Some(*it) == role || placeholder(&event, print.text(*it)).is_some();
+        // Without a word for it, the event may be anywhere in the sentence.
+        let is_whole = !constants.is_empty() || event.subject.is_none();
+        let first = (0..print.words.len()).find(has_value).unwrap_or(0);
+        let first = if event.subject.is_none() { print.clause(first) } else { first };
+        let last = (0..print.words.len()).rfind(|it| is_whole || has_value(it))?;
+        // A role in brackets differs from line to line.
+        let is_tag = |it: usize| {
+            field::role_word(print.text(it)).is_some() && print.gap(it + 1).starts_with(']')
+        };
+        let mut text = String::from(if print.gap(first).ends_with('[') { "[" } else { "" });
+        for (place, word) in print.words.iter().enumerate().take(last + 1).skip(first) {
+            if first < place {
+                let before = print.text(place - 1);
+                text += &between(line, before, word.text);
+            }
+            text += &match placeholder(&event, word.text) {
+                Some(placeholder) => placeholder,
+                None if Some(place) == role => "{role}".into(),
+                None if has_digit(word.text) || is_tag(place) => "{_}".into(),
+                None => word.text.into(),
+            };
+        }
+        if print.gap(last + 1).starts_with(']') {
+            text.push(']');
+        }
+        Self::read(&(text + &constants)).ok().filter(|it| it.captures(line).is_some())
+    }
+}
+
+/// The text between two words of a line, for a pattern. It has digits only if the line's time stands there.
+fn between(line: &str, before: &str, after: &str) -> String {
+    let offset = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
+    let gap = &line[offset(before) + before.len()..offset(after)];
+    match gap.find(|it: char| it.is_ascii_digit()) {
+        Some(time) => format!("{}{{...}} ", &gap[..time]),
+        None => gap.replace('{', "{{").replace('}', "}}"),
+    }
+}
+
+/// The word with a placeholder for the value that the event has from it: `{server}`, `T{term}`.
+fn placeholder(event: &Event<'_>, word: &str) -> Option<String> {
+    let symptom = event.peer_symptom;
+    let values = [
+        ("server", event.subject),
+        ("term", event.term),
+        ("vote", event.vote),
+        ("leader", event.leader.or(symptom.and_then(|it| it.leader))),
+        ("peer", symptom.map(|it| it.peer)),
+    ];
+    values.into_iter().find_map(|(name, value)| {
+        let start = (value?.as_ptr() as usize).checked_sub(word.as_ptr() as usize)?;
+        if start < word.len() { Some(format!("{}{{{name}}}", &word[..start])) } else { None }
+    })
+}
