@@ -177,3 +177,47 @@ fn a_period_says_no_more_than_its_lines() {
         &["No change of role"],
     );
 }
+
+#[test]
+fn a_cut_off_server_makes_nobody_else_unknown_and_hides_no_symptom_of_the_leader() {
+    let misses = |peer: &str| (9, format!("health check for peer {peer} could not connect"));
+    let follows = |name: &str| (1, format!("{name} became follower at term 2"));
+    let log = [
+        member("a", &[(1, format!("{A} became leader at term 2")), misses(B)]),
+        member("b", &[follows(B), misses(A), misses(C)]),
+        member("c", &[follows(C)]),
+    ];
+    let found = diagnosis(&log.concat());
+    assert_eq!(field(&found["servers"], "gone"), json!([false, false, false]));
+    assert_eq!(field(&found["causes"], "peers"), json!([[B], [A, C]]));
+    assert_says(&report(&log.concat()), &[], &["no majority"]);
+}
+
+#[test]
+fn the_shutdown_of_each_follower_is_a_cause_even_if_it_was_long_before() {
+    let stops = |name: &str| {
+        [(1, format!("{name} became follower at term 2")), (5, "closing etcd server".to_owned())]
+    };
+    let leader = [
+        (1, format!("{A} became leader at term 2")),
+        (58, format!("{A} stepped down to follower since quorum is not active")),
+    ];
+    let found =
+        diagnosis(&[member("a", &leader), member("b", &stops(B)), member("c", &stops(C))].concat());
+    assert_eq!(field(&found["causes"], "event"), json!(["lost-quorum", "stop", "stop"]));
+}
+
+#[test]
+fn a_server_that_says_i_speaks_for_itself_and_hearsay_stays_hearsay() {
+    let log = "S2 votes for S1, term 4\nS1 says: I am the leader, term 4\nS3 says: I am the leader, term 4\n";
+    assert_says(&lab(&["show", "-"], log).1, &["S1 and S3 are both leaders in term 4"], &[]);
+    let log = "peer 3 became follower in term 2\npeer 3 thinks peer 2 is leader in term 2\n";
+    assert_says(&report(log), &["{server} thinks peer {leader} is leader in term {term}"], &[]);
+}
+
+#[test]
+fn the_name_of_a_file_changes_no_vote() {
+    let log =
+        "==> 3.log <==\nServer 2 votes for Server 1, term 4\nServer 2 votes for Server 3, term 4\n";
+    assert_says(&lab(&["show", "-"], log).1, &["node 2 voted for node 3"], &["was a candidate"]);
+}

@@ -88,6 +88,8 @@ pub(crate) struct Speakers {
     writers: Sorted<Slot, (Writer, bool)>,
     /// The other names of a server, such as its address.
     aliases: Sorted<Slot, Slot>,
+    /// The files whose names would be those of other servers than their own, as `3.log` with the lines of server 2.
+    misnamed: Vec<Slot>,
     /// The other hosts and files, which report only symptoms.
     witnesses: Vec<Slot>,
     words_are_names: bool,
@@ -139,7 +141,8 @@ impl Speakers {
     }
 
     fn relate(&mut self, all: &Sorted<Slot, Subjects>, reader: &Reader) {
-        let (Self { writers, aliases, files, has_file_names, .. }, names) = (self, &reader.names);
+        let (Self { writers, aliases, misnamed, files, has_file_names, .. }, names) =
+            (self, &reader.names);
         let is_alone = all.values().count() == 1;
         for (writer, subjects) in all.iter() {
             // One server may have an address, a number and a name, but only one of each.
@@ -158,6 +161,12 @@ impl Speakers {
                 |own| Writer::Is(*own),
             );
             let is_file = reader.parts.is_file(*writer);
+            if let Writer::Is(own) = relation
+                && is_file
+                && is_same(names.get(*writer), names.get(own)) == Some(false)
+            {
+                misnamed.push(*writer);
+            }
             *files += usize::from(is_file && relation != Writer::HasMany);
             let is_named = subjects.acting.contains(writer) || subjects.described.contains(writer);
             *has_file_names |= is_file && relation == Writer::Is(*writer) && !is_named;
@@ -207,8 +216,8 @@ impl Speakers {
     /// The server behind a name that is perhaps a writer's.
     fn server(&self, name: Slot) -> Slot {
         match self.writers.get(&name) {
-            Some((Writer::Is(server), _)) => *server,
-            Some((Writer::HasMany, _)) | None => self.aliases.get(&name).copied().unwrap_or(name),
+            Some((Writer::Is(server), _)) if !self.misnamed.contains(&name) => *server,
+            Some(_) | None => self.aliases.get(&name).copied().unwrap_or(name),
         }
     }
 

@@ -53,6 +53,9 @@ pub struct OutageCause<'a> {
     pub failures: Vec<&'a Finding>,
 }
 
+/// The most servers whose faults are causes.
+const MAX_FAULTS: usize = 4;
+
 /// The causes, by rank. A candidate that is only cut off from its leader has none.
 #[must_use]
 pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
@@ -61,9 +64,12 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
     }
     let mut causes = match super::open(trace) {
         Some(outage) => of_outage(trace, outage),
-        None => Vec::from_iter(of_symptoms(trace).or_else(|| of_last_change(trace))),
+        None => of_symptoms(trace).into_iter().chain(of_last_change(trace)).collect(),
     };
     sim::ascend(&mut causes, |it| it.rank);
+    causes.dedup_by(|later, earlier| {
+        later.finding.quote == earlier.finding.quote && later.rank == Rank::Past
+    });
     causes
 }
 
@@ -72,25 +78,31 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
     let is_own_refusal =
         |it: &Finding| it.symptom == Symptom::RejectedLeader && it.server == Some(outage.server);
     let mut all: Vec<&Finding> = findings(outage).filter(|it| !is_own_refusal(it)).collect();
+    for finding in trace.symptoms.iter().filter(|it| ends_its_log(trace, it)) {
+        if !all.iter().any(|it| (it.symptom, it.server) == (finding.symptom, finding.server)) {
+            all.push(finding);
+        }
+    }
     sim::ascend(&mut all, |it| (it.symptom.rank(), it.quote != outage.shown_by));
 
     let mut causes: Vec<OutageCause<'a>> = Vec::new();
     for finding in &all {
-        let is_shutdown = finding.symptom == Symptom::Stop && finding.quote == outage.shown_by;
-        let is_known = |it: &OutageCause<'_>| {
-            it.finding.reporter == finding.reporter || it.finding.symptom == finding.symptom
-        };
-        if (finding.symptom.is_fault() || is_shutdown) && !causes.iter().any(is_known) {
+        let is_down = !finding.is_over || finding.quote == outage.shown_by;
+        let is_shutdown = finding.symptom == Symptom::Stop && is_down;
+        let is_known = causes.iter().any(|it| it.finding.reporter == finding.reporter);
+        if (finding.symptom.is_fault() || is_shutdown) && !is_known && causes.len() < MAX_FAULTS {
             causes.push(stated(Rank::Fault, finding, &all));
         }
     }
     let has_fault = !causes.is_empty();
     let has_only_stopped = outage.opening == Opening::Stopped && outage.elections == 0;
-    // A server that was stopped may have started again.
     let is_hidden = |it: &Finding| {
-        causes
-            .iter()
-            .any(|cause| cause.finding.reporter == it.reporter && cause.finding.symptom.is_fault())
+        let own = causes.iter().find(|cause| cause.finding.reporter == it.reporter);
+        // A server that was stopped may have started again, and an error says why a quorum was lost.
+        own.is_some_and(|cause| {
+            let explains = cause.finding.symptom == Symptom::LostQuorum && it.error.is_some();
+            cause.finding.symptom.is_fault() && !explains
+        })
     };
     all.retain(|it| !is_hidden(it));
 
@@ -110,6 +122,15 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
         }
     }
     causes
+}
+
+/// True if a server shut down or found its log damaged, and has not been back since. That counts however long ago
+/// it was.
+fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
+    const SHUTDOWN: Span = Span::ms(10_000);
+    let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
+    let last = finding.server.and_then(|id| trace.life(id).last());
+    is_fatal && last.is_some_and(|it| it.time <= finding.last.time + SHUTDOWN)
 }
 
 /// The finding that names the leader whose loss began a period.
@@ -164,14 +185,32 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
     best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
 }
 
-/// The most telling symptom at the end of a log without an open period.
-fn of_symptoms(trace: &Trace) -> Option<OutageCause<'_>> {
+/// The most telling symptom of the leader, and that of any other server, at the end of a log without an open period.
+fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
     let all = current(trace);
-    // One refused vote says little about the end of the log.
-    let telling = all.iter().filter(|it| 1 < it.count || !it.symptom.is_about_vote());
-    let finding = telling.min_by_key(|it| it.symptom.rank())?;
-    let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
-    Some(stated(rank, finding, &all))
+    let leader = trace.leader.map(|place| &trace.leaders[place].server);
+    let best = |is_of_leader: bool| {
+        let own = all
+            .iter()
+            .filter(|it| (leader.is_some() && it.reporter.as_ref() == leader) == is_of_leader);
+        // One refused vote says little about the end of the log.
+        let telling = own.filter(|it| 1 < it.count || !it.symptom.is_about_vote());
+        let finding = telling.min_by_key(|it| it.symptom.rank())?;
+        let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
+        let cause = stated(rank, finding, &all);
+        // Only the leader needs a majority.
+        let has_other_leader = leader.is_some() && !is_of_leader;
+        if has_other_leader && cause.kind == CauseKind::Unreachable {
+            return Some(OutageCause {
+                rank,
+                kind: CauseKind::Stated,
+                failures: Vec::new(),
+                ..cause
+            });
+        }
+        Some(cause)
+    };
+    [true, false].into_iter().filter_map(best).collect()
 }
 
 /// The failure of the previous leader, if the log ends soon after it was replaced.

@@ -107,7 +107,7 @@ pub(crate) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
             RoleKind::Follower
             | RoleKind::Learner
             | RoleKind::PreCandidate
-            | RoleKind::Candidate => missed_at(trace, name, last),
+            | RoleKind::Candidate => missed_at(trace, status, name, last),
         };
         Some((*id, time?.max(last.time)))
     };
@@ -131,11 +131,14 @@ fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Optio
 }
 
 /// The time at which a server shut down, or from which others failed to reach it after its last line.
-fn missed_at(trace: &Trace, name: &str, last: &Moment) -> Option<Time> {
+fn missed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
     let open = super::open(trace).map_or(&[][..], |it| &it.findings);
     let failures = trace.symptoms.iter().filter(|it| it.is_failure());
     let failures = failures.chain(open.iter().filter(|it| is_unanswered(it)));
     let missed = failures.filter(|it| it.peer.as_deref() == Some(name) && last.time < it.last.time);
+    // While a cluster has a leader, any other server that misses a peer may be the one that is cut off.
+    let leader = trace.leader.map(|place| &trace.leaders[place].server);
+    let missed = missed.filter(|it| status == Status::NoLeader || it.reporter.as_ref() == leader);
     let is_stop = |it: &&Finding| {
         it.symptom == Symptom::Stop && it.server == Some(last.server) && !it.is_over
     };

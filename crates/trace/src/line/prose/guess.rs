@@ -13,7 +13,15 @@ impl Pattern {
     /// The pattern of this line, if it tells a role, a vote, a leader or a symptom.
     pub(crate) fn guess(line: &str) -> Option<Self> {
         let print = Print::of(line, Date::range(line));
-        let event = print.event()?;
+        let mut event = print.event()?;
+        let is_hearsay = event.is_state && event.speaker.is_some();
+        if is_hearsay {
+            if event.standing != Some(RoleKind::Leader) {
+                return None;
+            }
+            event =
+                Event { subject: event.speaker, leader: event.subject, standing: None, ..event };
+        }
         let standing = event.standing.or(if event.asks { Some(RoleKind::Candidate) } else { None });
         let names_role =
             |it: &usize| standing.is_some() && field::role_word(print.text(*it)) == standing;
@@ -35,7 +43,7 @@ impl Pattern {
         let has_value =
             |it: &usize| Some(*it) == role || placeholder(&event, print.text(*it)).is_some();
         // Without a word for it, the event may be anywhere in the sentence.
-        let is_whole = !constants.is_empty() || event.subject.is_none();
+        let is_whole = !constants.is_empty() || event.subject.is_none() || is_hearsay;
         let first = (0..print.words.len()).find(has_value).unwrap_or(0);
         let first = if event.subject.is_none() { print.clause(first) } else { first };
         let last = (0..print.words.len()).rfind(|it| is_whole || has_value(it))?;

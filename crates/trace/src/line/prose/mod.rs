@@ -222,7 +222,9 @@ impl<'a> Print<'a> {
             let asks = mention.is_tag && !is_before_vote && self.asks().is_some();
             return Some(Event {
                 standing: Some(mention.standing),
-                is_state: mention.is_state,
+                // `I am leader in term 2` cannot be about another server.
+                is_state: mention.is_state
+                    && !(self.is(mention.from, "am") && event.term.is_some()),
                 // Behind a tag anything may follow, such as the term of a message.
                 term: if mention.is_tag && !asks { self.tagged_term() } else { event.term },
                 is_loose: event.is_loose && !mention.is_tag,
