@@ -12,6 +12,7 @@ use yew::prelude::*;
 /// The list. A violated property leads to the record that violated it.
 pub(crate) fn badges(
     lamps: &frame::PropertyBadges,
+    is_crowded: bool,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -20,7 +21,7 @@ pub(crate) fn badges(
     html! {
         <ul class="lamps" aria-label={say!(language, "properties")}>
             { for lamps.named.iter().filter_map(|it| violated(it, language, dispatch)) }
-            if !holding.is_empty() { <li>{ others(&holding, language) }</li> }
+            if !holding.is_empty() { <li>{ others(&holding, is_crowded, language) }</li> }
         </ul>
     }
 }
@@ -47,16 +48,17 @@ fn violated(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Htm
     })
 }
 
-/// The properties that hold: a click lists them.
-fn others(others: &[Property], language: Language) -> Html {
+/// The properties that hold: a click lists them. Beside the buttons of a crowded table there is only their number.
+fn others(others: &[Property], is_crowded: bool, language: Language) -> Html {
     let names = others.iter().map(|one| language.part("property", one.id(), 0));
     let count = match others.len() {
         1 => say!(language, "property-holds").to_owned(),
         count => say!(language, "properties-hold", count = count),
     };
+    let text = if is_crowded { others.len().to_string() } else { count.clone() };
     html! {
         <details class="others">
-            <summary class="lamp">{ tick() }<span key={count.clone()}>{ count }</span></summary>
+            <summary class="lamp" aria-label={count.clone()} title={count}>{ tick() }<span key={text.clone()}>{ text }</span></summary>
             <ul>{ for names.map(|name| html! { <li class="lamp">{ tick() }{ name }</li> }) }</ul>
         </details>
     }

@@ -113,8 +113,12 @@ impl Drawing for Logs {
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { whose(pair.as_ref()) }
-                    if exception.is_none() { { super::badges::badges(lamps, *language, dispatch) } }
-                    <p class={classes!("legend", term_class(term))}>
+                    if exception.is_none() {
+                        { super::badges::badges(lamps, table.is_crowded, *language, dispatch) }
+                    }
+                    <p
+                        class={classes!("legend", term_class(term))}
+                    >
                         if has_conflict { { legend::conflict(*language) } }
                         if self.has_legend { { legend::entries(*language, *is_log) } }
                     </p>
@@ -275,7 +279,13 @@ fn log_row(row: &LogRow, context: RowContext<'_>, beside: Html, language: Langua
         >
             <th scope="row">
                 if is_unknown {
-                    <span class="sign is-unknown" role="img" aria-label={language.part("standing", "unknown", 0)}>{ "?" }</span>
+                    <span
+                        class="sign is-unknown"
+                        role="img"
+                        aria-label={language.part("standing", "unknown", 0)}
+                    >
+                        { "?" }
+                    </span>
                 } else {
                     { sign(row.standing, row.term, language) }
                 }
@@ -333,11 +343,7 @@ fn volatile(row: &LogRow, gaps: Gaps, language: Language) -> Html {
         let title =
             if gaps.role.contains(row.id) { None } else { Some(say!(language, "volatile")) };
         let gone = |class: &'static str| {
-            html! {
-                <td class={classes!(class, "is-gone")} {title}>
-                    { "–" }
-                </td>
-            }
+            html! { <td class={classes!(class, "is-gone")} {title}>{ "–" }</td> }
         };
         return html! { <>{ gone("number") }{ gone("number applied") }{ gone("stored") }</> };
     };

@@ -65,6 +65,8 @@ impl Repair {
             | Condition::Electing
             | Condition::StillHeard
             | Condition::Slow
+            | Condition::FailedElections { .. }
+            | Condition::Distant(_)
             | Condition::Leads { .. }
             | Condition::CanCommit(_)
             | Condition::CannotCommit(_)

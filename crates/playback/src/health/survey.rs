@@ -129,7 +129,10 @@ impl<'a> Survey<'a> {
             conditions.push(Condition::Leads { leader, term, up: self.count(self.running) });
         }
         let followers = servers_where(self.world, |it| it.node().current_term() <= term);
-        if self.is_standard() && self.count(self.able(reached).and(followers)).is_majority() {
+        if !self.world.settings().manual && !self.is_answered_in_time(leader) {
+            conditions.push(Condition::Distant(leader));
+        } else if self.is_standard() && self.count(self.able(reached).and(followers)).is_majority()
+        {
             conditions.push(Condition::CanCommit(leader));
         }
         conditions
@@ -158,7 +161,23 @@ impl<'a> Survey<'a> {
         }
         let mut conditions = self.modes();
         conditions.push(Condition::Electing);
+        conditions.extend(self.failed_elections());
         conditions
+    }
+
+    /// Every leader appends an entry, so terms without one had none. Initial logs and Paxos skip terms.
+    fn failed_elections(&self) -> Option<Condition> {
+        const MANY: u64 = 10;
+        let settings = self.world.settings();
+        let nodes = || self.world.servers().iter().map(Server::node);
+        let term = nodes().map(|it| it.current_term()).max()?;
+        let last = nodes().map(|it| it.log().last_position().term).max()?;
+        let counts_terms = self.is_standard() && settings.start.is_empty() && !settings.raft.paxos;
+        if counts_terms && last.0 + MANY <= term.0 {
+            Some(Condition::FailedElections { term, last })
+        } else {
+            None
+        }
     }
 
     /// The conditions that are no faults.

@@ -85,6 +85,10 @@ impl Condition {
             Self::Manual(0) => say!(language, "health-manual-none").to_owned(),
             Self::Manual(1) => say!(language, "health-manual-one").to_owned(),
             Self::Manual(count) => say!(language, "health-manual", count = count),
+            Self::FailedElections { term, last } => {
+                say!(language, "health-failed-elections", count = term.0 - last.0)
+            }
+            Self::Distant(leader) => say!(language, "health-distant", leader = leader),
             Self::Electing => say!(language, "health-electing").to_owned(),
             Self::Leads { leader, term, up } if up.of == 1 => {
                 say!(language, "stage-leads", server = leader, term = term)

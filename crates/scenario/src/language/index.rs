@@ -3,7 +3,7 @@
 //! The compiler interprets this code, which is slow, so each text is scanned only once.
 
 /// The most lines of a language.
-pub(super) const MAX: usize = 2_048;
+pub(super) const MAX: usize = 2_304;
 /// The interval of lines whose start is kept for the running program.
 pub(super) const STRIDE: usize = 8;
 

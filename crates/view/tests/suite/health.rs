@@ -103,6 +103,13 @@ fn is_up(server: &Server) -> bool {
     server.standing() != RoleKind::Down && !server.is_frozen()
 }
 
+/// True if the server has this entry, and no stalled disk keeps it from being stored.
+fn stores(server: &Server, entry: raft::LogPosition) -> bool {
+    let holds = |log: &raft::Log| log.term_at(entry.index) == Some(entry.term);
+    let is_stalled = server.disk().state() == DiskState::Stalled;
+    holds(server.node().log()) && (!is_stalled || holds(&server.disk().durable().log))
+}
+
 fn leads(server: &Server) -> bool {
     is_up(server) && server.standing() == RoleKind::Leader
 }
@@ -168,6 +175,11 @@ fn judge(sentence: &str, world: &World) -> &'static str {
             leads(leader) && majority <= world.servers().iter().filter(hears).count()
         };
         ("still heard", is_changing || world.servers().iter().any(is_heard))
+    } else if has("keep failing") {
+        let top = world.servers().iter().map(|it| it.node().current_term().0).max().unwrap_or(0);
+        let is_old =
+            |it: &Server| it.node().log().last_position().term.0 + numbers[0] as u64 <= top;
+        ("failing", is_leaderless && world.servers().iter().all(is_old))
     } else if has("round trip") {
         ("slow", is_leaderless && Span::ms(150) < world.settings().link.latency.least)
     } else if has("is cut off") {
@@ -180,9 +192,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         let mut entries =
             world.pending().filter(|it| it.server == leader).filter_map(|it| it.entry);
         let is_counted = if has("is on") {
-            entries.any(|at| {
-                is_share(have, of, &|it| it.node().log().term_at(at.index) == Some(at.term))
-            })
+            entries.any(|at| is_share(have, of, &|it| stores(it, at)))
         } else {
             is_share(have, of, &is_reached)
         };
@@ -318,6 +328,20 @@ fn each_stuck_cluster_says_why_and_offers_its_repairs() {
         let labels: Vec<&str> = shown.repairs.iter().map(|(label, _)| label.as_str()).collect();
         assert_eq!((shown.sentence.as_str(), labels.join(", ").as_str()), (sentence, repairs));
         judge(sentence, store.timeline().world());
+    }
+}
+
+#[test]
+fn a_cluster_that_is_connected_but_stuck_promises_nothing() {
+    for (faults, other) in [
+        (
+            "at 400ms link all->S1 network latency 60s",
+            "A round trip from S1 to a majority takes longer",
+        ),
+        ("at 400ms crash S1\nat 400ms set network.loss 99%", "But elections keep failing"),
+    ] {
+        let shown = headline(&mut open(&format!("{FIVE}{faults}\nend 6s"), 5_000));
+        assert!(shown.other.starts_with(other), "{shown:?}");
     }
 }
 

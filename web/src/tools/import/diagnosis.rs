@@ -60,10 +60,15 @@ pub(crate) fn diagnosis(
             <h3>{ say!(language, "log-diagnosis") }</h3>
             if *is_guessed {
                 <p key="guessed" class="guessed">
-                    { say!(language, "log-guessed") }{ " " }{ say!(language, "log-guessed-edit") }
+                    { say!(language, "log-guessed") }
+                    { " " }
+                    { say!(language, "log-guessed-edit") }
                 </p>
             }
-            <p key={diagnosis.status.clone()} class={diagnosis.is_leaderless.then_some("error")}>
+            <p
+                key={diagnosis.status.clone()}
+                class={diagnosis.is_leaderless.then_some("error")}
+            >
                 <b>{ &diagnosis.status }</b>
             </p>
             { servers(&diagnosis.servers) }
