@@ -407,7 +407,7 @@
       }
       if (data.failed) {
         // Without a picture, the frame shows its own message.
-        if (frame.inert) this.#fail(`The playground could not start. Check the network, and that script-src allows 'wasm-unsafe-eval'.`);
+        if (frame.inert) this.#fail(`The playground could not start. Check the network, the player's files, and that script-src allows 'wasm-unsafe-eval'.`);
         else this.#break('The playground could not start.');
         return;
       }

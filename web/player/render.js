@@ -36,13 +36,17 @@ export function render(site, playground, isStrict) {
   /** @type {[string, Uint8Array][]} */
   const changed = [];
   const errors = [];
+  const reported = new Set();
   let figures = 0;
   for (const path of paths) {
     const html = readFileSync(join(root, path));
     try {
       const [rendered, count, warnings] = renderPage(html, root, path, playground);
-      if (isStrict) errors.push(...warnings);
-      else for (const warning of warnings) console.error(warning);
+      for (const warning of warnings.filter((it) => !reported.has(it))) {
+        reported.add(warning);
+        if (isStrict) errors.push(warning);
+        else console.error(warning);
+      }
       figures += count;
       if (!html.equals(rendered)) changed.push([join(root, path), rendered]);
     } catch (error) {

@@ -84,8 +84,8 @@ const SHOTS = [
   {
     file: 'guide/own.png', address: '#own', ready: '.cm-editor',
     async act(page) {
-      await click(page, 'Now break it');
-      await page.getByText('the reply differs from').first().waitFor();
+      await click(page, 'Run my code');
+      await page.getByText('Two leaders').first().waitFor();
     },
   },
   {

@@ -19,6 +19,8 @@ pub struct Rendered {
 const UNMARKED: &str = "this block holds a scenario, but the site generator has not marked it as raft, so it is no \
     figure; make the generator keep the block's language, or start the block with \"# source\" to show it as text";
 
+const NO_PLAYER: &str = "this file is missing, so no figure can be played; copy the player there with \"raft-playground copy\"";
+
 /// A function from a path in the site, with `/` between its parts, to the file's bytes.
 type ReadSite<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 type Edit = (Range<usize>, String);
@@ -41,6 +43,7 @@ pub fn render_page(
         return Ok(Rendered { html: html.to_vec(), figures: 0, warnings: Vec::new() });
     }
     let page = scan(html);
+    let missing_script = playground.and_then(script_in_site).filter(|it| read(it).is_none());
     let given = playground.map(|url| from_page(url, path));
     let own = page.script.as_deref().and_then(|it| Some(it.rsplit_once("embed.js")?.0));
     let read = |src: &str| {
@@ -72,6 +75,11 @@ pub fn render_page(
     }
     for start in &page.unmarked {
         warnings.push(format!("{}:{}: warning: {UNMARKED}", name(path), line(*start) + 1));
+    }
+    if let Some(script) = missing_script
+        && !page.embeds.is_empty()
+    {
+        warnings.push(format!("{}: warning: {NO_PLAYER}", name(&script)));
     }
     if !errors.is_empty() {
         return Err(errors);
@@ -167,6 +175,13 @@ fn from_page(url: &str, path: &str) -> String {
     }
     let up = "../".repeat(path.matches('/').count());
     format!("./{up}{}", folder.trim_start_matches("./").trim_start_matches('/'))
+}
+
+/// The path of the player's script in the site; none if its URL is absolute, so that it can be anywhere.
+fn script_in_site(url: &str) -> Option<String> {
+    let folder = from_page(url, "");
+    let folder = folder.strip_prefix("./")?;
+    if folder.starts_with("../") { None } else { Some(format!("{folder}embed.js")) }
 }
 
 /// The paths in the site that a `src` on the page at `path` may mean. An absolute one may start with the site's base path.

@@ -247,3 +247,16 @@ fn without_a_moment_a_picture_shows_the_outcome_but_a_table_of_logs_stays() {
         assert!(!page.contains("start=\"end\"") && page.contains("0:00.000"), "{text}");
     }
 }
+
+#[test]
+fn a_player_that_was_not_copied_is_named() {
+    let warnings = |playground: &str| {
+        let read = |path: &str| if path == "raft/embed.js" { Some(Vec::new()) } else { None };
+        let page = render_page(block("").as_bytes(), ("site", "a/b.html"), Some(playground), &read);
+        page.expect("no errors").warnings.join("\n")
+    };
+    assert!(warnings("player").starts_with("site/player/embed.js: warning: this file is missing"));
+    for playground in ["raft", "./raft/", "/docs/player/", "https://a.example/"] {
+        assert_eq!(warnings(playground), "", "{playground}");
+    }
+}

@@ -3,6 +3,7 @@
 use crate::arguments::Render;
 use crate::{FAILED, Outcome, say};
 use figure::internal::render_page;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -23,18 +24,21 @@ pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
     let mut changed = Vec::new();
     let mut errors = Vec::new();
     let mut figures = 0;
+    let mut reported = BTreeSet::new();
     for page in &pages {
         let file = root.join(page);
         let html = fs::read(&file).map_err(|why| format!("{}: {why}", file.display()))?;
         let path = page.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
         match render_page(&html, (&site, &path), args.playground.as_deref(), &read) {
-            Ok(rendered) if args.strict && !rendered.warnings.is_empty() => {
-                errors.extend(rendered.warnings)
-            }
             Ok(rendered) => {
                 figures += rendered.figures;
-                for warning in &rendered.warnings {
-                    note!("{warning}");
+                for warning in rendered.warnings {
+                    let is_new = reported.insert(warning.clone());
+                    if is_new && args.strict {
+                        errors.push(warning);
+                    } else if is_new {
+                        note!("{warning}");
+                    }
                 }
                 changed.extend((rendered.html != html).then_some((file, rendered.html)));
             }

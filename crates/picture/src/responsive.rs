@@ -23,6 +23,7 @@ const NARROW: f64 = figure::NARROW as f64;
 /// The widest container with the narrow layout.
 const BREAKPOINT: u32 = figure::BREAKPOINT as u32;
 const TITLE_LINE: f64 = 20.0;
+const CAPTION_LINE: f64 = 18.0;
 /// The height of the last row, which has the time and room for a Play button.
 const FOOTER: f64 = 48.0;
 /// The width of that button and the time.
@@ -163,7 +164,11 @@ fn layout(
         pen.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
         pen.down(TITLE_LINE);
     }
-    let spare = spare_height(frame, has_stage, width == NARROW);
+    let mut spare = spare_height(frame, has_stage, width == NARROW);
+    if options.animation.is_some() && !has_stage && width == NARROW {
+        // An animation already has room for its longest caption.
+        spare -= CAPTION_LINE;
+    }
     let top = pen.height() - TITLE_LINE;
     let height = (top + body.height + spare + FOOTER).ceil();
     pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));

@@ -162,6 +162,8 @@ test('both render commands write the same site, and nothing if a scenario is inv
   const results = [];
   for (const [site, command] of [['npm', 'npx raft-playground'], ['lab', `"${path('target/release/raft-lab')}"`]]) {
     await mkdir(join(folder, site, 'deep'), { recursive: true });
+    await mkdir(join(folder, site, 'raft'));
+    await writeFile(join(folder, site, 'raft/embed.js'), '');
     await writeFile(join(folder, site, 'deep/a.html'), page(3));
     await writeFile(join(folder, site, 'z.HTML'), page('x'));
     const render = () => shell(`${command} render ${site} --playground raft`, folder);
