@@ -58,7 +58,10 @@ fn others(others: &[Property], is_crowded: bool, language: Language) -> Html {
     let text = if is_crowded { others.len().to_string() } else { count.clone() };
     html! {
         <details class="others">
-            <summary class="lamp" aria-label={count.clone()} title={count}>{ tick() }<span key={text.clone()}>{ text }</span></summary>
+            <summary class="lamp" aria-label={count.clone()} title={count}>
+                { tick() }
+                <span key={text.clone()}>{ text }</span>
+            </summary>
             <ul>{ for names.map(|name| html! { <li class="lamp">{ tick() }{ name }</li> }) }</ul>
         </details>
     }

@@ -98,12 +98,6 @@ impl Drawing for Logs {
             let unmarked = LogRow { next_index: None, match_index: None, ..row.clone() };
             log_row(&unmarked, context, beside, *language)
         };
-        let class = classes!(
-            table.is_compact.then_some("is-compact"),
-            (!self.names.is_empty()).then_some("has-names"),
-            (!table.has_store).then_some("lacks-store"),
-            table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
-        );
         let toggle_terms = Intent::ShrinkLogs(!table.is_compact);
         html! {
             <section
@@ -146,7 +140,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    <table {class} translate="no">
+                    <table class={self.table_class()} translate="no">
                         { self.table_head() }
                         <tbody onclick={can_ask.then(|| on_entry_click(dispatch))}>
                             { for logs.rows.iter().enumerate().map(row) }
@@ -437,6 +431,16 @@ fn marks(row: &LogRow, index: Index, leader: Term, language: Language) -> Html {
 }
 
 impl Logs {
+    fn table_class(&self) -> Classes {
+        let table = &self.table;
+        classes!(
+            table.is_compact.then_some("is-compact"),
+            (!self.names.is_empty()).then_some("has-names"),
+            (!table.has_store).then_some("lacks-store"),
+            table.hidden.iter().any(|it| *it != [0, 0]).then_some("has-hidden")
+        )
+    }
+
     /// The indexes, and the names of the columns beside the logs.
     fn table_head(&self) -> Html {
         let Self { logs, table, language, .. } = self;
