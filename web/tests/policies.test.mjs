@@ -44,7 +44,7 @@ async function host(t) {
 
 async function playFigure(page, site) {
   await page.goto(`${site}book.html`);
-  assert.equal(await page.locator('circle').evaluate((it) => getComputedStyle(it).fill), 'rgb(1, 2, 3)');
+  assert.equal(await page.locator('circle').evaluate((it) => window.getComputedStyle(it).fill), 'rgb(1, 2, 3)');
   await page.getByRole('button', { name: 'Play' }).click();
   await becomes(() => page.locator('raft-playground').evaluate((it) => it.state()), (state) => state.playing);
 }

@@ -2,6 +2,7 @@
 
 use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, merge, sort};
+use crate::cluster::gone::gone;
 use crate::cluster::members::{Members, Products, members, stands_alone};
 use crate::cluster::proof::Assumption;
 use crate::cluster::speakers::Speakers;
@@ -9,7 +10,6 @@ use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
 use crate::cluster::{clocks, runs};
-use crate::diagnosis::gone;
 use crate::file::{File, Limit, leave_out};
 use crate::line::message::{Message, flights};
 use crate::line::names::{Roster, Slot};

@@ -136,6 +136,11 @@ impl Finding {
         self.is_lasting || time.0 <= self.last.time.0 + BEFORE
     }
 
+    /// True if the peer is unreachable, or has left several vote requests without an answer.
+    pub(crate) fn is_unanswered(&self) -> bool {
+        self.is_failure() || self.symptom == Symptom::Asked && 1 < self.count
+    }
+
     /// True if the peer is still unreachable, as far as the lines say.
     #[must_use]
     pub fn is_failure(&self) -> bool {

@@ -153,9 +153,7 @@ fn lost_quorum<'a>(
             peers.extend(it.peer.as_deref().filter(|peer| !peers.contains(peer)));
         }
         let voters = peers.len() + 1;
-        let is_silent =
-            |it: &Finding| it.symptom == Symptom::Asked && 1 < it.count || it.is_failure();
-        peers.retain(|peer| own().any(|it| it.peer.as_deref() == Some(peer) && is_silent(it)));
+        peers.retain(|peer| own().any(|it| it.peer.as_deref() == Some(peer) && it.is_unanswered()));
         let lacks_majority = 1 < voters && voters - peers.len() <= voters / 2;
         if !lacks_majority || !all.iter().any(|it| it.server == Some(*id)) {
             return None;

@@ -10,7 +10,6 @@ mod servers;
 pub use causes::{CauseKind, OutageCause, Rank, causes};
 pub use missing::{Missing, lacks_roles, missing};
 pub use notable::{findings, symptoms};
-pub(crate) use servers::gone;
 pub use servers::{ServerRow, servers};
 
 use crate::cluster::findings::Finding;

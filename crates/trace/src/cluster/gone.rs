@@ -1,0 +1,62 @@
+//! The servers whose last line no longer tells their state.
+//!
+//! Silence alone proves nothing, because a healthy server logs nothing for days.
+
+use crate::cluster::findings::{Finding, Quote};
+use crate::cluster::state::Moment;
+use crate::cluster::status::Status;
+use crate::cluster::trace::Trace;
+use crate::format::symptom::Symptom;
+use alloc::string::String;
+use alloc::vec::Vec;
+use raft::NodeId;
+use sim::{RoleKind, Time};
+
+/// The servers whose state is unknown after their last line, each with the time from which it is.
+pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
+    let since = |(id, name): &(NodeId, String)| {
+        let last = trace.life(*id).last()?;
+        let time = match last.state.standing {
+            RoleKind::Down => None,
+            RoleKind::Leader => deposed_at(trace, status, name, last),
+            RoleKind::Follower
+            | RoleKind::Learner
+            | RoleKind::PreCandidate
+            | RoleKind::Candidate => missed_at(trace, status, name, last),
+        };
+        Some((*id, time?.max(last.time)))
+    };
+    trace.names.iter().filter_map(since).collect()
+}
+
+/// The time from which the cluster went on without a server whose last line says that it leads.
+fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
+    let later = &trace.leaders[trace.leaders.partition_point(|it| it.record <= last.record)..];
+    let successor = later
+        .iter()
+        .find(|it| it.server != name && it.term.is_none_or(|term| last.state.term < term));
+    let elected = successor.and_then(|it| trace.moment(it.record)).map(|it| it.time);
+    if elected.is_none() && status != Status::NoLeader {
+        return None;
+    }
+    let has_ended = |end: Option<(Quote, usize)>| end.is_some_and(|(end, _)| end.time <= last.time);
+    let outages = &trace.outages[trace.outages.partition_point(|it| has_ended(it.end))..];
+    let noticed = outages.iter().find(|it| !it.is_partial).map(|it| it.start.time);
+    noticed.into_iter().chain(elected).min()
+}
+
+/// The time at which a server shut down, or from which others failed to reach it after its last line.
+fn missed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
+    let open =
+        trace.outages.last().filter(|it| it.end.is_none()).map_or(&[][..], |it| &it.findings);
+    let failures = trace.symptoms.iter().filter(|it| it.is_failure());
+    let failures = failures.chain(open.iter().filter(|it| it.is_unanswered()));
+    let missed = failures.filter(|it| it.peer.as_deref() == Some(name) && last.time < it.last.time);
+    // While a cluster has a leader, any other server that misses a peer may be the one that is cut off.
+    let leader = trace.leader.map(|place| &trace.leaders[place].server);
+    let missed = missed.filter(|it| status == Status::NoLeader || it.reporter.as_ref() == leader);
+    let is_stop = |it: &&Finding| {
+        it.symptom == Symptom::Stop && it.server == Some(last.server) && !it.is_over
+    };
+    missed.chain(trace.symptoms.iter().filter(is_stop)).map(|it| it.quote.time).min()
+}
