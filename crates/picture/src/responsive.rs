@@ -207,7 +207,7 @@ fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
         (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
         (has(Panel::Tab(Tab::Logs)), [20.0, -20.0]),
         (has_note, [50.0, 56.0]),
-        (has_note && has_question, [56.0, 32.0]),
+        (has_note && has_question, [56.0, 44.0]),
         (has(Panel::Timeline), [8.0, 8.0]),
     ];
     parts.iter().filter(|it| it.0).map(|it| it.1[usize::from(is_narrow)]).sum::<f64>().max(0.0)

@@ -152,7 +152,8 @@ test('a plugin rejects an invalid block with its file and line', async (t) => {
   assert.throws(() => open('src=lesson/snapshots', 'raft-scenario 1'), /found both/);
   assert.throws(() => open('', 'servers 3'), /a\.md:11:1: expected "raft-scenario 1"/);
   for (const src of ['lesson/snapshots', 'servers=3&seed=7', 'https://a.example/#lesson/snapshots']) {
-    assert.deepEqual(open(`src=${src} loop title="A run"`), { src, loop: 'true', title: 'A run' });
+    const moment = src.includes('lesson/') ? {} : { start: 'end' };
+    assert.deepEqual(open(`src=${src} loop title="A run"`), { src, loop: 'true', title: 'A run', ...moment });
   }
 });
 
