@@ -221,3 +221,12 @@ fn the_name_of_a_file_changes_no_vote() {
         "==> 3.log <==\nServer 2 votes for Server 1, term 4\nServer 2 votes for Server 3, term 4\n";
     assert_says(&lab(&["show", "-"], log).1, &["node 2 voted for node 3"], &["was a candidate"]);
 }
+
+#[test]
+fn a_server_that_logs_again_after_a_shutdown_is_not_gone() {
+    let follows = |second: u8| (second, format!("{B} became follower at term 2"));
+    let stops = (5, "closing etcd server".to_owned());
+    let gone = |lines: &[(u8, String)]| field(&diagnosis(&member("b", lines))["servers"], "gone");
+    assert_eq!(gone(&[follows(1), stops.clone()]), json!([true]));
+    assert_eq!(gone(&[follows(1), stops, follows(50)]), json!([false]));
+}

@@ -40,7 +40,7 @@ pub enum Condition {
     Manual(usize),
     /// Nobody leads, and nothing prevents an election.
     Electing,
-    /// The highest term is far ahead of the newest entry's.
+    /// Every running server's term is far ahead of the newest entry's.
     FailedElections { term: Term, last: Term },
     /// A round trip from this leader to a majority takes longer than an election timeout.
     Distant(NodeId),

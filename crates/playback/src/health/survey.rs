@@ -155,7 +155,9 @@ impl<'a> Survey<'a> {
         if compares_logs && !can_elect {
             return vec![Condition::Outdated(candidates_with_disks)];
         }
-        let has_timers = !self.world.settings().manual && self.is_standard();
+        // A slow clock lengthens its server's timeout.
+        let is_normal = servers_where(self.world, sim::internal::is_healthy) == self.running;
+        let has_timers = !self.world.settings().manual && self.is_standard() && is_normal;
         if has_timers && !candidates.iter().any(|id| self.is_answered_in_time(id)) {
             return vec![Condition::Slow];
         }
@@ -170,7 +172,9 @@ impl<'a> Survey<'a> {
         const MANY: u64 = 10;
         let settings = self.world.settings();
         let nodes = || self.world.servers().iter().map(Server::node);
-        let term = nodes().map(|it| it.current_term()).max()?;
+        // An isolated server raises its term alone, so the lowest one counts.
+        let running = nodes().filter(|it| self.running.contains(it.id()));
+        let term = running.map(|it| it.current_term()).min()?;
         let last = nodes().map(|it| it.log().last_position().term).max()?;
         let counts_terms = self.is_standard() && settings.start.is_empty() && !settings.raft.paxos;
         if counts_terms && last.0 + MANY <= term.0 {

@@ -10,7 +10,7 @@ use crate::format::symptom::Symptom;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{RoleKind, Time};
+use sim::{RoleKind, Span, Time};
 
 /// The servers whose state is unknown after their last line, each with the time from which it is.
 pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
@@ -56,7 +56,15 @@ fn missed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option
     let leader = trace.leader.map(|place| &trace.leaders[place].server);
     let missed = missed.filter(|it| status == Status::NoLeader || it.reporter.as_ref() == leader);
     let is_stop = |it: &&Finding| {
-        it.symptom == Symptom::Stop && it.server == Some(last.server) && !it.is_over
+        it.symptom == Symptom::Stop && it.server == Some(last.server) && ends_its_log(trace, it)
     };
     missed.chain(trace.symptoms.iter().filter(is_stop)).map(|it| it.quote.time).min()
+}
+
+/// True if a server shut down or found its log damaged, and has not been back since.
+pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
+    const SHUTDOWN: Span = Span::ms(10_000);
+    let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
+    let last = finding.server.and_then(|id| trace.life(id).last());
+    is_fatal && last.is_some_and(|it| it.time <= finding.last.time + SHUTDOWN)
 }

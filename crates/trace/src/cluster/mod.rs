@@ -13,7 +13,7 @@ pub(crate) mod elections;
 pub(crate) mod entries;
 mod event;
 pub(crate) mod findings;
-mod gone;
+pub(crate) mod gone;
 pub(crate) mod leaders;
 mod log;
 mod members;

@@ -5,6 +5,7 @@
 
 use super::notable::{RECENT, current, findings};
 use crate::cluster::findings::Finding;
+use crate::cluster::gone::ends_its_log;
 use crate::cluster::outage::{Opening, Outage};
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
@@ -113,7 +114,7 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
     };
     causes.extend(symptom.filter(|it| !has_fault || adds_to_fault(it)));
 
-    // Peers that refuse connections may only be restarting, because of a certificate.
+    // The lost leader and a rejected certificate are always named, whatever else explains the period.
     let rejection = all.iter().copied().find(|it| it.symptom == Symptom::RejectedConnection);
     for (rank, finding) in [(Rank::LostLeader, lost_leader(outage)), (Rank::Symptom, rejection)] {
         if let Some(finding) = finding {
@@ -122,15 +123,6 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
         }
     }
     causes
-}
-
-/// True if a server shut down or found its log damaged, and has not been back since. That counts however long ago
-/// it was.
-fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
-    const SHUTDOWN: Span = Span::ms(10_000);
-    let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
-    let last = finding.server.and_then(|id| trace.life(id).last());
-    is_fatal && last.is_some_and(|it| it.time <= finding.last.time + SHUTDOWN)
 }
 
 /// The finding that names the leader whose loss began a period.

@@ -346,6 +346,14 @@ fn a_cluster_that_is_connected_but_stuck_promises_nothing() {
 }
 
 #[test]
+fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
+    let slow_clock = "servers 3\nnetwork latency 200ms\nat 0s clock S1 10%\nend 2s";
+    assert!(headline(&mut open(slow_clock, 100)).sentence.starts_with("No leader yet"));
+    let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
+    assert_eq!(headline(&mut open(&isolated, 5_010)).other, "Down or frozen: S1.");
+}
+
+#[test]
 fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
     for (faults, is_cut_off) in [
         ("at 400ms crash S2\nat 400ms crash S3\nat 400ms crash S4", false),
