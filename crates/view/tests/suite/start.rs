@@ -276,3 +276,25 @@ fn each_question_has_an_address_and_healing_is_no_fault() {
     start.open_address("");
     assert_eq!(start.address(), "start");
 }
+
+#[test]
+fn each_guided_question_plays_its_scenario_of_the_corpus() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+    let files = std::fs::read_dir(root.join("src/start/runs")).unwrap();
+    let paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();
+    assert!(!paths.is_empty());
+    for path in paths {
+        let source = root
+            .join("../scenario/corpus/doors")
+            .join(path.file_name().unwrap())
+            .with_extension("raft");
+        let script = scenario::parse(&std::fs::read_to_string(source).unwrap()).unwrap().script;
+        if std::env::var_os("UPDATE").is_some() {
+            let link =
+                scenario::link::ShareLink::to(script.clone(), sim::Run::new(&script).world());
+            std::fs::write(&path, scenario::link::encode(&link).unwrap()).unwrap();
+        }
+        let link = scenario::link::decode(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        assert_eq!(link.script, script, "{path:?}: run with UPDATE=1");
+    }
+}
