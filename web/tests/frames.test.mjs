@@ -25,3 +25,27 @@ for (const [servers, width, most] of [[5, 1366, 60], [25, 1366, 250], [5, 390, 6
     assert.ok(restyled <= most, `${restyled} elements`);
   });
 }
+
+test('a frame without an event moves the playhead, and seldom redraws the bands', async (t) => {
+  const watched = await openPage(here.browser, `${here.dist.url}#servers=5&seed=7&at=600ms`, { ready: '.stage .server' });
+  t.after(() => watched.close());
+  const { page } = watched;
+  // The test supplies the frames, so that a busy machine does not make them longer.
+  await page.evaluate(() => {
+    window.frameRequests = [];
+    window.requestAnimationFrame = (callback) => window.frameRequests.push(callback);
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', code: 'Space', bubbles: true }));
+  });
+  const [bands, playheads] = await page.evaluate(async () => {
+    const seen = [new Set(), new Set()];
+    for (let frame = 0; frame < 60; frame += 1) {
+      while (window.frameRequests.length === 0) await new Promise((done) => { setTimeout(done); });
+      seen[0].add(document.querySelector('.bands').innerHTML);
+      seen[1].add(document.querySelector('.playhead').getAttribute('transform'));
+      for (const callback of window.frameRequests.splice(0)) callback(16 * frame);
+      await new Promise((done) => { setTimeout(done); });
+    }
+    return seen.map((it) => it.size);
+  });
+  assert.ok(playheads >= 55 && bands >= 8 && bands <= 30, `${playheads} playheads, ${bands} bands`);
+});

@@ -13,6 +13,7 @@ mod downloads;
 mod effects;
 mod embed;
 mod events;
+mod frames;
 mod header;
 mod host;
 mod keys;

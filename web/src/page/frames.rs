@@ -1,0 +1,44 @@
+//! The frames of a playing run. Most have no event, and move only the handles.
+
+use super::app::App;
+use crate::ports::KeyboardFocus;
+use view::geometry::Scale;
+use view::msg::Msg;
+use yew::prelude::*;
+
+/// Between two events, the panels are redrawn after this many milliseconds at the latest.
+const MAX_PAGE_AGE_MS: f64 = 100.0;
+/// The distance by which the timeline's bands may lag behind the playhead.
+const MAX_LAG_PX: f64 = 2.0;
+
+impl App {
+    /// Lets the time of one frame pass. True if the page must be redrawn.
+    pub(super) fn tick(&mut self, ctx: &Context<Self>, elapsed: f64) -> bool {
+        let effects = self.store.dispatch(Msg::Tick(elapsed));
+        self.page_age += elapsed;
+        if effects.is_empty() && self.is_page_recent() {
+            self.move_things();
+            return false;
+        }
+
+        self.last_focus = KeyboardFocus::now();
+        for effect in effects {
+            self.perform(ctx, effect, None);
+        }
+        self.refresh(ctx)
+    }
+
+    /// True if only a little time has passed since the page was computed, without any event.
+    fn is_page_recent(&self) -> bool {
+        // The stage of a lesson has no handles: Yew moves its parts.
+        if !self.store.is_moving() || self.page.telling.is_some() {
+            return false;
+        }
+
+        let playback = self.store.playback();
+        let timeline = &self.page.frame.timeline;
+        let scale = Scale::of(timeline.from, timeline.to, self.sizes.tracks.width);
+        let lag = scale.x(playback.now()) - scale.x(self.page_time);
+        playback.record() == timeline.record && lag < MAX_LAG_PX && self.page_age < MAX_PAGE_AGE_MS
+    }
+}
