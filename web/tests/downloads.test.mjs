@@ -41,7 +41,7 @@ test('the first screen plays without any other download, and a click on the lab 
   assert.equal(await page.locator('.download').count(), 0);
 });
 
-test('an embed downloads the player, and a tool or the lessons only if it may show them', async (t) => {
+test('an embed downloads the player and the card, and a tool or the lessons only if it may show them', async (t) => {
   for (const [address, others] of [[`?embed${SCENARIO}`, []], [`?embed&panels=cluster,logs,why,client,timeline,roles${LINK}`, ['lessons']]]) {
     const { page, names } = await open(t, address);
     await page.locator('[data-name=server-S1]').click();
@@ -50,7 +50,7 @@ test('an embed downloads the player, and a tool or the lessons only if it may sh
     await page.locator('[data-name=server-S1].is-down').waitFor();
     // Longer than the delay of a prefetch, on the page's own clock.
     await passes(page, 200);
-    assert.deepEqual(names.filter((it) => !it.includes('player')), others);
+    assert.deepEqual(names.filter((it) => !/player|card/.test(it)), others);
   }
   const { page, names } = await open(t, `?embed&panels=cluster,rules${SCENARIO}`);
   await page.locator('.drawer').getByText('Leader election').waitFor();
@@ -85,6 +85,17 @@ test('a link plays without the tools, and a click on one is handled when it arri
   await becomes(() => page.locator('.clock').textContent(), (it) => it !== before);
   answer();
   await page.locator('.drawer .cm-content').waitFor();
+});
+
+test('keys inject faults before the card arrives, and a menu then opens with the focus', async (t) => {
+  const { page, answer } = await open(t, LINK, /_card\.wasm$/);
+  await page.locator('[data-name=server-S2]').click();
+  await page.keyboard.press('c');
+  await page.locator('[data-name=server-S2].is-down').press('Enter');
+  await page.getByRole('status').getByText('Loading…').waitFor();
+  await passes(page, 400);
+  answer();
+  await page.locator('.menu:focus').waitFor();
 });
 
 test('a link that names a tool opens it when it arrives', async (t) => {

@@ -9,6 +9,7 @@ use crate::stage::Narration;
 use crate::stage::annotations::Annotations;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
+use crate::state::tool_id::ToolId;
 use crate::tools::find::question::answers::Answers;
 use crate::tools::find::question::state::FIGURE_8;
 use crate::tools::import::view::LogReport;
@@ -107,7 +108,8 @@ impl Page {
         let frame = Frame::with_tools(store, &mut tools);
         // The drawer and a lesson share the place of the second run.
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
-        let other = if has_room { store.of_other(OtherRun::of) } else { None };
+        let other =
+            if has_room { store.of_other(|other| OtherRun::of(other, viewers)) } else { None };
         let other = other.unwrap_or_default();
         let telling = Narration::of(store, &frame);
         let annotations = telling.as_ref().map(|it| Annotations::of(store, &it.scene));
@@ -171,8 +173,8 @@ struct OtherRun {
 }
 
 impl OtherRun {
-    fn of(store: &Store) -> Self {
-        let frame = panels(store);
+    fn of(store: &Store, viewers: &Viewers) -> Self {
+        let frame = Frame::with_tools(store, &mut viewers.only(ToolId::Card).views(store));
         let table = Table::of(store, &frame.logs);
         Self { frame: Some(Rc::new(frame)), table, pinned: Pinned::of(store).map(Rc::new) }
     }

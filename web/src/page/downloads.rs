@@ -8,23 +8,24 @@ use crate::tools::{self, Factory};
 use gloo_timers::callback::Timeout;
 use view::internal::ToolGroup;
 use wasm_bindgen_futures::spawn_local;
+use yew::html::Scope;
 use yew::prelude::*;
 
 /// The time that the first frames have to themselves before the tools are prefetched, in milliseconds.
 const PREFETCH_MS: u32 = 100;
 
 impl App {
-    /// Downloads all tools in the background. A failure shows only when a tool is needed.
+    /// Downloads the card in the background, and outside an embed all other tools after it.
     pub(super) fn prefetch_tools(&mut self, ctx: &Context<Self>) {
-        let link = ctx.link().clone();
-        let prefetch = async move {
-            for group in [ToolGroup::Tools, ToolGroup::Import] {
-                if let Ok(factory) = tools::load(group).await {
-                    link.send_message(AppMsg::Downloaded(group, factory));
-                }
-            }
-        };
-        self.downloads.prefetch = Some(Timeout::new(PREFETCH_MS, || spawn_local(prefetch)));
+        spawn_local(prefetch(ctx.link().clone(), &[ToolGroup::Card]));
+        if !self.is_embedded {
+            // The card is listed again so that it has the connection to itself.
+            let all = prefetch(
+                ctx.link().clone(),
+                &[ToolGroup::Card, ToolGroup::Tools, ToolGroup::Import],
+            );
+            self.downloads.prefetch = Some(Timeout::new(PREFETCH_MS, || spawn_local(all)));
+        }
     }
 
     /// Starts or ends the download of the tools that are needed now.
@@ -78,5 +79,14 @@ impl App {
         self.downloads.request = None;
         self.downloads.dropped = Vec::new();
         self.store.cancel_missing_tools();
+    }
+}
+
+/// Downloads these groups, one after the other. A failure shows only when a tool is needed.
+async fn prefetch(link: Scope<App>, groups: &[ToolGroup]) {
+    for &group in groups {
+        if let Ok(factory) = tools::load(group).await {
+            link.send_message(AppMsg::Downloaded(group, factory));
+        }
     }
 }

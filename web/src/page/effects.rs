@@ -2,7 +2,7 @@
 
 use super::app::{AGAIN_MS, App, FOCUS_TRIES};
 use super::events::AppMsg;
-use crate::panel::{client, drawer, lesson, menu};
+use crate::panel::{MENU, client, drawer, lesson};
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::choice::Place;
@@ -102,7 +102,7 @@ impl App {
 const fn name_of(place: Place) -> &'static str {
     match place {
         Place::Console => client::INPUT,
-        Place::Menu => menu::MENU,
+        Place::Menu => MENU,
         Place::Lesson => lesson::NOTE,
         Place::Drawer => drawer::HEADING,
         Place::Tool(tool) => drawer::button_of(tool),

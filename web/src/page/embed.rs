@@ -77,8 +77,6 @@ impl App {
         // The log table shows the pins itself.
         let pins = if has_logs { None } else { self.page.pinned.as_ref() };
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
-        // Pins follow the menu. Yew 0.23 panics if a node is inserted before a component that draws nothing, while
-        // the node after that component is replaced.
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">

@@ -20,7 +20,7 @@ impl App {
             ports::release_focus(ports::Choosing::Left);
         }
         let keystroke = Keystroke { key: &key, store: &self.store, is_embedded: self.is_embedded };
-        let Some(intent) = keystroke.intent() else { return false };
+        let Some(intent) = keystroke.intent(self.page.frame.menu.as_ref()) else { return false };
         event.prevent_default();
         self.handle(ctx, intent)
     }

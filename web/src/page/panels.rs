@@ -9,12 +9,12 @@ use crate::panel::drawer::Drawer;
 use crate::panel::drawing::drawn;
 use crate::panel::lesson::Lesson;
 use crate::panel::logs::Logs;
-use crate::panel::menu::Menu;
 use crate::panel::part::Part;
 use crate::panel::pending::PendingList;
 use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
 use crate::panel::why::Whys;
+use crate::tools::tool::Slot;
 use raft::NodeSet;
 use sim::RoleKind;
 use std::rc::Rc;
@@ -157,6 +157,7 @@ impl App {
                 cluster,
                 pair,
                 inspector,
+                tools: self.tools.clone(),
                 ring,
                 size,
                 is_log: frame.is_log,
@@ -210,10 +211,11 @@ impl App {
 
     pub(super) fn menu(&self) -> Html {
         let frame = &self.page.frame;
-        let language = frame.language;
-        let dispatch = self.dispatch.clone();
-        let menu = Part::of(frame, |frame| &frame.menu);
-        drawn("menu", Menu { menu, language, dispatch })
+        html! {
+            if let Some(menu) = &frame.menu {
+                { self.tools.view(Slot::Menu(menu), frame.language, &self.dispatch) }
+            }
+        }
     }
 
     pub(super) fn dialog(&self) -> Html {

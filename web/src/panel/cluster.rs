@@ -8,6 +8,7 @@ mod server;
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
+use crate::tools::tool::Tools;
 pub(crate) use message::Drawn;
 pub(crate) use server::{arc_of, name_of};
 
@@ -47,6 +48,7 @@ pub(crate) struct Cluster {
     pub(crate) cluster: Part<frame::Cluster>,
     pub(crate) pair: Part<Option<frame::Names>>,
     pub(crate) inspector: Part<Option<frame::Inspector>>,
+    pub(crate) tools: Tools,
     pub(crate) ring: Rc<Ring>,
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
@@ -173,7 +175,7 @@ impl Drawing for Cluster {
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
                     </svg>
                 </div>
-                { dock(inspector.as_ref(), cluster, *is_log, *language, dispatch) }
+                { dock(inspector.as_ref(), cluster, *is_log, &self.tools, *language, dispatch) }
             </section>
         }
     }

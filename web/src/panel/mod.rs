@@ -14,7 +14,6 @@ pub(crate) mod headline;
 mod legend;
 pub(crate) mod lesson;
 pub(crate) mod logs;
-pub(crate) mod menu;
 mod names;
 pub(crate) mod note;
 mod pair;
@@ -34,6 +33,8 @@ use raft::Term;
 use sim::RoleKind;
 use web_sys::KeyboardEvent;
 
+/// The name of the menu, which takes the focus when it opens.
+pub(crate) const MENU: &str = "menu";
 /// The name of the log editor's table.
 pub(crate) const LOG_GRID: &str = "log-grid";
 

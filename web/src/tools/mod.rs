@@ -1,7 +1,8 @@
-//! The components of the tools in `view/src/tools`, with the same folders, and their two downloads.
+//! The components of the tools in `view/src/tools`, with the same folders, and their downloads.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "each tool picks its own slots and effects")]
 
+mod card;
 mod compare;
 mod course;
 mod find;
@@ -22,6 +23,13 @@ use wasm_bindgen::JsValue;
 
 /// A function that creates a group of tools: their code for the store, and their components.
 pub(crate) type Factory = fn() -> (ToolSet, Vec<Rc<dyn Tool>>);
+
+split!(
+    card,
+    fn card() -> Factory {
+        || (ToolSet::card(), vec![Rc::new(card::Card)])
+    }
+);
 
 split!(
     tools,
@@ -52,6 +60,7 @@ split!(
 /// Downloads a group of tools.
 pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
     match group {
+        ToolGroup::Card => card().await,
         ToolGroup::Tools => tools().await,
         ToolGroup::Import => log_import().await,
     }

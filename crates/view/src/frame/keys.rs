@@ -358,11 +358,13 @@ fn rows(key: &str) -> impl Iterator<Item = &'static Row> {
 }
 
 impl Keystroke<'_> {
-    /// The meaning of the key on its page.
+    /// The meaning of the key on its page, which shows this menu.
     #[must_use]
-    pub fn intent(self) -> Option<Intent> {
-        let usual = || message(self.key, &Situation::of(self.store)).map(Intent::Msg);
-        self.intent_in_mode().or_else(usual)
+    pub fn intent(self, menu: Option<&MenuView>) -> Option<Intent> {
+        if let Some(intent) = self.intent_in_mode() {
+            return Some(intent);
+        }
+        message(self.key, &Situation::with_menu(self.store, menu.cloned())).map(Intent::Msg)
     }
 
     fn intent_in_mode(self) -> Option<Intent> {
@@ -424,6 +426,11 @@ impl Situation {
     /// The current state on which a key's meaning depends.
     #[must_use]
     pub fn of(store: &Store) -> Self {
+        Self::with_menu(store, MenuView::of(store))
+    }
+
+    /// The same without computing the menu, which is not in the player's download.
+    fn with_menu(store: &Store, menu: Option<MenuView>) -> Self {
         let world = store.timeline().world();
         let (server, message) = match store.selected.what {
             Some(Selection::Server(id)) => (world.server(id), None),
@@ -435,7 +442,7 @@ impl Situation {
             server: server.map(|server| (server.node().id(), server.standing())),
             frozen: server.is_some_and(Server::is_frozen),
             message,
-            menu: MenuView::of(store),
+            menu,
             composing: Composer::of(store),
             question: LessonView::of(store).and_then(|lesson| lesson.question),
             dialog: store.dialogs.open.is_some(),

@@ -13,14 +13,12 @@ mod drawer;
 mod embed;
 mod header;
 pub(crate) mod headline;
-mod inspector;
 pub(crate) mod key_modes;
 pub mod keys;
 mod lesson;
 pub(crate) mod logs;
 pub(crate) mod marks;
-mod menu;
-mod menu_items;
+pub(crate) mod menu_items;
 mod motion;
 mod notice;
 mod overview;
@@ -28,12 +26,12 @@ pub(crate) mod pair;
 pub(crate) mod pending;
 pub(crate) mod pins;
 mod question;
-mod recovery;
 mod roles;
 pub(crate) mod table;
 mod timeline;
 mod why;
 
+pub use crate::tools::card::inspector::{Doing, Inspector, PeerView};
 pub use crate::tools::compare::view::{ChoosingView, CompareView, FirstView, PairView};
 pub use crate::tools::course::view::{ChapterRows, Course, LessonRow, NextLesson};
 pub use crate::tools::find::view::{FindView, FoundView, StepsView};
@@ -55,7 +53,6 @@ pub use dialog::Dialog;
 pub use drawer::{Content, DrawerView};
 pub use embed::EmbedView;
 pub use header::Header;
-pub use inspector::{Doing, Inspector, PeerView};
 pub use lesson::LessonView;
 pub use logs::{Cell, LogRow, Logs, Volatile};
 pub use marks::{LinkView, Mark};
@@ -137,14 +134,14 @@ impl Frame {
         Self::with_tools(store, &mut ToolSet::all().viewers.views(store))
     }
 
-    /// The same, with the drawer and the dialog taken from these views.
+    /// The same, with the drawer, the dialog and the card taken from these views.
     pub(crate) fn with_tools(store: &Store, tools: &mut Views) -> Self {
         let language = store.language;
         let shown = store.play.shown();
         let is_log = shown.world.is_none();
         let why = Why::all(store);
         let announcement = why.first().map(|why| why.headline.clone()).unwrap_or_default();
-        let inspector = store.selected.what.and_then(|_| Inspector::of(store, &shown));
+        let inspector = tools.inspector.take();
         let is_wide = store.drawer.is_wide;
         let breaks = is_log || store.play.account().is_some();
         Self {
@@ -163,7 +160,7 @@ impl Frame {
             pair: Names::of(&store.play, language),
             is_looking: store.selected.is_looking && inspector.is_some(),
             inspector,
-            menu: MenuView::of(store),
+            menu: tools.menu.take(),
             lesson: store.play.lesson().and_then(|_| LessonView::of(store)),
             tab: match store.layout.tab {
                 Tab::Client | Tab::Lesson if is_log => Tab::Why,

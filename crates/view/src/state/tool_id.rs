@@ -3,6 +3,7 @@
 /// A tool. Each has a folder of this name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ToolId {
+    Card,
     Settings,
     Scenario,
     Compare,
@@ -17,7 +18,9 @@ pub(crate) enum ToolId {
 /// A group of tools that the page downloads together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ToolGroup {
-    /// All tools but the log import.
+    /// The parts of the player that its first frame does not need.
+    Card,
+    /// The tools of the drawer and the dialogs, apart from the log import.
     Tools,
     /// The log import.
     Import,
@@ -25,6 +28,17 @@ pub enum ToolGroup {
 
 impl ToolId {
     pub(crate) fn group(self) -> ToolGroup {
-        if self == Self::Import { ToolGroup::Import } else { ToolGroup::Tools }
+        match self {
+            Self::Card => ToolGroup::Card,
+            Self::Import => ToolGroup::Import,
+            Self::Settings
+            | Self::Scenario
+            | Self::Compare
+            | Self::Status
+            | Self::Find
+            | Self::Table
+            | Self::Share
+            | Self::Course => ToolGroup::Tools,
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! The list of tools, by download.
 
 use super::views::{Viewer, Viewers};
-use super::{compare, course, find, import, scenario, settings, share, status, table};
+use super::{card, compare, course, find, import, scenario, settings, share, status, table};
 use crate::state::store::{Handler, Toolbox};
 
 /// Some tools, in the two parts that a page installs.
@@ -18,10 +18,19 @@ impl ToolSet {
     #[must_use]
     pub fn all() -> Self {
         let mut all = Self::tools();
-        let import = Self::import();
-        all.toolbox.installed.extend(import.toolbox.installed);
-        all.viewers.extend(import.viewers);
+        for group in [Self::card(), Self::import()] {
+            all.toolbox.installed.extend(group.toolbox.installed);
+            all.viewers.extend(group.viewers);
+        }
         all
+    }
+
+    /// The group [`Card`](crate::internal::ToolGroup::Card).
+    #[must_use]
+    pub fn card() -> Self {
+        let mut set = Self::default();
+        set.add(&card::Card, card::add_view);
+        set
     }
 
     /// The group [`Tools`](crate::internal::ToolGroup::Tools).
@@ -49,6 +58,6 @@ impl ToolSet {
 
     fn add(&mut self, handler: &'static dyn Handler, viewer: Viewer) {
         self.toolbox.installed.push(handler);
-        self.viewers.0.push(viewer);
+        self.viewers.0.push((handler.id(), viewer));
     }
 }

@@ -3,18 +3,23 @@
 //! A tool's view model is computed from the store, so the store must not know its type. The functions that compute
 //! them are therefore kept apart from the store's `Toolbox`, by whoever draws the page.
 
+use super::card::inspector::Inspector;
 use super::find::question::answers::Answers;
 use super::import::view::LogReport;
 use super::scenario::view::DraftView;
 use super::share::view::Sharing;
 use super::table::view::EditorView;
+use crate::frame::menu_items::MenuView;
 use crate::frame::{Content, Dialog};
 use crate::state::store::Store;
+use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 
 /// The view models of the open tools.
 #[derive(Default)]
 pub(crate) struct Views {
+    pub(crate) inspector: Option<Inspector>,
+    pub(crate) menu: Option<MenuView>,
     pub(crate) drawer: Option<Content>,
     pub(crate) draft: Option<Rc<DraftView>>,
     pub(crate) dialog: Option<Dialog>,
@@ -29,7 +34,7 @@ pub(crate) type Viewer = fn(&Store, &mut Views);
 
 /// The viewers of the tools that a page has. The default has none.
 #[derive(Clone, Debug, Default)]
-pub struct Viewers(pub(super) Vec<Viewer>);
+pub struct Viewers(pub(super) Vec<(ToolId, Viewer)>);
 
 impl Viewers {
     /// Adds the viewers of further tools.
@@ -37,9 +42,14 @@ impl Viewers {
         self.0.extend(more.0);
     }
 
+    /// The viewer of this tool alone.
+    pub(crate) fn only(&self, tool: ToolId) -> Self {
+        Self(self.0.iter().copied().filter(|(id, _)| *id == tool).collect())
+    }
+
     pub(crate) fn views(&self, store: &Store) -> Views {
         let mut views = Views::default();
-        for viewer in &self.0 {
+        for (_, viewer) in &self.0 {
             viewer(store, &mut views);
         }
         views

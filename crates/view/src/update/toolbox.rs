@@ -46,6 +46,7 @@ impl Store {
             (self.editor.is_some() && !self.toolbox.is_cancelled).then_some(ToolId::Table),
             (self.dialogs.open == Some(Opening::Share)).then_some(ToolId::Share),
             (self.dialogs.open == Some(Opening::Lessons)).then_some(ToolId::Course),
+            (self.selected.what.is_some() || self.selected.is_menu_open).then_some(ToolId::Card),
         ];
         let mut needed =
             self.toolbox.waiting.iter().map(|it| it.0).chain(open.into_iter().flatten());
@@ -58,6 +59,9 @@ impl Store {
         self.toolbox.waiting.clear();
         self.toolbox.is_cancelled = true;
         self.drawer.tool.take_if(|it| self.toolbox.get(owner(*it)).is_none());
+        if self.toolbox.get(ToolId::Card).is_none() {
+            self.selected = Default::default();
+        }
         if self.toolbox.get(ToolId::Find).is_none() {
             self.entry = None;
             self.dialogs.close();

@@ -47,7 +47,9 @@ fn cards(name: &str, step: usize) -> Vec<String> {
 }
 
 fn press(store: &mut Store, key: &str) {
-    let intent = Keystroke { key, store, is_embedded: false }.intent().unwrap();
+    let intent = Keystroke { key, store, is_embedded: false }
+        .intent(view::frame::Frame::of(store).menu.as_ref())
+        .unwrap();
     store.dispatch(intent);
 }
 

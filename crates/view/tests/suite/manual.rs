@@ -31,7 +31,8 @@ fn pending(store: &mut Store) -> Pending {
 }
 
 pub(crate) fn press(store: &mut Store, key: &str) -> Vec<view::internal::Effect> {
-    let intent = Keystroke { key, store, is_embedded: false }.intent();
+    let intent = Keystroke { key, store, is_embedded: false }
+        .intent(view::frame::Frame::of(store).menu.as_ref());
     store.dispatch(intent.expect("a key with a meaning"))
 }
 

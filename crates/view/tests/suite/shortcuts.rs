@@ -74,7 +74,7 @@ fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
     let mut store = open("lesson/cut-off-leader");
     store.dispatch(Intent::Screen(Screen::Stage));
     let intent = |store: &view::store::Store, key, is_embedded| {
-        Keystroke { key, store, is_embedded }.intent()
+        Keystroke { key, store, is_embedded }.intent(view::frame::Frame::of(store).menu.as_ref())
     };
     assert_eq!(intent(&store, "PageDown", false), Some(Intent::Advance));
     assert_eq!(intent(&store, "w", false), Some(Intent::Screen(Screen::Present)));

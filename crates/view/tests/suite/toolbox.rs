@@ -13,7 +13,11 @@ fn open(run: &str, tools: Toolbox) -> Store {
 
 /// Installs a group, and returns its viewers.
 fn install(store: &mut Store, group: ToolGroup) -> Viewers {
-    let tools = if group == ToolGroup::Tools { ToolSet::tools() } else { ToolSet::import() };
+    let tools = match group {
+        ToolGroup::Card => ToolSet::card(),
+        ToolGroup::Tools => ToolSet::tools(),
+        ToolGroup::Import => ToolSet::import(),
+    };
     for intent in store.install(tools.toolbox) {
         store.dispatch(intent);
     }
@@ -25,6 +29,8 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
     let drawer = |msg| Some(Intent::from(Msg::Drawer(msg)));
     let log = DrawerMsg::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
     let mut cases: Vec<(&str, Option<Intent>, ToolGroup)> = vec![
+        (";S2", None, ToolGroup::Card),
+        ("", Some(Intent::ClusterMenu), ToolGroup::Card),
         (";edit.S2.1", None, ToolGroup::Tools),
         (";entry.S1.1", None, ToolGroup::Tools),
         (";search", None, ToolGroup::Tools),

@@ -1,7 +1,7 @@
 //! The inspector: the fields of the selection by the paper's names, and acts on it.
 
-use super::clock::clock;
-use super::cluster::role;
+use crate::frame::clock::clock;
+use crate::frame::cluster::role;
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;

@@ -1,10 +1,10 @@
 //! The menu of the selection: the possible actions, and the reasons of impossible ones.
 
-use super::button::{on_click, sign_button};
-use super::drawing::Drawing;
-use super::part::Part;
-use super::term_class;
 use crate::dispatch::Dispatch;
+use crate::panel::MENU;
+use crate::panel::button::{on_click, sign_button};
+use crate::panel::drawing::Drawing;
+use crate::panel::term_class;
 use scenario::say;
 use view::choice::MenuOf;
 use view::frame::{Item, MenuRow, MenuSection, MenuView};
@@ -14,21 +14,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The name of the menu, which takes the focus when it opens.
-pub(crate) const MENU: &str = "menu";
-
 /// A card beside the ring; on a phone a sheet from below.
 #[derive(PartialEq)]
 pub(crate) struct Menu {
-    pub(crate) menu: Part<Option<MenuView>>,
+    pub(crate) menu: MenuView,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
 
 impl Drawing for Menu {
     fn draw(&self) -> Html {
-        let Self { menu, language, dispatch } = self;
-        let Some(view) = &**menu else { return Html::default() };
+        let Self { menu: view, language, dispatch } = self;
         let title = &view.title;
         let state = &view.state;
         let name = view.term.map(|term| classes!("name", term_class(term)));

@@ -1,0 +1,34 @@
+//! The state and the actions of the selected server, message or link, and the cluster's menu.
+
+pub(crate) mod inspector;
+mod menu;
+mod recovery;
+
+use super::views::Views;
+use crate::frame::menu_items::MenuView;
+use crate::state::intent::Intent;
+use crate::state::store::{Handler, Request, Store};
+use crate::state::tool_id::ToolId;
+use inspector::Inspector;
+
+#[derive(Debug)]
+pub(super) struct Card;
+
+impl Handler for Card {
+    fn id(&self) -> ToolId {
+        ToolId::Card
+    }
+
+    /// The selection and its actions belong to the player, so their keys work before the card arrives.
+    fn handle(&self, _: &mut Store, _: Intent) -> Option<Request> {
+        None
+    }
+}
+
+/// Adds the view models of the selection and of the open menu.
+pub(super) fn add_view(store: &Store, views: &mut Views) {
+    if store.selected.what.is_some() {
+        views.inspector = Inspector::of(store, &store.play.shown());
+    }
+    views.menu = MenuView::of(store);
+}
