@@ -47,7 +47,7 @@ pub use update::visit::Visit;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::health::{
-        Condition, Count, Group, Health, Repair, Wait, clusters, founder, is_cut_off,
+        Condition, Health, Repair, Wait, clusters, deciding_configuration, founder, is_cut_off,
     };
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::file::summary;

@@ -3,6 +3,7 @@
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use raft::{Index, NodeId, NodeSet, Role, Term};
+use sim::internal::quorum::{Count, Group, votes_needed};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
 use trace::internal::Details;
 use trace::{Field, Moment};
@@ -12,7 +13,8 @@ use trace::{Field, Moment};
 pub struct Observed<'a> {
     /// The servers, ascending.
     pub servers: Vec<Seen>,
-    /// The number of votes for a majority, and the number of voters.
+    /// The number of votes for a majority, and the number of voters. In joint consensus, these are
+    /// the fewest votes that make both majorities, and the voters of either configuration.
     pub majority: (usize, usize),
     /// The events up to the farthest moment that is known.
     pub history: &'a History,
@@ -75,10 +77,11 @@ impl Playback {
 
     fn of_run(&self) -> Observed<'_> {
         let world = self.timeline.world();
-        let voters = world.configuration().0.voters;
+        let configuration = world.configuration().0;
+        let voters = configuration.voters.or(configuration.outgoing);
         Observed {
             servers: world.servers().iter().map(seen).collect(),
-            majority: (voters.majority(), voters.len()),
+            majority: (votes_needed(&configuration, NodeSet::EMPTY), voters.len()),
             history: self.timeline.branch().history(),
             record: self.timeline.record(),
             now: self.timeline.now(),
@@ -174,7 +177,7 @@ fn of_log(log: &OpenLog) -> Observed<'_> {
     };
     Observed {
         servers: moments.iter().map(seen).collect(),
-        majority: (servers.len() / 2 + 1, servers.len()),
+        majority: (Count::majority(servers.len(), Group::Servers).have, servers.len()),
         history: log.trace.history(),
         record: log.record,
         now: log.now,

@@ -84,6 +84,7 @@ pub use syntax::verb::{act, written};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::explain::cause::{Circumstances, explain_violation_in};
+    pub use crate::explain::counts;
     pub use crate::explain::recovery::explain_cost;
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::explain_named;

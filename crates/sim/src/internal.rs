@@ -14,6 +14,13 @@ pub use crate::records::mark::is_routine;
 pub use crate::server::state::Summary;
 pub use crate::settings::initial::InitialRow;
 
+/// Majorities and reachability.
+pub mod quorum {
+    pub use crate::play::quorum::{
+        Count, Group, passes, reached_by, runs, servers_where, votes_needed,
+    };
+}
+
 /// A table of logs, and the check that it can occur.
 pub mod table {
     pub use crate::table::logs::{Flaw, Key, Logs, Vote, common, key, row};

@@ -78,6 +78,7 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::frame::facts::Facts;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
     pub use crate::frame::pending::{Pending, PendingMessage};

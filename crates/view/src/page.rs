@@ -1,5 +1,6 @@
 //! Everything that the lab shows at one moment, as one value.
 
+use crate::frame::facts::Facts;
 use crate::frame::headline::Headline;
 use crate::frame::pending::Pending;
 use crate::frame::pins::Pinned;
@@ -18,11 +19,8 @@ use crate::tools::scenario::view::DraftView;
 use crate::tools::share::view::Sharing;
 use crate::tools::table::view::EditorView;
 use crate::tools::views::{Viewers, Views};
-use playback::internal::{Gaps, clusters};
-use playback::messages::is_usual;
-use raft::{NodeId, NodeSet};
-use sim::internal::{self, Stamped};
-use sim::{Note, Time, World};
+use raft::NodeId;
+use sim::{Time, internal};
 use std::rc::Rc;
 
 /// The view model of the lab. New values go here, because the released types inside it cannot grow.
@@ -34,14 +32,14 @@ pub struct Page {
     pub annex: Rc<Annex>,
     /// The sentence about the cluster; none for an imported log or a lesson in the lab, which have their own text.
     pub headline: Option<Rc<Headline>>,
-    /// The values that an imported log does not state.
-    pub gaps: Gaps,
+    /// The facts that the panels draw beside the frame.
+    pub facts: Rc<Facts>,
+    /// The same for the compared run.
+    pub other_facts: Rc<Facts>,
     /// True if the menu lists the forced recoveries.
     pub lists_recoveries: bool,
     /// True if Why lists lost messages; none if there are none to list.
     pub shows_losses: Option<bool>,
-    /// The servers and the voters of each cluster, if a forced recovery has left several.
-    pub clusters: Vec<(NodeSet, NodeSet)>,
     /// The stage, if it is shown in place of the panels.
     pub telling: Option<Narration>,
     /// The rest of what the stage shows.
@@ -52,8 +50,6 @@ pub struct Page {
     pub other: Option<Rc<Frame>>,
     /// The diagnosis of an imported log, while its drawer is open.
     pub log: Option<Rc<LogReport>>,
-    /// The names of the servers in an imported log, where they differ from those on the page.
-    pub names: Vec<(NodeId, String)>,
     /// True if an imported log violates a property; a warning is not enough.
     pub is_violated: bool,
     /// The events to choose from, in manual mode.
@@ -88,8 +84,6 @@ pub struct Page {
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
     pub presents_lab: bool,
-    /// The recent console output of user servers, within the timeline's window.
-    pub console: Vec<Stamped<Note>>,
 }
 
 impl Page {
@@ -117,14 +111,10 @@ impl Page {
         let has_losses = !frame.is_log && store.timeline().recent().any(internal::is_loss);
         Self {
             headline: has_headline.then(|| Rc::new(Headline::of(store))),
-            gaps: Gaps::of(&store.play),
+            facts: Rc::new(Facts::of(store)),
+            other_facts: Rc::new(other.facts),
             lists_recoveries: frame.menu.is_some() && store.selected.is_recovery_open,
             shows_losses: has_losses.then_some(store.layout.shows_losses),
-            clusters: if frame.is_log {
-                Vec::new()
-            } else {
-                separate_clusters(store.timeline().world())
-            },
             annex: Rc::new(Annex::of(store)),
             telling,
             annotations: annotations.unwrap_or_default(),
@@ -148,11 +138,7 @@ impl Page {
             editor: tools.editor,
             asked: tools.answers,
             sharing: tools.sharing,
-            names: store.open_trace().map_or(Vec::new(), |trace| {
-                trace.servers().iter().filter(|(id, name)| !is_usual(*id, name)).cloned().collect()
-            }),
             is_violated: store.open_trace().is_some_and(|it| !it.broken().is_empty()),
-            console: console(store),
             frame: Rc::new(frame),
         }
     }
@@ -168,6 +154,7 @@ pub fn panels(store: &Store) -> Frame {
 #[derive(Default)]
 struct OtherRun {
     frame: Option<Rc<Frame>>,
+    facts: Facts,
     table: Table,
     pinned: Option<Rc<Pinned>>,
 }
@@ -176,29 +163,13 @@ impl OtherRun {
     fn of(store: &Store, viewers: &Viewers) -> Self {
         let frame = Frame::with_tools(store, &mut viewers.only(ToolId::Card).views(store));
         let table = Table::of(store, &frame.logs);
-        Self { frame: Some(Rc::new(frame)), table, pinned: Pinned::of(store).map(Rc::new) }
+        Self {
+            frame: Some(Rc::new(frame)),
+            facts: Facts::of(store),
+            table,
+            pinned: Pinned::of(store).map(Rc::new),
+        }
     }
-}
-
-fn separate_clusters(world: &World) -> Vec<(NodeSet, NodeSet)> {
-    if internal::recoveries(world).is_empty() {
-        return Vec::new();
-    }
-    let with_voters = |servers: NodeSet| {
-        let nodes = servers.iter().filter_map(|id| world.server(id)).map(sim::Server::node);
-        let newest = nodes.max_by_key(|node| node.log().last_position());
-        (servers, newest.map_or(servers, |node| node.configuration().0.voters))
-    };
-    let all: Vec<_> = clusters(world).into_iter().map(with_voters).collect();
-    if all.len() == 1 { Vec::new() } else { all }
-}
-
-fn console(store: &Store) -> Vec<Stamped<Note>> {
-    const MAX_LINES: usize = 300;
-    let lines = internal::console(store.timeline().world());
-    let before = |time| lines.partition_point(|it| it.time < time);
-    let end = before(store.window.to());
-    lines[before(store.window.from).max(end.saturating_sub(MAX_LINES))..end].to_vec()
 }
 
 /// True if the run has branches or notes, or is long enough for the tracks to scroll. The last does not depend on

@@ -15,11 +15,11 @@ use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
 use crate::panel::why::Whys;
 use crate::tools::tool::Slot;
-use raft::NodeSet;
 use sim::RoleKind;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Tool};
 use view::frame::{Frame, ServerView};
+use view::internal::Facts;
 use yew::prelude::*;
 
 impl App {
@@ -37,10 +37,8 @@ impl App {
             Panel::Tab(Tab::Roles) => {
                 let roles = Part::of(frame, |frame| &frame.roles);
                 let room = self.sizes.roles;
-                let has_left = self.page.annex.has_left;
-                let names = self.page.names.clone();
-                let clusters = self.clusters_of(frame);
-                drawn("roles", Roles { roles, room, language, dispatch, has_left, names, clusters })
+                let facts = self.facts_of(frame);
+                drawn("roles", Roles { roles, facts, room, language, dispatch })
             }
             Panel::Tab(Tab::Logs) => self.logs(frame),
             Panel::Tab(Tab::Lesson) => {
@@ -100,9 +98,9 @@ impl App {
         }
     }
 
-    /// The servers and the voters of each cluster, if the shown run has several.
-    fn clusters_of(&self, frame: &Rc<Frame>) -> Vec<(NodeSet, NodeSet)> {
-        if Rc::ptr_eq(frame, &self.page.frame) { self.page.clusters.clone() } else { Vec::new() }
+    fn facts_of(&self, frame: &Rc<Frame>) -> Rc<Facts> {
+        let is_shown = Rc::ptr_eq(frame, &self.page.frame);
+        Rc::clone(if is_shown { &self.page.facts } else { &self.page.other_facts })
     }
 
     fn logs(&self, frame: &Rc<Frame>) -> Html {
@@ -135,8 +133,8 @@ impl App {
                 exception: self.page.annex.exception.clone(),
                 back_to_code: self.back_to_code.clone(),
                 is_log: frame.is_log,
-                names: page.names.clone(),
-                gaps: page.gaps,
+                names: page.facts.names.clone(),
+                gaps: page.facts.gaps,
                 language,
                 dispatch,
             },
@@ -161,11 +159,11 @@ impl App {
                 ring,
                 size,
                 is_log: frame.is_log,
-                names: self.page.names.clone(),
-                gaps: self.page.gaps,
+                names: self.page.facts.names.clone(),
+                gaps: self.page.facts.gaps,
                 has_both: self.page.other.is_some(),
                 has_legend: frame.embed.is_none(),
-                clusters: self.clusters_of(frame).into_iter().map(|it| it.0).collect(),
+                clusters: self.facts_of(frame).clusters.clone(),
                 language,
                 dispatch,
             },
@@ -250,13 +248,13 @@ impl App {
                 key={format!("{} timeline", language.code())}
                 timeline={Part::of(frame, |frame| &frame.timeline)}
                 bands={Part::of(frame, |frame| &frame.timeline.bands)}
-                server_names={self.page.names.clone()}
+                server_names={self.page.facts.names.clone()}
                 flights={Part::of(frame, |frame| &frame.timeline.flights)}
                 markers={Part::of(frame, |frame| &frame.timeline.markers)}
                 broken={Part::of(frame, |frame| &frame.broken)}
                 beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
-                console={self.page.console.clone()}
+                console={self.page.facts.console.clone()}
                 size={self.sizes.tracks}
                 strip={self.sizes.overview}
                 has_overview={self.page.has_overview}

@@ -3,17 +3,17 @@
 mod role_box;
 
 use super::drawing::Drawing;
-use super::names::Names;
 use super::part::Part;
 use super::term_class;
 use super::word::named;
 use crate::dispatch::Dispatch;
-use raft::NodeSet;
 use scenario::internal::typography::join;
 use scenario::say;
 use sim::RoleKind;
+use std::rc::Rc;
 use view::frame::{self, EdgeView};
 use view::geometry::{Diagram, EdgeLine, LINE, Round, Size, text_width};
+use view::internal::Facts;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -29,11 +29,7 @@ pub(crate) struct Roles {
     pub(crate) room: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
-    /// True if all servers that stand where learners do were removed.
-    pub(crate) has_left: bool,
-    pub(crate) names: Names,
-    /// The servers and the voters of each cluster, if there are several.
-    pub(crate) clusters: Vec<(NodeSet, NodeSet)>,
+    pub(crate) facts: Rc<Facts>,
 }
 
 impl Drawing for Roles {
@@ -47,9 +43,9 @@ impl Drawing for Roles {
         let stands = diagram.stands.iter().map(|stand| {
             let mut on_it = roles.servers.clone();
             on_it.retain(|(_, standing, _)| *standing == stand.standing);
-            let has_left = stand.standing == RoleKind::Learner && self.has_left;
+            let has_left = stand.standing == RoleKind::Learner && self.facts.has_left;
             let id = if has_left { "no-member" } else { stand.standing.id() };
-            role_box::role_box(*stand, language.part("standing", id, 0), &on_it, &self.names)
+            role_box::role_box(*stand, language.part("standing", id, 0), &on_it, &self.facts.names)
         });
         let edges = diagram.edges.iter().filter_map(|line| {
             let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;
@@ -58,24 +54,14 @@ impl Drawing for Roles {
             }
             Some(edge(line, taken, *language, dispatch))
         });
-        let (needed, of) = roles.majority;
-        let of_cluster = |(servers, voters): &(NodeSet, NodeSet)| {
-            let majority =
-                say!(language, "majority", needed = voters.majority(), of = voters.len());
-            format!("{servers} · {majority}")
-        };
-        let majority = if self.clusters.is_empty() {
-            say!(language, "majority", needed = needed, of = of)
-        } else {
-            self.clusters.iter().map(of_cluster).collect::<Vec<_>>().join(" | ")
-        };
+        let majority = &self.facts.majority;
         html! {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.roles") }</h2>
-                    if 0 < of {
+                    if !majority.is_empty() {
                         <span key={majority.clone()} class="majority">
-                            { named("majority", &majority, *language) }
+                            { named("majority", majority, *language) }
                         </span>
                     }
                 </div>

@@ -1,8 +1,8 @@
 //! The facts that can describe a cluster.
 
-use super::count::Count;
 use raft::{NodeId, NodeSet, Term};
 use sim::Property;
+use sim::internal::quorum::Count;
 
 /// One fact about a cluster. A frozen server counts as down.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,7 +5,6 @@
 
 mod clusters;
 mod condition;
-mod count;
 mod reach;
 mod repair;
 mod request;
@@ -13,11 +12,11 @@ mod survey;
 
 pub use clusters::{clusters, founder};
 pub use condition::Condition;
-pub use count::{Count, Group};
 pub use reach::is_cut_off;
 pub use repair::Repair;
 pub use request::Wait;
 
+use raft::Configuration;
 use sim::World;
 use survey::Survey;
 
@@ -54,4 +53,10 @@ impl Health {
         let main = conditions.next().unwrap_or(Condition::Electing);
         Self { main, other: conditions.next(), repairs }
     }
+}
+
+/// The configuration by which a cluster's majorities are counted, where its servers disagree.
+#[must_use]
+pub fn deciding_configuration(world: &World) -> Configuration {
+    Survey::of(world).configuration
 }

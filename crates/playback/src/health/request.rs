@@ -1,8 +1,8 @@
 //! The reason why a request is still pending.
 
-use super::count::{Count, is_stalled, servers_where};
 use raft::{LogPosition, NodeId, NodeSet};
-use sim::{ClientOperation, RequestLife, Server, World};
+use sim::internal::quorum::{Count, servers_where};
+use sim::{ClientOperation, DiskState, RequestLife, Server, World};
 
 /// The position of a pending request, and what it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,4 +74,9 @@ pub(super) fn copies(world: &World, entry: LogPosition) -> NodeSet {
     let holds = |log: &raft::Log| log.holds(entry.index, entry.term);
     let can_store = |it: &Server| !is_stalled(it) || holds(&it.disk().durable().log);
     servers_where(world, |it| holds(it.node().log()) && can_store(it))
+}
+
+/// True if the server's disk takes no writes.
+pub(super) fn is_stalled(server: &Server) -> bool {
+    matches!(server.disk().state(), DiskState::Stalled | DiskState::Full)
 }

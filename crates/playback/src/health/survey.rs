@@ -2,11 +2,10 @@
 
 use super::clusters::clusters;
 use super::condition::Condition;
-use super::count::{Count, is_stalled, runs, servers_where};
-use super::reach::{passes, reached_by};
-use super::request::copies;
+use super::request::{copies, is_stalled};
 use raft::{Configuration, NodeId, NodeSet, Rule};
 use scenario::described;
+use sim::internal::quorum::{Count, passes, reached_by, runs, servers_where};
 use sim::{ClientOperation, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
@@ -21,7 +20,7 @@ pub(super) struct Survey<'a> {
     /// The running leader of the latest term.
     leader: Option<&'a Server>,
     /// The configuration by which majorities are counted.
-    configuration: Configuration,
+    pub(super) configuration: Configuration,
 }
 
 impl<'a> Survey<'a> {

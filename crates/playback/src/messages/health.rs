@@ -1,9 +1,11 @@
 //! The sentences about a cluster's health, its repairs and its pending requests.
 
-use crate::health::{Condition, Count, Group, Repair, Wait};
+use crate::health::{Condition, Repair, Wait};
 use raft::NodeSet;
+use scenario::internal::counts::{group, share};
 use scenario::internal::typography::comma;
 use scenario::{Language, say};
+use sim::internal::quorum::{Count, Group};
 
 impl Condition {
     /// The condition in one sentence.
@@ -77,10 +79,9 @@ impl Condition {
             Self::Wiped(servers) => say!(language, "health-wiped", servers = list(servers)),
             Self::Outdated(servers) => say!(language, "health-outdated", servers = list(servers)),
             Self::Joint { old, new } => {
-                let majority =
-                    |of: usize, group| share(Count { have: of / 2 + 1, of, group }, language);
-                let old = majority(*old, Group::Old);
-                say!(language, "health-joint", old = old, new = majority(*new, Group::New))
+                let old = share(Count::majority(*old, Group::Old), language);
+                let new = share(Count::majority(*new, Group::New), language);
+                say!(language, "health-joint", old = old, new = new)
             }
             Self::Manual(0) => say!(language, "health-manual-none").to_owned(),
             Self::Manual(1) => say!(language, "health-manual-one").to_owned(),
@@ -155,21 +156,6 @@ fn no_quorum(up: Count, language: Language) -> String {
         0 => say!(language, "health-no-quorum-none", group = group(up.group, language)),
         1 => say!(language, "health-no-quorum-one", count = count, needed = up.needed()),
         _ => say!(language, "health-no-quorum", count = count, needed = up.needed()),
-    }
-}
-
-/// `2 of 5 servers`.
-fn share(count: Count, language: Language) -> String {
-    let group = group(count.group, language);
-    say!(language, "health-count", have = count.have, of = count.of, group = group)
-}
-
-fn group(group: Group, language: Language) -> &'static str {
-    match group {
-        Group::Servers => say!(language, "health-servers"),
-        Group::Voters => say!(language, "health-voters"),
-        Group::Old => say!(language, "health-old-voters"),
-        Group::New => say!(language, "health-new-voters"),
     }
 }
 

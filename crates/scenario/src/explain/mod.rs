@@ -1,6 +1,7 @@
 //! Runs in words and as plain data.
 
 pub(crate) mod cause;
+pub mod counts;
 pub(crate) mod departure;
 pub mod described;
 pub(crate) mod recovery;

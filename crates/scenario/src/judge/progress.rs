@@ -1,5 +1,6 @@
 //! The progress towards a goal.
 
+use crate::explain::counts::share;
 use crate::judge::check::is_so;
 use crate::language::Language;
 use crate::model::aim::Aim;
@@ -7,6 +8,7 @@ use crate::say;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::Payload;
+use sim::internal::quorum::{Count, Group, servers_where};
 use sim::{Asked, Command, RoleKind, Server, World};
 
 /// The state of one aim.
@@ -42,19 +44,22 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
     if world.servers().iter().any(applied) {
         return Progress { is_reached: true, stands: String::new() };
     }
-    let voters = world.configuration().0.voters;
-    let has = |server: &&Server| {
+
+    let holders = servers_where(world, |server| {
         let node = server.node();
         let begin = node.commit_index().max(node.log().compacted().index).next();
-        let mut entries = node.log().iter_from(begin);
-        voters.contains(node.id()) && entries.any(|(_, entry)| is_put(&entry.payload, key, value))
-    };
-    let on = world.servers().iter().filter(has).count();
-    let of = voters.len();
-    let needed = voters.majority();
-    let stands = match on {
-        0 => String::new(),
-        _ => say!(language, "aim-copies", on = on, of = of, needed = needed),
+        node.log().iter_from(begin).any(|(_, entry)| is_put(&entry.payload, key, value))
+    });
+    let count = Count::of(world, &world.configuration().0, holders);
+    let needed = count.needed();
+    let stands = match count.group {
+        _ if holders.is_empty() => String::new(),
+        Group::Servers | Group::Voters => {
+            say!(language, "aim-copies", on = count.have, of = count.of, needed = needed)
+        }
+        Group::Old | Group::New => {
+            say!(language, "wait-copies", count = share(count, language), needed = needed)
+        }
     };
     Progress { is_reached: false, stands }
 }

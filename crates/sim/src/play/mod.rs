@@ -9,6 +9,7 @@ pub(crate) mod cost;
 pub(crate) mod departures;
 pub(crate) mod divergence;
 pub(crate) mod figures;
+pub(crate) mod quorum;
 pub(crate) mod recovery_cost;
 pub(crate) mod role;
 pub(crate) mod run;

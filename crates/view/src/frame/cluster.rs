@@ -10,6 +10,7 @@ use playback::messages::{self, Concern};
 use playback::{Observed, Seen};
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::say;
+use sim::internal::quorum;
 use sim::{Fate, InFlight, LinkAct, RoleKind, Server, Status, World};
 
 /// The ring of servers.
@@ -63,7 +64,7 @@ pub struct ServerView {
     pub cut_off: bool,
     /// A candidate's votes so far.
     pub votes: NodeSet,
-    /// The number of votes needed.
+    /// The number of votes needed, with those that it has.
     pub votes_needed: u32,
     /// The server it voted for in its term.
     pub voted_for: Option<NodeId>,
@@ -261,7 +262,7 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
             .is_joint()
             .then(|| (members.outgoing.contains(id), members.voters.contains(id)))
             .filter(|it| *it != (false, false)),
-        votes_needed: configuration.voters.majority() as u32,
+        votes_needed: quorum::votes_needed(configuration, seen.votes) as u32,
         frozen: waiting_for(world, server),
         disk: marks::disk(server),
         clock: marks::clock(server),

@@ -7,7 +7,8 @@ use crate::frame::{Motion, Moving};
 use crate::state::plan::{Plan, cuts};
 use playback::Playback;
 use raft::{Index, NodeId, Term};
-use sim::{Edge, MessageKind, RoleKind, Span, Time};
+use sim::internal::quorum::votes_needed;
+use sim::{Edge, MessageKind, RoleKind, Span, Time, World};
 
 /// The picture at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -100,14 +101,16 @@ impl Stage {
                 note: String::new(),
             }
         };
+
+        let (needed, voters) = hardest_election(world, &shown.servers).unwrap_or(shown.majority);
         let mut stage = Self {
             plan,
             servers: shown.servers.iter().map(actor).collect(),
             flights: Vec::new(),
             cuts: cuts(world).unwrap_or_default(),
             taken: taken(play),
-            needed: shown.majority.0,
-            voters: shown.majority.1,
+            needed,
+            voters,
             first: plan.has_indexes.then(|| logs::first_index(world, plan)),
         };
         // A border with only crashed servers on one side divides nobody.
@@ -162,6 +165,17 @@ impl Actor {
     pub fn place(&self) -> usize {
         usize::from(self.id.number()) - 1
     }
+}
+
+/// The most votes that a candidate needs by its own configuration, and that one's number of voters.
+fn hardest_election(world: &World, servers: &[playback::Seen]) -> Option<(usize, usize)> {
+    let candidates = servers.iter().filter(|seen| Lane::of(seen.standing) == Lane::Candidate);
+    let elections = candidates.filter_map(|seen| {
+        let configuration = world.server(seen.id)?.node().configuration().0;
+        let voters = configuration.voters.or(configuration.outgoing).or(seen.votes);
+        Some((votes_needed(configuration, seen.votes), voters.len()))
+    });
+    elections.max()
 }
 
 /// The votes of a candidate. Its own is among them, also while that is on its way to the disk.

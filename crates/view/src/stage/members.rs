@@ -5,6 +5,7 @@ use core::fmt;
 use raft::{NodeId, NodeSet};
 use scenario::say;
 use sim::World;
+use sim::internal::quorum::{Count, servers_where};
 
 /// One list of members.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,19 +22,17 @@ impl Members {
     /// The old and the new members; empty if no change is under way.
     pub(super) fn of_joint(world: &World, language: Language) -> Vec<Self> {
         let (configuration, index) = world.configuration();
-        if !configuration.is_joint() {
-            return Vec::new();
-        }
-        let has_it = |id| world.server(id).is_some_and(|it| index <= it.node().configuration().1);
-        let list = |name, members: NodeSet| {
-            let copies = members.iter().filter(|id| has_it(*id)).count();
-            let sign = if members.majority() <= copies { " ✓" } else { "" };
-            let sum = say!(language, "note-of", place = copies, of = members.len()) + sign;
-            Self { name, all: members.iter().map(|id| (id, has_it(id))).collect(), sum }
+        let holders = servers_where(world, |server| server.node().configuration().1 >= index);
+        let Some([old, new]) = Count::of_joint(&configuration, holders) else { return Vec::new() };
+
+        let list = |name, members: NodeSet, count: Count| {
+            let sign = if count.is_majority() { " ✓" } else { "" };
+            let sum = say!(language, "note-of", place = count.have, of = count.of) + sign;
+            Self { name, all: members.iter().map(|id| (id, holders.contains(id))).collect(), sum }
         };
         vec![
-            list(say!(language, "stage-old"), configuration.outgoing),
-            list(say!(language, "stage-new"), configuration.voters),
+            list(say!(language, "stage-old"), configuration.outgoing, old),
+            list(say!(language, "stage-new"), configuration.voters, new),
         ]
     }
 }

@@ -11,6 +11,7 @@ use playback::Playback;
 use raft::{Index, NodeId};
 use scenario::{key, say};
 use sim::RoleKind;
+use sim::internal::quorum::passes;
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -99,7 +100,7 @@ impl Scene {
         let terms: Vec<u64> = stage.servers.iter().map(|it| it.term.0).collect();
         for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
             let id = actor.id;
-            let is_alone = !world.all().iter().any(|to| to != id && world.connects(id, to));
+            let is_alone = !world.all().iter().any(|to| to != id && passes(world, id, to));
             let note = if !members.contains(id) && !has_several_clusters {
                 language.part("standing", "no-member", 0)
             } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {

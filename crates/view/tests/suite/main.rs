@@ -13,6 +13,7 @@ mod painted;
 mod pair;
 mod pins;
 mod questions;
+mod quorum;
 mod recovery;
 mod shortcuts;
 mod stage;

@@ -4,6 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::NodeId;
 use scenario::say;
+use sim::internal::quorum::{Count, Group};
 use view::frame::{self, Joint};
 use view::words::Language;
 use yew::prelude::*;
@@ -34,8 +35,8 @@ pub(crate) fn dock(
 fn strip(joint: &Joint, language: Language) -> Html {
     let row = |(name, quorum): (&'static str, &Vec<(NodeId, bool)>)| {
         let has = quorum.iter().filter(|(_, has)| *has).count();
-        let needs = quorum.len() / 2 + 1;
-        let is_agreed = needs <= has;
+        let count = Count { have: has, of: quorum.len(), group: Group::Voters };
+        let is_agreed = count.is_majority();
         let chip = |(id, has): &(NodeId, bool)| {
             let text = if *has { format!("{id}✓") } else { id.to_string() };
             html! { <span key={text.clone()} class={has.then_some("has-it")}>{ text }</span> }
@@ -43,7 +44,7 @@ fn strip(joint: &Joint, language: Language) -> Html {
         let description = if is_agreed {
             say!(language, "quorum-agreed", has = has, of = quorum.len())
         } else {
-            say!(language, "quorum", has = has, of = quorum.len(), needs = needs)
+            say!(language, "quorum", has = has, of = quorum.len(), needs = count.needed())
         };
         html! {
             <tr>

@@ -11,6 +11,7 @@ use scenario::internal::typography::join;
 use scenario::say;
 use sim::InitialLogs;
 use sim::internal::InitialRow;
+use sim::internal::quorum::{Count, Group};
 use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::{Claim, Edit, EditorRow, EditorView, PRESETS};
@@ -159,7 +160,7 @@ impl LogEditor {
                                     { say!(language, "table-electable") }
                                 </th>
                                 <th scope="col" class="voters">
-                                    { say!(language, "table-votes", needed = view.rows.len() / 2 + 1) }
+                                    { say!(language, "table-votes", needed = Count::majority(view.rows.len(), Group::Servers).have) }
                                 </th>
                             } else {
                                 <td class="elected" />

@@ -7,8 +7,10 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
 use playback::messages::entry;
-use raft::{NodeId, Role, Rule, Term};
+use raft::{NodeId, NodeSet, Role, Rule, Term};
+use scenario::internal::counts::share;
 use scenario::{Language, Metric, cost_of_one, described, say};
+use sim::internal::quorum::{Count, reached_by, runs, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, Time, World};
 
 /// The status of one server.
@@ -84,7 +86,7 @@ impl StatusView {
         Some(Self {
             servers: world.servers().iter().map(server_status).collect(),
             chosen: node.id(),
-            is_healthy: ailment(world, server, store.language).is_none(),
+            is_healthy: fault(world, server, store.language).is_none(),
             facts: facts(store, server),
             messages: messages(store, server),
             peers: peers(store, server),
@@ -128,11 +130,15 @@ fn server_status(server: &Server) -> (NodeId, RoleKind, Term) {
 
 /// The server's main fault. None if it heard from its leader, or as a leader from a majority,
 /// within one election timeout.
-fn ailment(world: &World, server: &Server, language: Language) -> Option<String> {
+fn fault(world: &World, server: &Server, language: Language) -> Option<String> {
     let node = server.node();
     let within = world.settings().election_timeout.least;
-    let heard =
-        |id: NodeId| server.tally().heard(id).is_some_and(|at| world.now().since(at) <= within);
+    let heard = servers_where(world, |other| {
+        let id = other.node().id();
+        id == node.id()
+            || server.tally().heard(id).is_some_and(|at| world.now().since(at) <= within)
+    });
+
     if server.standing() == RoleKind::Down {
         return Some(say!(language, "ill.down").to_owned());
     }
@@ -140,21 +146,38 @@ fn ailment(world: &World, server: &Server, language: Language) -> Option<String>
         return Some(say!(language, "ill.frozen", count = count));
     }
     match node.role() {
-        Role::Follower(follower) if follower.leader().is_some_and(heard) => None,
-        Role::Leader(_) => {
-            let voters = node.configuration().0.voters;
-            let there = voters.iter().filter(|id| *id == node.id() || heard(*id)).count();
-            let needed = voters.majority();
-            let text = || say!(language, "ill.majority", there = there, needed = needed);
-            let is_blocked =
-                matches!(marks::disk(server), Some(Mark::DiskStalled | Mark::DiskFull));
-            let disk = || is_blocked.then(|| say!(language, "ill.disk").to_owned());
-            (there < needed).then(text).or_else(disk)
-        }
+        Role::Follower(follower) if follower.leader().is_some_and(|id| heard.contains(id)) => None,
+        Role::Leader(_) => leader_fault(world, server, heard, language),
         Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
             Some(say!(language, "ill.leader").to_owned())
         }
     }
+}
+
+/// The reason why a leader cannot commit. `heard` has the servers from which it heard recently.
+fn leader_fault(
+    world: &World,
+    server: &Server,
+    heard: NodeSet,
+    language: Language,
+) -> Option<String> {
+    let configuration = server.node().configuration().0;
+    let reach = Count::of(world, configuration, reached_by(world, server.node().id()));
+    if !reach.is_majority() {
+        let count = share(reach, language);
+        return Some(say!(language, "ill.majority", count = count, needed = reach.needed()));
+    }
+
+    let contact = Count::of(world, configuration, heard);
+    if !contact.is_majority() {
+        let count = share(contact, language);
+        return Some(say!(language, "ill.silent", count = count, needed = contact.needed()));
+    }
+
+    if matches!(marks::disk(server), Some(Mark::DiskStalled | Mark::DiskFull)) {
+        return Some(say!(language, "ill.disk").to_owned());
+    }
+    None
 }
 
 fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
@@ -173,13 +196,8 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     };
     let heard = leader.filter(|leader| *leader != id).and_then(|leader| tally.heard(leader));
     let taken = |edges: &[Edge]| edges.iter().map(|edge| tally.taken(*edge)).sum::<u32>();
-    let others = world.servers().iter().filter(|other| other.node().id() != id);
-    let reachable = others.filter(|other| {
-        let there = other.node().id();
-        let runs = other.standing() != RoleKind::Down && !other.is_frozen();
-        runs && world.connects(id, there)
-    });
-    let well = ailment(world, server, language);
+    let reachable = if runs(server) { reached_by(world, id).len() - 1 } else { 0 };
+    let well = fault(world, server, language);
     let well = well.unwrap_or_else(|| say!(language, "healthy").to_owned());
     vec![
         (say!(language, "status-health"), well),
@@ -200,7 +218,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         (say!(language, "status-round"), tally.mean_round_trip().map_or(NONE.to_owned(), span)),
         (
             say!(language, "status-reach"),
-            say!(language, "note-of", place = reachable.count(), of = world.servers().len() - 1),
+            say!(language, "note-of", place = reachable, of = world.servers().len() - 1),
         ),
     ]
 }

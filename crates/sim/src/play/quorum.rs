@@ -1,0 +1,155 @@
+//! Majorities and reachability, as every panel and sentence counts them.
+//!
+//! Invariant: the property checks do not use this module, so a mistake here cannot hide a violation.
+
+use super::world::World;
+use crate::server::state::Server;
+use raft::{Configuration, NodeId, NodeSet};
+
+/// The servers of which a majority is needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// All servers, because all of them vote.
+    Servers,
+    /// The voters.
+    Voters,
+    /// The old voters of a joint configuration.
+    Old,
+    /// Its new voters.
+    New,
+}
+
+/// So many of a group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Count {
+    /// The number that counts.
+    pub have: usize,
+    /// The size of the group.
+    pub of: usize,
+    /// The group.
+    pub group: Group,
+}
+
+impl Count {
+    /// Counts the voters among `servers`. Of a joint configuration it counts a half that lacks its
+    /// majority, if one does.
+    #[must_use]
+    pub fn of(world: &World, configuration: &Configuration, servers: NodeSet) -> Self {
+        if let Some([old, new]) = Self::of_joint(configuration, servers) {
+            return if old.is_majority() { new } else { old };
+        }
+
+        let all_vote = configuration.voters == world.all();
+        let group = if all_vote { Group::Servers } else { Group::Voters };
+        Self::among(configuration.voters, group, servers)
+    }
+
+    /// Counts the old and the new voters among `servers`; none unless the configuration is joint.
+    #[must_use]
+    pub fn of_joint(configuration: &Configuration, servers: NodeSet) -> Option<[Self; 2]> {
+        if !configuration.is_joint() {
+            return None;
+        }
+        Some([
+            Self::among(configuration.outgoing, Group::Old, servers),
+            Self::among(configuration.voters, Group::New, servers),
+        ])
+    }
+
+    const fn among(voters: NodeSet, group: Group, servers: NodeSet) -> Self {
+        Self { have: voters.and(servers).len(), of: voters.len(), group }
+    }
+
+    /// The smallest majority of a group of this size.
+    #[must_use]
+    pub const fn majority(of: usize, group: Group) -> Self {
+        Self { have: of / 2 + 1, of, group }
+    }
+
+    /// The size of a majority.
+    #[must_use]
+    pub const fn needed(self) -> usize {
+        Self::majority(self.of, self.group).have
+    }
+
+    /// The number that it lacks for a majority.
+    #[must_use]
+    pub const fn missing(self) -> usize {
+        self.needed().saturating_sub(self.have)
+    }
+
+    /// True if it is a majority.
+    #[must_use]
+    pub const fn is_majority(self) -> bool {
+        self.missing() == 0
+    }
+}
+
+/// The size of the smallest quorum that includes these votes. A candidate has won exactly if it has
+/// that many, also in joint consensus and if its own vote does not count.
+#[must_use]
+pub fn votes_needed(configuration: &Configuration, votes: NodeSet) -> usize {
+    let Some([old, new]) = Count::of_joint(configuration, votes) else {
+        return votes.len() + Count::among(configuration.voters, Group::Voters, votes).missing();
+    };
+
+    // The vote of a server in both configurations counts for both (thesis §4.3).
+    let in_both = configuration.outgoing.and(configuration.voters).without(votes);
+    let shared = in_both.len().min(old.missing()).min(new.missing());
+    votes.len() + old.missing() + new.missing() - shared
+}
+
+/// The servers for which this holds.
+pub fn servers_where(world: &World, holds: impl Fn(&Server) -> bool) -> NodeSet {
+    world.servers().iter().filter(|server| holds(server)).map(|server| server.node().id()).collect()
+}
+
+/// True if the server is up, and neither frozen nor stopped by an exception.
+#[must_use]
+pub fn runs(server: &Server) -> bool {
+    server.running().is_some_and(|running| !running.is_stopped) && !server.is_frozen()
+}
+
+/// This server, and the running servers with which it can exchange messages.
+#[must_use]
+pub fn reached_by(world: &World, server: NodeId) -> NodeSet {
+    servers_where(world, |other| {
+        let id = other.node().id();
+        id == server || runs(other) && passes(world, server, id) && passes(world, id, server)
+    })
+}
+
+/// True if a message can get from one server to another, or the two are the same.
+#[must_use]
+pub fn passes(world: &World, from: NodeId, to: NodeId) -> bool {
+    const ALL_LOST_PPM: u32 = 1_000_000;
+    from == to || world.connects(from, to) && world.link(from, to).loss_ppm < ALL_LOST_PPM
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(bits: u32) -> NodeSet {
+        NodeSet::first(5).iter().filter(|id| bits >> (id.number() - 1) & 1 == 1).collect()
+    }
+
+    #[test]
+    fn the_votes_needed_are_those_of_the_smallest_winning_set() {
+        let wins = |voters: u32, votes: u32| {
+            voters == 0 || 2 * (voters & votes).count_ones() > voters.count_ones()
+        };
+        for old in 0..32 {
+            for new in 1..32 {
+                let configuration =
+                    Configuration { outgoing: set(old), ..Configuration::of(set(new)) };
+                for votes in 0..32 {
+                    let winning = (0..32)
+                        .filter(|all| all & votes == votes && wins(old, *all) && wins(new, *all));
+                    let smallest = winning.map(|all| all.count_ones() as usize).min();
+                    assert_eq!(Some(votes_needed(&configuration, set(votes))), smallest);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The facts about a run that its panels draw, and for which the released `Frame` has no place.
+
+use super::annex::has_left;
+use crate::state::store::Store;
+use playback::internal::{Gaps, clusters, deciding_configuration};
+use playback::messages::is_usual;
+use raft::{NodeId, NodeSet};
+use scenario::Language;
+use scenario::internal::counts::majority;
+use sim::internal::{self, Stamped};
+use sim::{Note, Server, World};
+
+/// The most lines of console output on the timeline.
+const MAX_CONSOLE_LINES: usize = 300;
+
+/// The input of the drawings beside the frame. The page and its pictures both have it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Facts {
+    /// The values that an imported log does not state.
+    pub gaps: Gaps,
+    /// The names of the servers in an imported log, where they differ from S1, S2 and so on.
+    pub names: Vec<(NodeId, String)>,
+    /// The servers of each cluster, if a forced recovery has left several.
+    pub clusters: Vec<NodeSet>,
+    /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
+    pub majority: String,
+    /// True if all servers that stand where learners do were removed.
+    pub has_left: bool,
+    /// The recent console output of user servers, within the timeline's window.
+    pub console: Vec<Stamped<Note>>,
+}
+
+impl Facts {
+    /// The facts at the moment that the store shows.
+    #[must_use]
+    pub fn of(store: &Store) -> Self {
+        if let Some(trace) = store.open_trace() {
+            let names = trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
+            return Self {
+                gaps: Gaps::of(&store.play),
+                names: names.cloned().collect(),
+                ..Self::default()
+            };
+        }
+
+        let world = store.timeline().world();
+        let mut clusters = clusters(world);
+        if clusters.len() == 1 {
+            clusters.clear();
+        }
+        Self {
+            majority: majorities(world, &clusters, store.language),
+            clusters,
+            has_left: has_left(world),
+            console: console(store),
+            ..Self::default()
+        }
+    }
+
+    /// A server's name in an imported log.
+    #[must_use]
+    pub fn name(&self, server: NodeId) -> Option<&str> {
+        self.names.iter().find(|(id, _)| *id == server).map(|(_, name)| name.as_str())
+    }
+
+    /// The same, short enough to stand beside a server. Hosts differ at their start, and addresses
+    /// at their end.
+    #[must_use]
+    pub fn short_name(&self, server: NodeId) -> Option<String> {
+        const MAX_CHARS: usize = 21;
+        let name = self.name(server)?;
+        let chars: Vec<char> = name.chars().collect();
+        if chars.len() <= MAX_CHARS {
+            return Some(name.to_owned());
+        }
+        Some(chars[..14].iter().chain(&['…']).chain(&chars[chars.len() - 6..]).collect())
+    }
+}
+
+/// The majority of the cluster, or of each of these clusters.
+fn majorities(world: &World, clusters: &[NodeSet], language: Language) -> String {
+    if clusters.is_empty() {
+        return majority(&deciding_configuration(world), language);
+    }
+
+    let mut texts = Vec::new();
+    for servers in clusters {
+        let nodes = servers.iter().filter_map(|id| world.server(id)).map(Server::node);
+        if let Some(newest) = nodes.max_by_key(|node| node.log().last_position()) {
+            texts.push(format!("{servers} · {}", majority(newest.configuration().0, language)));
+        }
+    }
+    texts.join(" | ")
+}
+
+fn console(store: &Store) -> Vec<Stamped<Note>> {
+    let lines = internal::console(store.timeline().world());
+    let start = lines.partition_point(|line| line.time < store.window.from);
+    let end = lines.partition_point(|line| line.time < store.window.to());
+    lines[start.max(end.saturating_sub(MAX_CONSOLE_LINES))..end].to_vec()
+}

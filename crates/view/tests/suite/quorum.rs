@@ -1,0 +1,82 @@
+//! The panels agree about majorities and reachability.
+
+use raft::NodeId;
+use scenario::{Aim, Language};
+use sim::{RoleKind, Time};
+use view::choice::{Theme, Tool};
+use view::frame::{Content, Frame};
+use view::internal::Facts;
+use view::msg::{DrawerMsg, Msg};
+use view::stage::Stage;
+use view::store::Store;
+
+/// The old majority is down during a membership change.
+const JOINT: &str = "servers 5\nat 0us timeout S1\nat 400ms crash S3\nat 400ms crash S4\n\
+    at 400ms crash S5\nat 410ms members S1 S2\nat 500ms put x 1\n";
+
+fn open(lines: &str, ms: u64) -> Store {
+    let fragment = format!("scenario/raft-scenario 1\n{}", lines.replace('%', "%25"));
+    let mut store = Store::open("", &fragment, Language::ENGLISH, Theme::Light);
+    store.dispatch(Msg::Seek(Time::ms(ms)));
+    while store.is_on_its_way() {
+        store.dispatch(Msg::Tick(0.0));
+    }
+    store
+}
+
+/// A line of the status of S1.
+fn status(mut store: Store, name: &str) -> String {
+    store.dispatch(Msg::Select(NodeId::new(1).unwrap()));
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    let content = Frame::of(&store).drawer.unwrap().content;
+    let Content::Status(Some(status)) = content else { panic!("{content:?}") };
+    status.facts.into_iter().find(|(fact, _)| *fact == name).unwrap().1
+}
+
+#[test]
+fn a_leader_without_its_old_majority_is_unhealthy() {
+    assert_eq!(status(open(JOINT, 390), "health"), "healthy");
+    assert_eq!(
+        status(open(JOINT, 1_400), "health"),
+        "unhealthy: reaches 2 of 5 old voters, needs 3"
+    );
+}
+
+#[test]
+fn the_role_diagram_names_both_majorities() {
+    assert_eq!(Facts::of(&open(JOINT, 390)).majority, "majority: 3 of 5");
+    assert_eq!(Facts::of(&open(JOINT, 1_400)).majority, "majority: 3 of 5 old and 2 of 2 new");
+}
+
+#[test]
+fn a_goal_counts_the_half_that_lacks_its_majority() {
+    let aim = Aim::Committed { key: "x".into(), value: "1".into() };
+    let progress =
+        scenario::progress(&aim, open(JOINT, 1_400).timeline().world(), Language::ENGLISH);
+    assert_eq!(progress.stands, "on 2 of 5 old voters, needs 3");
+}
+
+#[test]
+fn a_candidate_without_its_old_majority_lacks_a_vote() {
+    let store = open(&format!("{JOINT}at 600ms timeout S2\n"), 700);
+    let server = &Frame::of(&store).cluster.servers[1];
+    assert_eq!(
+        (server.standing, server.votes.len(), server.votes_needed),
+        (RoleKind::Candidate, 2, 3)
+    );
+    let stage = Stage::of(store.playback());
+    assert_eq!((stage.servers[1].votes, stage.needed), (2, 3));
+}
+
+#[test]
+fn a_peer_is_reachable_only_if_messages_pass_both_ways() {
+    for (fault, peers) in [
+        ("set network loss 50%", "2 of 2"),
+        ("set network loss 100%", "0 of 2"),
+        ("cut S2->S1", "1 of 2"),
+        ("crash S1", "0 of 2"),
+    ] {
+        let store = open(&format!("servers 3\nat 0us timeout S1\nat 400ms {fault}\n"), 450);
+        assert_eq!(status(store, "reachable peers"), peers, "{fault}");
+    }
+}
