@@ -1,5 +1,7 @@
 //! The panels agree about majorities and reachability.
 
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
 use raft::NodeId;
 use scenario::{Aim, Language};
 use sim::{RoleKind, Time};
