@@ -44,7 +44,7 @@ impl Shell {
     /// Calls `on_frame` with the browser's time at each requested frame. `on_key` is called synchronously, so
     /// it can prevent the key's default action.
     pub(crate) fn new(on_frame: Callback<f64>, on_key: Callback<KeyboardEvent>) -> Self {
-        ports::define(&[shapes::SHAPES, shapes::MARKS, shapes::ARROW]);
+        ports::define(&[shapes::SHAPES, shapes::MARKS]);
         let on_key = move |event: Event| {
             if let Some(event) = event.dyn_into().ok().filter(|it| !is_for_ime(it)) {
                 on_key.emit(event);

@@ -29,6 +29,7 @@ mod pins;
 mod png;
 mod responsive;
 mod roles;
+mod shape;
 mod stage;
 mod timeline;
 
@@ -57,7 +58,7 @@ use view::frame::{Frame, Motion, Why};
 use view::geometry::Round;
 use view::geometry::text_width;
 use view::internal::measures::figure;
-use view::internal::{Headline, Pinned};
+use view::internal::{Facts, Headline, Pinned};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -169,7 +170,7 @@ impl Picture {
         let palette = Palette::of(self.theme);
         let mut pen = Pen::new(palette, frame.language);
         let scene = stage.map(|plan| Staged::of(&store, plan));
-        self.panels(&mut pen, &frame, &motion, scene.as_ref());
+        self.panels(&mut pen, &frame, &Facts::of(&store), &motion, scene.as_ref());
         if let Some(it) = Pinned::of(&store) {
             pins::draw(&mut pen, &it, width);
         }
@@ -177,7 +178,14 @@ impl Picture {
     }
 
     /// Draws every panel below the title.
-    fn panels(&self, pen: &mut Pen, frame: &Frame, motion: &Motion, stage: Option<&Staged>) {
+    fn panels(
+        &self,
+        pen: &mut Pen,
+        frame: &Frame,
+        facts: &Facts,
+        motion: &Motion,
+        stage: Option<&Staged>,
+    ) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         pen.down(Self::TITLE);
         if let Some(staged) = stage {
@@ -188,7 +196,7 @@ impl Picture {
                 Panel::Cluster if stage.is_some() => {}
                 Panel::Cluster => cluster::draw(pen, frame, motion, width),
                 Panel::Tab(Tab::Logs) => logs::draw(pen, frame, width),
-                Panel::Tab(Tab::Roles) => roles::draw(pen, frame, width),
+                Panel::Tab(Tab::Roles) => roles::draw(pen, frame, facts, width),
                 Panel::Timeline => timeline::draw(pen, frame, motion.now, width),
                 Panel::Tab(_) | Panel::Tool(_) => why(pen, frame, width),
             }

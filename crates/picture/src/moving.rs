@@ -15,7 +15,7 @@ use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
-use view::internal::{Mark, Pinned, marks};
+use view::internal::{Facts, Mark, Pinned, marks};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -208,7 +208,7 @@ impl Scenes {
                 actor.waited = None;
             }
         }
-        self.picture.panels(&mut pen, frame, motion, stage.as_ref());
+        self.picture.panels(&mut pen, frame, &Facts::of(&self.store), motion, stage.as_ref());
         if let Some(it) = Pinned::of(&self.store) {
             pins::draw(&mut pen, &it, self.picture.width);
         }

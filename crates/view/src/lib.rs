@@ -1,13 +1,12 @@
 //! The page's state and behaviour, without a browser.
 //!
 //! A [`msg::Msg`] changes the [`store::Store`], and a [`frame::Frame`] says what there is to show;
-//! `geometry` says where it goes. The page draws that with Yew, and `picture` as SVG: both draw the
-//! same.
+//! `drawing` lays it out as shapes. The page translates those to Yew, and `picture` to SVG.
 //!
 //! # Layout
 //!
-//! Its folders, from the top layer down: `tools`, `host`, `update`, `frame`, `state`, `geometry`,
-//! `text`. The module `start` is the first screen, with its own state and messages. `stage`
+//! Its folders, from the top layer down: `tools`, `host`, `update`, `drawing`, `frame`, `state`,
+//! `geometry`, `text`. The module `start` is the first screen, with its own state and messages. `stage`
 //! computes the simplified view as a resolution-independent `Scene`. `stage/drawing.rs` lists its
 //! marks as closed enums, which `web/src/scene.rs` and `picture/src/stage` both match in full
 //! (`each_mark_changes_the_picture`). Both take their layout from `stage/measures.rs`.
@@ -40,6 +39,7 @@
 )]
 
 mod compat;
+mod drawing;
 pub mod frame;
 pub mod geometry;
 mod host;
@@ -78,13 +78,17 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    /// The panels as shapes.
+    pub mod drawing {
+        pub use crate::drawing::*;
+    }
+
     pub use crate::frame::facts::Facts;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::table::Table;
-    pub use crate::geometry::chips::{Chip, chips};
     pub use crate::page::{Page, panels};
     pub use crate::route::{Location, Route};
     pub use crate::stage::annotations::Annotations;

@@ -2,6 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use view::intent::Intent;
+use view::msg::Msg;
 use yew::prelude::*;
 
 /// A handler that sends `msg` at a click.
@@ -59,4 +60,15 @@ pub(crate) fn choice(
             { says }
         </button>
     }
+}
+
+/// The key handler of a drawn element that acts as a button.
+pub(crate) fn on_key_press(dispatch: &Dispatch, msg: Msg) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        if super::presses(&event) {
+            event.prevent_default();
+            dispatch.emit(msg.clone());
+        }
+    })
 }

@@ -24,6 +24,7 @@ pub(crate) mod question;
 pub(crate) mod roles;
 pub(crate) mod scrubber;
 pub(crate) mod select;
+pub(crate) mod shape;
 pub(crate) mod sign;
 pub(crate) mod timeline;
 pub(crate) mod why;

@@ -1,19 +1,17 @@
 //! The role diagram (Figure 4), live.
 
-mod role_box;
-
+use super::button::{on_click, on_key_press};
 use super::drawing::Drawing;
 use super::part::Part;
-use super::term_class;
+use super::shape;
 use super::word::named;
 use crate::dispatch::Dispatch;
-use scenario::internal::typography::join;
 use scenario::say;
-use sim::RoleKind;
 use std::rc::Rc;
-use view::frame::{self, EdgeView};
-use view::geometry::{Diagram, EdgeLine, LINE, Round, Size, text_width};
+use view::frame;
+use view::geometry::Size;
 use view::internal::Facts;
+use view::internal::drawing::{RoleBox, RolesDrawing, Transition};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -34,27 +32,10 @@ pub(crate) struct Roles {
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { roles, room, language, dispatch, .. } = self;
-        let diagram = Diagram::of(*room, roles.occurs);
-        let shown = diagram.shown_in(*room);
-        let view_box =
-            [shown.x, shown.y, shown.width, shown.height].map(|side| side.px().to_string());
-        let view_box = view_box.join(" ");
-        let stands = diagram.stands.iter().map(|stand| {
-            let mut on_it = roles.servers.clone();
-            on_it.retain(|(_, standing, _)| *standing == stand.standing);
-            let has_left = stand.standing == RoleKind::Learner && self.facts.has_left;
-            let id = if has_left { "no-member" } else { stand.standing.id() };
-            role_box::role_box(*stand, language.part("standing", id, 0), &on_it, &self.facts.names)
-        });
-        let edges = diagram.edges.iter().filter_map(|line| {
-            let taken = roles.edges.iter().find(|taken| taken.edge == line.edge)?;
-            if line.once_taken && taken.count == 0 {
-                return None;
-            }
-            Some(edge(line, taken, *language, dispatch))
-        });
-        let majority = &self.facts.majority;
+        let Self { roles, facts, room, language, dispatch } = self;
+        let RolesDrawing { view_box, is_tall: _, transitions, boxes } =
+            RolesDrawing::of(roles, facts, *room, *language);
+        let majority = &facts.majority;
         html! {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
@@ -71,8 +52,8 @@ impl Drawing for Roles {
                         role="group"
                         aria-label={say!(language, "panel.roles")}
                     >
-                        { for edges }
-                        { for stands }
+                        { for transitions.into_iter().map(|it| transition(it, dispatch)) }
+                        { for boxes.into_iter().map(role_box) }
                     </svg>
                 </div>
             </section>
@@ -80,73 +61,29 @@ impl Drawing for Roles {
     }
 }
 
-/// The sign at which a language allows a line break.
-const BREAK: char = '¶';
-
-/// An edge is a button that leads to when it was last taken.
-fn edge(line: &EdgeLine, taken: &EdgeView, language: Language, dispatch: &Dispatch) -> Html {
-    let edge = taken.edge;
-    let says = |part| language.part("edge", edge.id(), part).replace(BREAK, "\n");
-    let is_short = line.is_short && !says(1).is_empty();
-    let between = if is_short && line.may_break { '\n' } else { ' ' };
-    let count =
-        if taken.count == 0 { String::new() } else { format!("{between}×{}", taken.count) };
-    let label = says(usize::from(is_short)) + &count;
-    let label = if line.may_break { label } else { join(label.lines()) };
-    let lines: Vec<&str> = label.lines().collect();
-    // Bold while it is lit.
-    let size = if taken.lit.is_some() { 12.6 } else { 11.5 };
-    let wide = lines.iter().map(|line| text_width(line, size)).fold(0.0, f64::max);
-    let left = match line.anchor {
-        view::geometry::Anchor::Start => line.label.x,
-        view::geometry::Anchor::Middle => line.label.x - wide / 2.0,
-        view::geometry::Anchor::End => line.label.x - wide,
-    };
-    let last = if taken.count == 0 {
-        say!(language, "edge-never").to_owned()
-    } else {
-        format!("{}. {}", taken.last, say!(language, "edge-hint"))
-    };
-    let sender = dispatch.clone();
-    let key_sender = dispatch.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if super::presses(&event) {
-            event.prevent_default();
-            key_sender.emit(Msg::SeekEdge(edge));
-        }
-    };
-    let class = classes!(
-        "edge",
-        taken.lit.map(term_class),
-        taken.lit.map(|_| "is-lit"),
-        (taken.count == 0).then_some("is-new"),
-    );
-    let text = lines.iter().enumerate().map(|(place, text)| {
-        let y = line.label.y + LINE * place as f64;
-        html! { <tspan x={line.label.x.px().to_string()} y={y.px().to_string()}>{ *text }</tspan> }
-    });
+/// A transition is a button that leads to when it was last taken.
+fn transition(transition: Transition, dispatch: &Dispatch) -> Html {
+    let Transition { edge, is_taken, description, hint, line, shape } = transition;
     html! {
         <g
-            {class}
+            class="edge"
             role="button"
             tabindex="0"
-            aria-label={format!("{} ×{}. {last}", join(says(0).lines()), taken.count)}
-            aria-disabled={(taken.count == 0).to_string()}
-            onclick={move |_: MouseEvent| sender.emit(Msg::SeekEdge(edge))}
-            {onkeydown}
+            aria-label={description}
+            aria-disabled={(!is_taken).to_string()}
+            onclick={on_click(dispatch, Msg::SeekEdge(edge))}
+            onkeydown={on_key_press(dispatch, Msg::SeekEdge(edge))}
         >
-            <title>{ &last }</title>
-            <path class="hit" d={line.path.clone()} />
-            <path class="way" d={line.path.clone()} marker-end="url(#arrow)" />
-            <rect
-                class="back"
-                x={(left - 3.0).px().to_string()}
-                y={(line.label.y - 11.5).px().to_string()}
-                width={(wide + 6.0).px().to_string()}
-                height={(LINE * lines.len() as f64 + 2.0).px().to_string()}
-                rx="3"
-            />
-            <text key={label.clone()} text-anchor={line.anchor.svg()}>{ for text }</text>
+            <title>{ hint }</title>
+            <path class="hit" d={line} />
+            { shape::draw(&shape) }
         </g>
     }
+}
+
+fn role_box(RoleBox { description, shape }: RoleBox) -> Html {
+    let mut element = shape::element(&shape);
+    element.add_attribute("role", "img");
+    element.add_attribute("aria-label", description);
+    element.into()
 }

@@ -1,6 +1,7 @@
 //! The texts on the stage.
 
 use crate::pen::{Pen, cut};
+use crate::shape::CODE_FONTS;
 use view::geometry::{Anchor, Point, Round, text_width};
 
 /// The smallest font size.
@@ -8,7 +9,6 @@ pub(super) const SMALLEST: f64 = 10.0;
 /// The factors by which a bold word and code are wider than plain text.
 const BOLD_WIDTH: f64 = 1.2;
 const CODE_WIDTH: f64 = 1.08;
-const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 
 /// The look of a text.
 #[derive(Clone, Copy, Debug)]

@@ -3,76 +3,106 @@
 use super::Rect;
 use super::diagram::Stand;
 use raft::NodeId;
-use sim::RoleKind;
 
 /// A server in a box.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chip {
-    /// The place.
-    pub rect: Rect,
+pub(crate) struct Chip {
+    pub(crate) rect: Rect,
     /// `S7`, or `7` where the name does not fit; empty where the number does not fit either.
-    pub label: String,
+    pub(crate) label: String,
 }
 
-/// The widest chip, and the width of a letter.
-const WIDEST: f64 = 25.0;
-const LETTER: f64 = 8.0;
-/// The side of a chip without a label.
-const SQUARE: f64 = 7.0;
+/// The diameter of the largest chip.
+const LARGEST: f64 = 28.0;
+/// The room for one letter of a label.
+const LETTER_WIDTH: f64 = 7.0;
+const LETTER_HEIGHT: f64 = 10.0;
 const GAP: f64 = 2.0;
+const MAX_ROWS: usize = 5;
 
-/// Lays out the servers of a box: names in one row or two, else numbers, else small squares.
-#[must_use]
-pub fn chips(stand: Stand, servers: &[NodeId]) -> Vec<Chip> {
+/// An arrangement of equal chips.
+#[derive(Clone, Copy)]
+struct Grid {
+    columns: usize,
+    width: f64,
+    height: f64,
+}
+
+impl Grid {
+    /// The grid with the largest chips that have room for so many letters.
+    fn fitting(room: Rect, count: usize, letters: u8) -> Option<Self> {
+        let min_width = LETTER_WIDTH * f64::from(letters) + if letters > 1 { 3.0 } else { 0.0 };
+        let mut best: Option<Self> = None;
+        for rows in 1..=MAX_ROWS {
+            let columns = count.div_ceil(rows);
+            let width = LARGEST.min((room.width + GAP) / columns as f64 - GAP);
+            let height = LARGEST.min((room.height + GAP) / rows as f64 - GAP);
+            if letters > 0 && (width < min_width || height < LETTER_HEIGHT) {
+                continue;
+            }
+
+            // A chip is a circle, unless its label needs more.
+            let diameter = width.min(height);
+            let min_height = if letters > 0 { LETTER_HEIGHT } else { 0.0 };
+            let grid =
+                Self { columns, width: diameter.max(min_width), height: diameter.max(min_height) };
+            if best.is_none_or(|best| grid.height > best.height + 1.0) {
+                best = Some(grid);
+            }
+        }
+        best
+    }
+}
+
+/// Lays out the servers of a box: with their names, else with numbers, else as dots. `name_width` is
+/// that of the role's name.
+pub(crate) fn chips(stand: Stand, name_width: f64, servers: &[NodeId]) -> Vec<Chip> {
     let rect = stand.rect;
+    let left = if stand.is_low() { name_width + 9.0 } else { 3.0 };
+    let top = if stand.is_low() { 2.0 } else { stand.name_height() };
+    let room = Rect {
+        x: rect.x + left,
+        y: rect.y + top,
+        width: rect.width - left - 3.0,
+        height: rect.height - top - 2.0,
+    };
+
     let count = servers.len().max(1);
-    // A low box has its name at the left of its chips, the others above.
-    let is_low = matches!(stand.standing, RoleKind::Down | RoleKind::Learner);
-    let room = if is_low { (rect.width - 58.0).clamp(43.0, 64.0) } else { rect.width - 6.0 };
-    let digits = if servers.iter().any(|id| 9 < id.number()) { 2.0 } else { 1.0 };
-    let width = |rows: usize| WIDEST.min((room + GAP) / count.div_ceil(rows) as f64 - GAP);
-    let fits = |(rows, prefix): &(usize, &str)| {
-        LETTER * (digits + prefix.len() as f64) + prefix.len() as f64 - 1.0 <= width(*rows)
-    };
-    let layout = [(1, "S"), (2, "S"), (2, "")].into_iter().find(fits);
-    let (per_row, width, height) = match layout {
-        Some((rows, _)) => (count.div_ceil(rows), width(rows), if rows == 1 { 18.0 } else { 11.0 }),
-        None => (((room / (SQUARE + GAP)) as usize).clamp(1, count), SQUARE, SQUARE),
-    };
-    let wide = (width + GAP) * per_row as f64 - GAP;
-    let high = (height + 1.0) * count.div_ceil(per_row) as f64 - 1.0;
-    let (left, top) = if is_low {
-        (rect.x + rect.width - 4.0 - wide, rect.y + (rect.height - high) / 2.0)
-    } else {
-        (rect.x + (rect.width - wide) / 2.0, rect.y + 20.0 + (rect.height - 21.0 - high) / 2.0)
-    };
-    let chip = |(place, id): (usize, &NodeId)| {
-        let (x, y) = (
-            left + (width + GAP) * (place % per_row) as f64,
-            top + (height + 1.0) * (place / per_row) as f64,
-        );
-        let label = layout.map_or(String::new(), |(_, prefix)| format!("{prefix}{}", id.number()));
-        Chip { rect: Rect { x, y, width, height }, label }
-    };
-    servers.iter().enumerate().map(chip).collect()
+    let digits = if servers.iter().any(|id| id.number() > 9) { 2 } else { 1 };
+    let labels = [(Some("S"), digits + 1), (Some(""), digits), (None, 0)];
+    let fitting = labels
+        .into_iter()
+        .find_map(|(prefix, letters)| Some((prefix, Grid::fitting(room, count, letters)?)));
+    let Some((prefix, Grid { columns, width, height })) = fitting else { return Vec::new() };
+
+    let left = room.x + (room.width + GAP - (width + GAP) * columns as f64) / 2.0;
+    let top = room.y + (room.height + GAP - (height + GAP) * count.div_ceil(columns) as f64) / 2.0;
+    let mut chips = Vec::new();
+    for (position, id) in servers.iter().enumerate() {
+        let x = left + (width + GAP) * (position % columns) as f64;
+        let y = top + (height + GAP) * (position / columns) as f64;
+        let label = prefix.map_or(String::new(), |prefix| format!("{prefix}{}", id.number()));
+        chips.push(Chip { rect: Rect { x, y, width, height }, label });
+    }
+    chips
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::{Diagram, Occurs, Size};
+    use crate::geometry::diagram::layout;
+    use crate::geometry::{Occurs, Size};
+    use sim::RoleKind;
 
     #[test]
     fn up_to_nine_servers_are_labelled_and_inside_their_box() {
         for (width, height) in [(346.0, 300.0), (546.0, 137.0), (568.0, 300.0)] {
             for (pre_vote, learners) in [(false, false), (true, false), (false, true), (true, true)]
             {
-                for stand in
-                    Diagram::of(Size { width, height }, Occurs { pre_vote, learners }).stands
-                {
+                for stand in layout(Size { width, height }, Occurs { pre_vote, learners }).boxes {
                     for count in 1..=9 {
                         let servers: Vec<NodeId> = raft::NodeSet::first(count).iter().collect();
-                        for Chip { rect, label } in chips(stand, &servers) {
+                        for Chip { rect, label } in chips(stand, 48.0, &servers) {
                             let outer = stand.rect;
                             let is_inside = outer.x <= rect.x
                                 && rect.x + rect.width <= outer.x + outer.width

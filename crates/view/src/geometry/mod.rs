@@ -4,15 +4,17 @@
 
 mod axis;
 pub(crate) mod chips;
-mod diagram;
+pub(crate) mod curve;
+pub(crate) mod diagram;
 mod lanes;
 pub mod plot;
 mod ring;
 mod rounded;
 pub mod shapes;
 
+pub use crate::compat::{Diagram, EdgeLine};
 pub use axis::{Scale, Tracks, place_labels, ticks};
-pub use diagram::{Diagram, EdgeLine, LINE, Occurs, Stand};
+pub use diagram::{LINE, Occurs, Stand};
 pub use lanes::Lanes;
 pub use ring::{Border, Ring, Spot, along};
 pub use rounded::{Round, Rounded};
@@ -113,6 +115,18 @@ pub fn text_width(text: &str, size: f64) -> f64 {
         _ => 0.95,
     };
     text.chars().map(ems).sum::<f64>() * size
+}
+
+/// About how wide `text` is in a monospaced type of this size.
+pub(crate) fn code_width(text: &str, size: f64) -> f64 {
+    let ems = text.chars().map(|character| match character {
+        // Alphabets, punctuation, arrows and mathematical signs.
+        '\0'..='\u{52f}' | '\u{2000}'..='\u{22ff}' => 0.61,
+        // Emoji.
+        '\u{2600}'..='\u{27bf}' | '\u{1f000}'.. => 1.25,
+        _ => 1.0,
+    });
+    ems.sum::<f64>() * size
 }
 
 /// As an SVG transform.

@@ -1,5 +1,9 @@
 //! Released names and items that our own code does not use. They keep earlier programs working.
 
+mod diagram;
+
+pub use diagram::{Diagram, EdgeLine};
+
 use crate::stage::Scene;
 use crate::stage::drawing::wins;
 use crate::start::View;

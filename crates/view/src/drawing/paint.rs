@@ -1,0 +1,103 @@
+//! The colours, lines and fonts of shapes.
+
+use crate::geometry::{Anchor, text_width};
+use raft::Term;
+
+/// A colour by its meaning. Each renderer has its own values for light and dark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Colour {
+    /// The background.
+    Panel,
+    /// Text.
+    Ink,
+    /// Secondary text.
+    Muted,
+    /// Thin lines.
+    Line,
+    /// Lines that separate.
+    Strong,
+    /// The background of an empty cell or a box.
+    Empty,
+    /// Requests and highlights.
+    Accent,
+    /// Faults and violations.
+    Danger,
+    /// A background for those.
+    DangerTint,
+    /// Deviations from the default.
+    Warning,
+    /// Text on [`Colour::Solid`].
+    OnSolid,
+    /// The lines of a term.
+    Term(Term),
+    /// A term's fill under text.
+    Solid(Term),
+    /// A term's soft fill.
+    Tint(Term),
+    /// The term colour of the surrounding element, for an icon that is defined once.
+    Inherited,
+}
+
+/// The fill and the outline of a shape. The default paints nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Paint {
+    /// The fill.
+    pub fill: Option<Colour>,
+    /// The colour and the width of the outline. That of a text lies behind its letters.
+    pub stroke: Option<(Colour, f64)>,
+    /// The lengths of a dash and of the gap after it.
+    pub dashes: Option<[f64; 2]>,
+    /// True if lines have round ends and corners.
+    pub is_round: bool,
+    /// The opacity, if it is less than 1.
+    pub opacity: Option<f64>,
+}
+
+/// The type of a text.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Font {
+    /// The size in pixels.
+    pub size: f64,
+    /// The alignment at the text's point.
+    pub anchor: Anchor,
+    /// True if it is bold.
+    pub is_bold: bool,
+    /// True if it is monospaced.
+    pub is_code: bool,
+}
+
+impl Font {
+    /// A regular, centred font.
+    #[must_use]
+    pub const fn new(size: f64) -> Self {
+        Self { size, anchor: Anchor::Middle, is_bold: false, is_code: false }
+    }
+
+    /// The same with this alignment.
+    #[must_use]
+    pub const fn anchored(self, anchor: Anchor) -> Self {
+        Self { anchor, ..self }
+    }
+
+    /// The same in bold.
+    #[must_use]
+    pub const fn bold(self) -> Self {
+        Self { is_bold: true, ..self }
+    }
+
+    /// The same, monospaced.
+    #[must_use]
+    pub const fn code(self) -> Self {
+        Self { is_code: true, ..self }
+    }
+
+    /// The estimated width of a text.
+    #[must_use]
+    pub fn width(self, text: &str) -> f64 {
+        if self.is_code {
+            return crate::geometry::code_width(text, self.size);
+        }
+        let factor = if self.is_bold { 1.08 } else { 1.0 };
+        text_width(text, factor * self.size)
+    }
+}
