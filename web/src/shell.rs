@@ -1,9 +1,9 @@
 //! The parts that every screen needs: the route, the shared shapes, the keys and the animation frames.
 
+use crate::panel::symbols;
 use crate::ports::{self, Listener};
 use crate::single_file;
 use view::internal::{Location, Route};
-use view::shapes;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, KeyboardEvent};
@@ -44,7 +44,7 @@ impl Shell {
     /// Calls `on_frame` with the browser's time at each requested frame. `on_key` is called synchronously, so
     /// it can prevent the key's default action.
     pub(crate) fn new(on_frame: Callback<f64>, on_key: Callback<KeyboardEvent>) -> Self {
-        ports::define(&[shapes::SHAPES, shapes::MARKS]);
+        symbols::define();
         let on_key = move |event: Event| {
             if let Some(event) = event.dyn_into().ok().filter(|it| !is_for_ime(it)) {
                 on_key.emit(event);

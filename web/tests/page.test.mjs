@@ -179,7 +179,7 @@ test('the ways between servers are drawn through a partition and after it', asyn
   const { page, leader, clean } = await open(t, ELECTED);
   await leader();
   const become = (...counts) => page.waitForFunction((counts) => ['links', 'cut-links'].every((id, at) =>
-    (document.querySelector(`[data-name=${id}]`).getAttribute('d') ?? '').split('M').length - 1 === counts[at]), counts);
+    (document.querySelector(`.stage .${id}`)?.getAttribute('d') ?? '').split('M').length - 1 === counts[at]), counts);
   await become(10, 0);
   for (const key of ['p', '1', '2', 'Enter']) await page.keyboard.press(key);
   await page.locator('.border').waitFor();

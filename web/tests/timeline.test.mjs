@@ -80,7 +80,7 @@ test('the playhead can be grabbed where it stands on a mark', async (t) => {
   await page.locator('.marker.is-to-come .hit').first().click();
   const over = await page.waitForFunction(() => {
     const knob = document.querySelector('.playhead .knob').getBoundingClientRect();
-    const lines = [...document.querySelectorAll('.marker line')].map((line) => line.getBoundingClientRect());
+    const lines = [...document.querySelectorAll('.marker .guide')].map((line) => line.getBoundingClientRect());
     const stands = lines.some((line) => knob.left < line.left && line.right < knob.right);
     const hit = document.elementFromPoint(knob.x + knob.width / 2, knob.y + knob.height / 2);
     return stands && (hit.closest('.playhead') ? 'the playhead' : hit.outerHTML);

@@ -32,7 +32,7 @@ impl BareStage {
         pen.down(PADDING);
         draw_bare(&mut pen, scene, annotations, width);
         let height = (pen.height() + PADDING).ceil();
-        Self { drawing: palette.painted(&pen.into_text()), width, height }
+        Self { drawing: pen.into_text(), width, height }
     }
 
     /// The `svg` element, with these additional attributes.

@@ -3,10 +3,12 @@
 use crate::cluster;
 use crate::palette::Palette;
 use crate::parts::{Pace, Shown};
+use crate::shape::svg;
 use crate::stage::Look;
 use raft::{NodeId, Timer};
 use sim::{Fate, MessageId, MessageKind, RoleKind, Span, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
+use view::internal::drawing::{CROSSED_FROM, icons};
 
 /// Everything that moved so far.
 #[derive(Debug)]
@@ -200,7 +202,7 @@ impl Carrier<'_> {
             places.push_str(&format!(";{};{}", pace.place(*begin), pace.place(*end)));
             shown.push((*begin, (!is_there).then_some(*end)));
             // A message that is lost is crossed out for the last part of its way.
-            let length = what.sent.1.since(what.sent.0).0 as f64 * f64::from(cluster::CROSSED_FROM);
+            let length = what.sent.1.since(what.sent.0).0 as f64 * f64::from(CROSSED_FROM);
             let lost = (what.sent.0 + Span(length as u64)).max(*begin);
             if what.look.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
@@ -211,7 +213,7 @@ impl Carrier<'_> {
         let cross = match crossed.is_empty() {
             true => String::new(),
             false => {
-                let cross = cluster::cross(palette);
+                let cross = svg(&icons::lost(), palette);
                 let shows = pace.shows(&crossed);
                 format!("<g visibility=\"hidden\">{cross}{shows}</g>")
             }
@@ -224,7 +226,7 @@ impl Carrier<'_> {
         format!(
             "{way}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{ways};{rest}\" keyTimes=\"{places};1\" calcMode=\"linear\" {}/></g>",
             first.size.fine(),
-            cluster::shape(what.kind, first.heading),
+            cluster::message_icon(what.kind, first.heading, palette),
             pace.shows(&shown),
             path(&[first.point, last.point]),
             pace.timing(),

@@ -194,10 +194,10 @@ impl Picture {
         for panel in &self.panels {
             match panel {
                 Panel::Cluster if stage.is_some() => {}
-                Panel::Cluster => cluster::draw(pen, frame, motion, width),
+                Panel::Cluster => cluster::draw(pen, frame, facts, motion, width),
                 Panel::Tab(Tab::Logs) => logs::draw(pen, frame, width),
                 Panel::Tab(Tab::Roles) => roles::draw(pen, frame, facts, width),
-                Panel::Timeline => timeline::draw(pen, frame, motion.now, width),
+                Panel::Timeline => timeline::draw(pen, frame, facts, motion.now, width),
                 Panel::Tab(_) | Panel::Tool(_) => why(pen, frame, width),
             }
         }
@@ -253,7 +253,7 @@ fn whole(
     heading(&mut sheet, frame, (title, when), width);
     sheet.raw(drawing);
     sheet.raw("</svg>\n");
-    palette.painted(&sheet.into_text())
+    sheet.into_text()
 }
 
 /// The description for readers who do not see the picture.

@@ -125,44 +125,6 @@ impl Palette {
         let place = if term.0 == 0 { 0 } else { (term.0 - 1) % view::shapes::TERM_COLOURS + 1 };
         self.terms[place as usize]
     }
-
-    /// The shapes with presentation attributes in the place of their classes: a picture has its
-    /// colours also where a page's security policy forbids style sheets.
-    pub(crate) fn painted(self, shapes: &str) -> String {
-        let mut painted = String::with_capacity(2 * shapes.len());
-        let mut rest = shapes;
-        while let Some((before, after)) = rest.split_once(" class='") {
-            painted.push_str(before);
-            let (classes, after) = after.split_once('\'').unwrap_or((after, ""));
-            painted.extend(classes.split(' ').map(|class| self.attributes(class)));
-            rest = after;
-        }
-        painted + rest
-    }
-
-    /// The attributes of a class of shapes.
-    fn attributes(self, class: &str) -> String {
-        let Self { panel, ink, danger, .. } = self;
-        let drawn = |colour: &str, width: &str| {
-            format!(
-                " fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" stroke-linecap=\"round\" stroke-linejoin=\"round\""
-            )
-        };
-        match class {
-            "solid" => " fill=\"currentColor\"".to_owned(),
-            "plain" => format!(" fill=\"{panel}\" stroke=\"currentColor\" stroke-width=\"2\""),
-            "sign" => drawn("currentColor", "1.8"),
-            "cut" => format!(" fill=\"none\" stroke=\"{panel}\" stroke-width=\"2\""),
-            "plate" => format!(" fill=\"{panel}\""),
-            "face" => format!(" fill=\"{panel}\" stroke=\"{ink}\" stroke-width=\"1.5\""),
-            "dashed" => " stroke-dasharray=\"2 2\"".to_owned(),
-            "line" => drawn(ink, "1.5"),
-            "thick" => drawn(ink, "2.6"),
-            "full" => format!(" fill=\"{ink}\""),
-            "stop" => drawn(danger, "1.8"),
-            _ => String::new(),
-        }
-    }
 }
 
 /// The class of a picture with the colours that its reader prefers.

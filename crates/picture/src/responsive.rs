@@ -72,11 +72,11 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
     let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
     let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
     let description = escaped(&in_words(&frame));
-    let drawing = palette.painted(&format!(
+    let drawing = format!(
         "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
          <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
         palette.panel, palette.line,
-    ));
+    );
     // The routers of VitePress and MkDocs Material fail on an SVG link, and leave an HTML link with a target alone.
     let (role, content) = match href.map(escaped) {
         Some(href) => (

@@ -40,6 +40,8 @@ pub(crate) fn svg(shape: &Shape, palette: Palette) -> String {
             }
             ("text", escaped(text))
         }
+        Form::Timer { share: 0.0, .. } => return String::new(),
+        Form::Timer { .. } => ("circle", String::new()),
         Form::Group(shapes) => ("g", shapes.iter().map(|shape| svg(shape, palette)).collect()),
     };
     if let Some(mark) = shape.mark {

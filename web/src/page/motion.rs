@@ -3,13 +3,12 @@
 
 use crate::panel::cluster::{self, Drawn};
 use crate::panel::handle::Handles;
-use crate::panel::{scrubber, timeline};
+use crate::panel::{scrubber, shape, timeline};
 use crate::ports;
-use raft::NodeId;
 use sim::{MessageId, Sorted};
-use view::choice::Composed;
-use view::frame::{Cluster, Composer, Motion};
-use view::geometry::{Lanes, Point, Ring, Round, Scale, along, path, translate};
+use view::frame::Motion;
+use view::geometry::{Lanes, Point, Ring, Round, Scale, translate};
+use view::internal::drawing::{MessageDrawing, timer_offset};
 use view::words::Language;
 use web_sys::Element;
 
@@ -18,18 +17,11 @@ pub(crate) struct Mover {
     playground: Element,
     handles: Handles,
     messages: Sorted<MessageId, Drawn>,
-    is_redrawn: bool,
-    /// The input and the result of the last layout of the links, which is quadratic in the servers.
-    links: (Wiring, [String; 2]),
 }
-
-/// Each server's place and its sides of the partitions, and the links that are drawn separately.
-type Wiring = (Vec<(NodeId, Point, (Option<usize>, usize))>, Vec<(NodeId, NodeId)>);
 
 /// All that decides where things are.
 pub(crate) struct Scene<'a> {
     pub(crate) motion: &'a Motion,
-    pub(crate) cluster: &'a Cluster,
     pub(crate) ring: &'a Ring,
     pub(crate) scale: Scale,
     /// The line of time within another page.
@@ -44,20 +36,13 @@ impl Mover {
     /// The moving parts of this playground.
     pub(crate) fn new(playground: Element) -> Self {
         let handles = Handles::new(playground.clone());
-        Self {
-            playground,
-            handles,
-            messages: Sorted::new(),
-            is_redrawn: false,
-            links: Default::default(),
-        }
+        Self { playground, handles, messages: Sorted::new() }
     }
 
     /// Puts everything where it belongs.
     pub(crate) fn show(&mut self, scene: &Scene) {
-        self.place_servers(scene);
         self.place_messages(scene);
-        self.show_timers(scene.motion);
+        self.show_timers(scene);
         self.show_time(scene);
     }
 
@@ -65,39 +50,6 @@ impl Mover {
     pub(crate) fn redrawn(&mut self) {
         self.handles.forget_lost();
         self.messages.retain(|_, drawn| drawn.is_there());
-        self.is_redrawn = true;
-    }
-
-    /// Places the servers, which only move when they are redrawn.
-    fn place_servers(&mut self, scene: &Scene) {
-        if !core::mem::take(&mut self.is_redrawn) {
-            return;
-        }
-        for &(id, place) in scene.ring.places() {
-            if let Some(server) = self.handles.of(&cluster::name_of(id)) {
-                server.set("transform", translate(place));
-            }
-        }
-        let side = |id: NodeId| {
-            let group = scene.cluster.groups.iter().position(|group| group.contains(id));
-            let composed = match &scene.cluster.composing {
-                Some(Composer { of: Composed::Partition, parts, .. }) => parts.as_slice(),
-                Some(Composer { of: Composed::Members | Composed::Several, .. }) | None => &[],
-            };
-            (group, composed.iter().take_while(|group| !group.contains(id)).count())
-        };
-        let servers = scene.ring.places().iter().map(|&(id, place)| (id, place, side(id)));
-        let wiring =
-            (servers.collect(), scene.cluster.links.iter().map(|link| link.ends).collect());
-        if wiring != self.links.0 {
-            self.links.1 = links(&wiring);
-            self.links.0 = wiring;
-        }
-        for (id, data) in [cluster::LINKS, cluster::CUT_LINKS].into_iter().zip(&self.links.1) {
-            if let Some(links) = self.handles.of(id) {
-                links.set("d", data.clone());
-            }
-        }
     }
 
     fn place_messages(&mut self, scene: &Scene) {
@@ -110,22 +62,19 @@ impl Mover {
             moves
         });
         for moving in &scene.motion.messages {
-            let (from, to) = (scene.ring.place(moving.id.from), scene.ring.place(moving.id.to));
-            let (Some(from), Some(to)) = (from, to) else { continue };
-            let way = f64::from(moving.way);
-            let spot = along(from, to, scene.ring.radius, way);
+            let Some(drawing) = MessageDrawing::of(moving, scene.ring) else { continue };
             let drawn =
                 self.messages.entry(moving.id, || Drawn::new(&layer, moving, scene.language));
             let is_selected = scene.selected == Some(moving.id);
-            drawn.show(spot, moving, is_selected, !scene.is_playing);
+            drawn.show(drawing, is_selected, !scene.is_playing);
         }
     }
 
     /// Each server's arc is as long as the share of its election timeout that is over.
-    fn show_timers(&mut self, motion: &Motion) {
-        for (id, over) in &motion.timers {
-            if let Some(arc) = self.handles.of(&cluster::arc_of(*id)) {
-                arc.set("stroke-dashoffset", (1.0 - f64::from(*over)).fine().to_string());
+    fn show_timers(&mut self, scene: &Scene) {
+        for &(id, share) in &scene.motion.timers {
+            if let Some(arc) = self.handles.of(&shape::timer_name(id)) {
+                arc.set("stroke-dashoffset", timer_offset(scene.ring.radius, share));
             }
         }
     }
@@ -170,17 +119,4 @@ impl Mover {
             clock.text(&motion.clock);
         }
     }
-}
-
-/// The paths of the links within a side, and of those between sides.
-fn links((servers, separate): &Wiring) -> [String; 2] {
-    let mut paths: [String; 2] = Default::default();
-    for (at, &(from, a, side)) in servers.iter().enumerate() {
-        for &(to, b, other) in &servers[at + 1..] {
-            if !separate.contains(&(from, to)) {
-                paths[usize::from(side != other)].push_str(&path(&[a, b]));
-            }
-        }
-    }
-    paths
 }

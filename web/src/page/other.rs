@@ -42,7 +42,6 @@ impl App {
         let servers = other.cluster.servers.iter().map(|server| server.id).collect();
         second.show(&Scene {
             motion: &motion,
-            cluster: &other.cluster,
             ring: &Ring::of(servers, self.sizes.stage),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
             line: None,

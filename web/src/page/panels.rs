@@ -159,11 +159,9 @@ impl App {
                 ring,
                 size,
                 is_log: frame.is_log,
-                names: self.page.facts.names.clone(),
-                gaps: self.page.facts.gaps,
+                facts: self.facts_of(frame),
                 has_both: self.page.other.is_some(),
                 has_legend: frame.embed.is_none(),
-                clusters: self.facts_of(frame).clusters.clone(),
                 language,
                 dispatch,
             },
@@ -247,14 +245,10 @@ impl App {
             <Timeline
                 key={format!("{} timeline", language.code())}
                 timeline={Part::of(frame, |frame| &frame.timeline)}
-                bands={Part::of(frame, |frame| &frame.timeline.bands)}
-                server_names={self.page.facts.names.clone()}
-                flights={Part::of(frame, |frame| &frame.timeline.flights)}
-                markers={Part::of(frame, |frame| &frame.timeline.markers)}
                 broken={Part::of(frame, |frame| &frame.broken)}
-                beside={Part::of(frame, |frame| &frame.timeline.beside)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
-                console={self.page.facts.console.clone()}
+                facts={Rc::clone(&self.page.facts)}
+                now={self.store.playback().now()}
                 size={self.sizes.tracks}
                 strip={self.sizes.overview}
                 has_overview={self.page.has_overview}

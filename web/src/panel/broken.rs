@@ -5,11 +5,9 @@ use super::part::Part;
 use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
-use raft::Term;
 use scenario::internal::typography::colon;
 use scenario::say;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
-use view::geometry::{Point, translate};
 use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -109,24 +107,6 @@ pub(crate) const fn of_kind(kind: StepKind) -> &'static str {
         StepKind::Rule => "is-rule",
         StepKind::Fault => "is-fault",
         StepKind::Break => "is-break",
-    }
-}
-
-/// A step's number in a drawing.
-pub(crate) fn number(number: usize, kind: StepKind, term: Term, at: Point) -> Html {
-    let shape = match kind {
-        StepKind::Rule | StepKind::Fault => html! { <circle r="8" /> },
-        StepKind::Break => html! { <rect x="-8" y="-8" width="16" height="16" rx="3" /> },
-    };
-    html! {
-        <g
-            class={classes!("number", term_class(term), of_kind(kind))}
-            transform={translate(at)}
-            aria-hidden="true"
-        >
-            { shape }
-            <text y="4">{ number }</text>
-        </g>
     }
 }
 

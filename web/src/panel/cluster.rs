@@ -2,7 +2,6 @@
 
 mod dock;
 mod drag;
-mod marks;
 mod message;
 mod server;
 
@@ -10,22 +9,24 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::tools::tool::Tools;
 pub(crate) use message::Drawn;
-pub(crate) use server::{arc_of, name_of};
+pub(crate) use server::name_of;
 
 use super::drawing::{Drawing, drawn};
 use super::pair::{label, switch, whose};
 use super::part::Part;
 use dock::dock;
 use message::message_of;
-use raft::{NodeId, NodeSet};
+use raft::NodeId;
 use scenario::say;
 use server::Server;
 use sim::{LinkAct, RoleKind, ServerAct};
 use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
 use view::frame;
-use view::geometry::{Border, Point, Ring, Round, Size, path};
+use view::geometry::{Ring, Round, Size, path};
 use view::intent::Intent;
+use view::internal::Facts;
+use view::internal::drawing::RingDrawing;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -37,10 +38,6 @@ pub(crate) const STAGE: &str = "stage";
 pub(crate) const MENU_BUTTON: &str = "cluster-menu";
 /// The layer that messages are drawn into.
 pub(crate) const MESSAGES: &str = "messages";
-/// The connected links.
-pub(crate) const LINKS: &str = "links";
-/// The links that a partition cuts.
-pub(crate) const CUT_LINKS: &str = "cut-links";
 
 /// The panel with the ring.
 #[derive(PartialEq)]
@@ -53,55 +50,12 @@ pub(crate) struct Cluster {
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
-    /// The names of the servers in that log.
-    pub(crate) names: super::names::Names,
-    pub(crate) gaps: playback::internal::Gaps,
+    pub(crate) facts: Rc<Facts>,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) has_legend: bool,
-    /// The servers of each cluster, if a forced recovery has left several.
-    pub(crate) clusters: Vec<NodeSet>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
-}
-
-impl Cluster {
-    /// One server. `has_borders` is true if a line shows the groups of a partition.
-    fn server(&self, server: &frame::ServerView, has_borders: bool) -> Html {
-        let Self { cluster, ring, language, dispatch, .. } = self;
-        let composing = cluster.composing.as_ref();
-        // If a border cannot show the groups, each server has the letter of its own.
-        let mut group = None;
-        if !has_borders {
-            group = cluster.groups.iter().position(|group| group.contains(server.id));
-        }
-        let composed = composing.map(|composer| {
-            let parts = composer.parts.iter();
-            (composer.of, parts.take_while(|part| !part.contains(server.id)).count())
-        });
-        let is_partition =
-            composing.is_some_and(|it| it.of == Composed::Partition && 1 < it.parts.len());
-        if is_partition && group.is_none() {
-            group = composed.map(|(_, place)| place);
-        }
-        let place = ring.place(server.id).unwrap_or_default();
-        let (label, anchor) = ring.label(place);
-        let of = Server {
-            server: server.clone(),
-            log_name: super::names::find(&self.names, server.id).map(str::to_owned),
-            is_unknown: self.gaps.role.contains(server.id),
-            has_term: !self.gaps.term.contains(server.id),
-            composed,
-            group,
-            radius: ring.radius,
-            has_labels: ring.has_labels(),
-            label,
-            anchor,
-            language: *language,
-            dispatch: dispatch.clone(),
-        };
-        drawn(server.id.number(), of)
-    }
 }
 
 impl Drawing for Cluster {
@@ -112,9 +66,23 @@ impl Drawing for Cluster {
 
         let (width, height) = (size.width, size.height);
         let composing = cluster.composing.as_ref();
-        let borders = ring.border(&cluster.groups);
-        let cluster_borders = ring.border(&self.clusters);
-        let servers = cluster.servers.iter().map(|it| self.server(it, borders.is_some()));
+
+        // The timers are moved by their handles.
+        let RingDrawing { network, servers } =
+            RingDrawing::of(cluster, &self.facts, ring, &[], *language);
+        let servers = cluster.servers.iter().zip(servers).map(|(server, drawing)| {
+            let dispatch = dispatch.clone();
+            drawn(
+                server.id.number(),
+                Server { server: server.clone(), drawing, radius: ring.radius, dispatch },
+            )
+        });
+        let targets = LinkTargets {
+            ring: Rc::clone(ring),
+            selected: cluster.selected,
+            dispatch: dispatch.clone(),
+        };
+
         let is_even = cluster.servers.len().is_multiple_of(2);
         let panel_head_class =
             classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"));
@@ -152,20 +120,8 @@ impl Drawing for Cluster {
                         onpointercancel={drag::give_up}
                         aria-label={say!(language, "panel.cluster")}
                     >
-                        <path data-name={LINKS} class="links" />
-                        <path data-name={CUT_LINKS} class="links is-cut" />
-                        <g class="link-marks">
-                            { for cluster.links.iter().filter_map(|link| marks::link(link, ring)) }
-                        </g>
-                        <g
-                            class="ways"
-                            onclick={pick_link(dispatch)}
-                            oncontextmenu={pick_link(dispatch)}
-                        >
-                            { for ways(ring, cluster.selected) }
-                        </g>
-                        <g class="cluster-borders">{ for cluster_borders.iter().map(border) }</g>
-                        <g class="borders">{ for borders.iter().map(border) }</g>
+                        { drawn("network", network) }
+                        { drawn("links", targets) }
                         <g class="servers">{ for servers }</g>
                         <g
                             data-name={MESSAGES}
@@ -263,18 +219,29 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
 }
 
 /// A band over each link, which a pointer can hit.
-fn ways(ring: &Ring, selected: Option<(NodeId, NodeId)>) -> Vec<Html> {
-    let places = ring.places();
-    let pairs = places
-        .iter()
-        .enumerate()
-        .flat_map(|(at, one)| places[at + 1..].iter().map(move |other| (one, other)));
-    let way = |((one, a), (other, b)): (&(NodeId, Point), &(NodeId, Point))| {
-        let name = format!("{}-{}", one.number(), other.number());
-        let class = (selected == Some((*one, *other))).then_some("is-selected");
-        html! { <path key={name.clone()} {class} data-link={name} d={path(&[*a, *b])} /> }
-    };
-    pairs.map(way).collect()
+#[derive(PartialEq)]
+struct LinkTargets {
+    ring: Rc<Ring>,
+    selected: Option<(NodeId, NodeId)>,
+    dispatch: Dispatch,
+}
+
+impl Drawing for LinkTargets {
+    fn draw(&self) -> Html {
+        let places = self.ring.places();
+        let mut bands = Vec::new();
+        for (position, &(one, from)) in places.iter().enumerate() {
+            for &(other, to) in &places[position + 1..] {
+                let name = format!("{}-{}", one.number(), other.number());
+                let class = (self.selected == Some((one, other))).then_some("is-selected");
+                let d = path(&[from, to]);
+                bands.push(html! { <path key={name.clone()} {class} data-link={name} {d} /> });
+            }
+        }
+
+        let pick = pick_link(&self.dispatch);
+        html! { <g class="ways" onclick={pick.clone()} oncontextmenu={pick}>{ for bands }</g> }
+    }
 }
 
 /// The link that was clicked.
@@ -289,14 +256,6 @@ fn pick_link(dispatch: &Dispatch) -> Callback<MouseEvent> {
             dispatch.emit(Msg::Menu(MenuOf::Link(one, other)));
         }
     })
-}
-
-fn border(border: &Border) -> Html {
-    html! {
-        <g class="border">
-            { for border.lines.iter().map(|line| html! { <path d={path(line)} /> }) }
-        </g>
-    }
 }
 
 /// A message is picked when the pointer goes down on it: it moves on before the pointer comes up.

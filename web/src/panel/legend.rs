@@ -1,9 +1,11 @@
 //! The meaning of the shapes in the ring and of the entries in the logs.
 
+use super::shape;
 use super::word::named;
 use scenario::say;
 use sim::MessageKind;
 use view::frame::{Cluster, Mark};
+use view::internal::drawing::icons;
 use view::shapes::shape_id;
 use view::words::Language;
 use yew::prelude::*;
@@ -89,8 +91,8 @@ fn shapes(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
 fn mark_item(mark: Mark, language: Language) -> Html {
     html! {
         <li key={mark.id()}>
-            <svg class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
-                <use href={format!("#mark-{}", mark.id())} />
+            <svg viewBox="-17 -12 34 24" aria-hidden="true">
+                { shape::draw(&icons::fault(mark)) }
             </svg>
             { language.part("mark", mark.id(), 0) }
         </li>

@@ -26,6 +26,7 @@ pub(crate) mod scrubber;
 pub(crate) mod select;
 pub(crate) mod shape;
 pub(crate) mod sign;
+pub(crate) mod symbols;
 pub(crate) mod timeline;
 pub(crate) mod why;
 pub(crate) mod word;

@@ -1,6 +1,7 @@
 //! Translates the shapes of a panel to Yew. `picture/src/shape.rs` does the same for pictures.
 
-use raft::Term;
+use super::drawing::Drawing;
+use raft::{NodeId, Term};
 use view::internal::drawing::{Colour, Form, Shape};
 use view::shapes::TERM_COLOURS;
 use yew::prelude::*;
@@ -9,6 +10,17 @@ use yew::virtual_dom::VTag;
 /// Draws a shape.
 pub(crate) fn draw(shape: &Shape) -> Html {
     element(shape).into()
+}
+
+impl Drawing for Shape {
+    fn draw(&self) -> Html {
+        draw(self)
+    }
+}
+
+/// The name of the handle on a server's election timer.
+pub(crate) fn timer_name(server: NodeId) -> String {
+    format!("arc-{server}")
 }
 
 /// The element of a shape, to which the caller can add attributes.
@@ -23,6 +35,11 @@ pub(crate) fn element(shape: &Shape) -> VTag {
                 element.add_attribute("font-family", "var(--code)");
             }
             element.add_child(text.into());
+            element
+        }
+        Form::Timer { server, .. } => {
+            let mut element = VTag::new("circle");
+            element.add_attribute("data-name", timer_name(*server));
             element
         }
         Form::Group(shapes) => {

@@ -9,25 +9,22 @@ use crate::panel::button::{on_click, sign_button};
 use crate::panel::pending::mode;
 pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
-pub(crate) use tracks::kind_class;
+pub(crate) use tracks::{PLAYHEAD, VEIL, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon};
 use view::intent::Intent;
-use view::internal::Pending;
+use view::internal::drawing::TimelineDrawing;
+use view::internal::{Facts, Pending};
 
-use super::drawing::drawn;
 use super::note;
 use super::part::Part;
 use crate::ports::Listener;
 use overview::Overview;
 use scenario::say;
 use sim::Time;
-use tracks::{Bands, Beside, Flights, Markers, Steps, parted, printed};
 use transport::transport;
 use view::choice::Opening;
-use view::frame::{
-    self, Band, BesideView, BrokenView, FlightView, MarkerView, Names, TimelineView,
-};
-use view::geometry::{Round, Scale, Size, Tracks};
+use view::frame::{self, BrokenView, Names, TimelineView};
+use view::geometry::{Round, Scale, Size};
 use view::keys::ZOOM;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
@@ -37,22 +34,14 @@ use yew::prelude::*;
 
 /// The area of the tracks.
 pub(crate) const TRACKS: &str = "tracks";
-/// The place of the playhead, its line and its handle.
-pub(crate) const PLAYHEAD: &str = "playhead";
-/// The cover of everything after the current moment.
-pub(crate) const VEIL: &str = "veil";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) timeline: Part<TimelineView>,
-    pub(crate) bands: Part<Vec<Band>>,
-    pub(crate) server_names: super::names::Names,
-    pub(crate) flights: Part<Vec<FlightView>>,
-    pub(crate) markers: Part<Vec<MarkerView>>,
     pub(crate) broken: Part<Option<BrokenView>>,
-    pub(crate) beside: Part<Option<BesideView>>,
     pub(crate) overview: Part<frame::Overview>,
-    pub(crate) console: Vec<sim::internal::Stamped<sim::Note>>,
+    pub(crate) facts: Rc<Facts>,
+    pub(crate) now: Time,
     pub(crate) size: Size,
     /// The size of the overview.
     pub(crate) strip: Size,
@@ -72,14 +61,10 @@ pub(crate) struct Props {
 pub(crate) fn Timeline(props: &Props) -> Html {
     let Props {
         timeline,
-        bands,
-        server_names,
-        console,
-        flights,
-        markers,
         broken,
-        beside,
         overview,
+        facts,
+        now,
         size,
         strip,
         has_overview,
@@ -90,10 +75,11 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         dispatch,
     } = props;
 
-    let scale = Scale::of(timeline.from, timeline.to, size.width);
-    let (runs, tracks, others) = runs(timeline, *size);
+    let drawing = TimelineDrawing::of(timeline, broken.as_ref(), facts, *now, *size);
+    let scale = drawing.scale;
     let width = size.width.max(1.0);
     let height = size.height.max(1.0);
+
     let fingers = use_mut_ref(Fingers::default);
     let surface = use_node_ref();
     let touch = |touch: Touch| self::touch(touch, &surface, &fingers, scale, width, dispatch);
@@ -101,6 +87,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointermove = touch(Touch::GoesOn);
     let onpointerup = touch(Touch::Ends);
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
+
     let send = |msg: Msg| on_click(dispatch, msg);
     let is_short = !has_overview && !timeline.is_stretched;
     let panel_class = classes!(
@@ -108,11 +95,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         "timeline",
         is_short.then_some("is-short"),
         timeline.is_stretched.then_some("is-stretched"),
-        beside.as_ref().map(|_| "has-pair")
+        timeline.beside.as_ref().map(|_| "has-pair")
     );
     let steps = if *is_embedded { None } else { pending.as_deref() };
-    let first_difference = beside.as_ref().and_then(|beside| beside.first);
-    let markers = Markers { markers: markers.clone(), scale, tracks, dispatch: dispatch.clone() };
     html! {
         <section class={panel_class} aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
@@ -146,7 +131,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                 { sign_button("small icon", say!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
                 { sign_button("small icon", say!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
             </div>
-            if let Some(beside) = &**beside { { names(&beside.names, dispatch) } }
+            if let Some(beside) = &timeline.beside { { names(&beside.names, dispatch) } }
             <div data-name={TRACKS} class="tracks" translate="no">
                 <svg
                     ref={&surface}
@@ -164,50 +149,11 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                         width={width.px().to_string()}
                         height={height.px().to_string()}
                     />
-                    { axis(timeline, scale, tracks) }
-                    <rect
-                        class="axis-hit"
-                        x={scale.left.px().to_string()}
-                        y={tracks.below().px().to_string()}
-                        width={scale.width.px().to_string()}
-                        height={Tracks::AXIS.px().to_string()}
-                    />
-                    if let (Some(first), Some(runs)) = (first_difference, runs) {
-                        { parted(first, scale, runs) }
-                    }
-                    if let Some(tracks) = others {
-                        { drawn("beside", Beside { beside: beside.clone(), scale, tracks }) }
-                    }
-                    { drawn("bands", Bands { bands: bands.clone(), names: server_names.clone(), scale, tracks }) }
-                    { drawn("flights", Flights { flights: flights.clone(), scale, tracks }) }
-                    <rect
-                        data-name={VEIL}
-                        class="veil"
-                        y={tracks.above().px().to_string()}
-                        height={(tracks.below() - tracks.above()).px().to_string()}
-                    />
-                    { playhead(timeline, tracks, say!(language, "moment")) }
-                    { drawn("markers", markers) }
-                    { printed(console, scale, tracks, dispatch) }
-                    { drawn("steps", Steps { broken: broken.clone(), scale, tracks }) }
+                    { tracks::draw(drawing, timeline, *language, dispatch) }
                 </svg>
             </div>
         </section>
     }
-}
-
-/// The places of both runs if two are compared, the one without the difference above; then that of
-/// the run that is shown, and that of the other.
-fn runs(timeline: &TimelineView, size: Size) -> (Option<[Tracks; 2]>, Tracks, Option<Tracks>) {
-    let count = timeline.bands.len();
-    let Some(beside) = &timeline.beside else {
-        return (None, Tracks::of(count, size.height), None);
-    };
-    let is_changed = beside.names.is_changed;
-    let counts = if is_changed { [beside.bands.len(), count] } else { [count, beside.bands.len()] };
-    let runs = Tracks::pair(counts, size.height);
-    let shown = usize::from(is_changed);
-    (Some(runs), runs[shown], Some(runs[1 - shown]))
 }
 
 /// The names of two runs, each beside its bands. The other one is shown by a click.
@@ -265,62 +211,6 @@ fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html 
 
 /// The distance in pixels from which a drag counts.
 const PULL: i32 = 3;
-
-fn axis(timeline: &TimelineView, scale: Scale, tracks: Tracks) -> Html {
-    let mut taken = f64::NEG_INFINITY;
-    let tick = |(time, label): &(Time, String)| {
-        let at = scale.x(*time);
-        let x = at.px().to_string();
-        let wide = label.len() as f64 * 6.8;
-        // The first label begins at the edge of the plot, and the last ends there.
-        let (begin, anchor) = match at {
-            at if at < scale.left + wide / 2.0 => (at, "start"),
-            at if scale.right() - wide / 2.0 < at => (at - wide, "end"),
-            _ => (at - wide / 2.0, "middle"),
-        };
-        let has_room = taken + 8.0 < begin;
-        if has_room {
-            taken = begin + wide;
-        }
-        html! {
-            <g key={time.0} class="tick">
-                <line
-                    x1={x.clone()}
-                    x2={x.clone()}
-                    y1={tracks.above().px().to_string()}
-                    y2={tracks.below().px().to_string()}
-                />
-                if has_room {
-                    <text {x} y={(tracks.below() + 12.0).px().to_string()} text-anchor={anchor}>
-                        { label }
-                    </text>
-                }
-            </g>
-        }
-    };
-    html! { <g class="axis" aria-hidden="true">{ for timeline.ticks.iter().map(tick) }</g> }
-}
-
-/// The slider that is the moment shown. Its place and value are set by hand.
-fn playhead(timeline: &TimelineView, tracks: Tracks, name: &'static str) -> Html {
-    let low = tracks.below();
-    html! {
-        <g
-            data-name={PLAYHEAD}
-            class="playhead"
-            role="slider"
-            tabindex="0"
-            aria-label={name}
-            aria-orientation="horizontal"
-            aria-valuemin="0"
-            aria-valuemax={(timeline.end.0 / 1_000).to_string()}
-        >
-            <line y1="15" y2={low.px().to_string()} />
-            <circle class="hit" cy={low.px().to_string()} r="12" />
-            <circle class="knob" cy={low.px().to_string()} r="4" />
-        </g>
-    }
-}
 
 /// A phase of a pointer's contact.
 #[derive(Clone, Copy, PartialEq)]

@@ -31,19 +31,18 @@ pub(crate) fn element(playground: &Element, name: &str) -> Option<Element> {
     playground.query_selector(&format!("[data-name={name}]")).ok()?
 }
 
-/// Makes shapes known to the document, once for all its playgrounds, to be used by their ids.
-pub(crate) fn define(shapes: &[&str]) {
-    const DEFINED: &str = "shapes-of-raft";
-    let made = document().create_element_ns(Some("http://www.w3.org/2000/svg"), "svg");
-    if let (Ok(element), Some(body)) = (made, document().body())
-        && find(&format!(".{DEFINED}")).is_none()
-    {
-        // Every name is one that the browser accepts.
-        drop(element.set_attribute("class", DEFINED));
-        drop(element.set_attribute("aria-hidden", "true"));
-        element.set_inner_html(&shapes.concat());
-        drop(body.append_child(&element));
+/// Adds the hidden SVG for the shapes that all playgrounds use by their ids; none if the document has it.
+pub(crate) fn new_definitions() -> Option<web_sys::Element> {
+    const CLASS: &str = "shapes-of-raft";
+    if find(&format!(".{CLASS}")).is_some() {
+        return None;
     }
+
+    let element = document().create_element_ns(Some("http://www.w3.org/2000/svg"), "svg").ok()?;
+    element.set_attribute("class", CLASS).ok()?;
+    element.set_attribute("aria-hidden", "true").ok()?;
+    document().body()?.append_child(&element).ok()?;
+    Some(element)
 }
 
 /// The milliseconds for which the first paint has moved, if it has, and the time now.

@@ -2,7 +2,7 @@
 
 use super::label::Label;
 use super::room::{Room, em};
-use crate::cluster::shape;
+use crate::cluster::message_icon;
 use crate::pen::Pen;
 use view::geometry::{Point, Round, path, translate};
 use view::internal::{FlightMark, LinkLine};
@@ -97,7 +97,8 @@ impl Look {
 pub(super) fn message(pen: &mut Pen, flight: &Flight, details: &[FlightMark<'_>], room: Room) {
     let [from, to] = flight.ends.map(|end| room.on_path(end));
     let place = translate(room.on_path(flight.place()));
-    let shape = shape(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees());
+    let shape =
+        message_icon(flight.kind, (to.y - from.y).atan2(to.x - from.x).to_degrees(), pen.palette());
     let Look { colour, is_lost, label, way } = Look::of(pen, flight, details, room);
     pen.raw(&format!("{way}<g color=\"{colour}\" transform=\"{place}\">{shape}{label}</g>"));
     if is_lost {

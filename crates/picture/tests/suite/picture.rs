@@ -100,7 +100,7 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
         }
     }
     // A mark of the disk, one of the inbox, one of a link that is cut one way.
-    for shape in ["d='M-10.5-8.9", "<rect fill=\"#ffffff\" x='-16'", "d='M-14 0H5"] {
+    for shape in ["disk-badge", "inbox-badge", "one-way-cut"] {
         assert_eq!(svg.matches(shape).count(), 1, "{shape}: {svg}");
     }
     // The colours need no style sheet, which a page's policy may forbid.

@@ -1,6 +1,7 @@
 //! Released names and items that our own code does not use. They keep earlier programs working.
 
 mod diagram;
+pub(crate) mod shapes;
 
 pub use diagram::{Diagram, EdgeLine};
 

@@ -33,4 +33,103 @@ marks! {
     LabelBackground = "label-background",
     /// The arrow of the last transition.
     LastTransition = "last-transition",
+
+    /// The links that work.
+    Links = "links",
+    /// The links that are cut in both directions.
+    CutLinks = "cut-links",
+    /// A link with another latency.
+    SlowLink = "slow-link",
+    /// A link that loses messages.
+    LossyLink = "lossy-link",
+    /// A link that duplicates messages.
+    DuplicatingLink = "duplicating-link",
+    /// A link that reorders messages.
+    ReorderingLink = "reordering-link",
+    /// A link with little bandwidth.
+    NarrowLink = "narrow-link",
+    /// A link that is cut in one direction.
+    OneWayCut = "one-way-cut",
+    /// The settings of a link.
+    LinkLabel = "link-label",
+    /// The border of a partition.
+    Partition = "border",
+    /// The border between separate clusters.
+    ClusterBorder = "cluster-border",
+    /// A message in flight.
+    Message = "message",
+    /// The cross over a lost message.
+    Lost = "lost",
+
+    /// The circle on which a server's election timer runs.
+    Track = "track",
+    /// The share of the election timeout that has passed.
+    Timer = "arc",
+    /// The shape of its role.
+    Body = "body",
+    /// The inner square of a learner.
+    LearnerOutline = "learner-outline",
+    /// A server's name.
+    Name = "name",
+    /// Its term.
+    Term = "of-term",
+    /// The crown of a leader.
+    Crown = "crown",
+    /// The cross of a small server that is down.
+    Cross = "cross",
+    /// The pause sign of a frozen server.
+    Frozen = "bars",
+    /// The stop sign of a server that cannot start.
+    Stopped = "stop",
+    /// A vote that a candidate has.
+    Vote = "vote",
+    /// A vote that it lacks.
+    MissingVote = "missing-vote",
+    /// A line of text beside a server.
+    Label = "label",
+    /// Its membership in the halves of a joint configuration.
+    Membership = "membership",
+    /// The progress of a snapshot that it receives.
+    Receiving = "receiving",
+    /// The state of its disk.
+    Disk = "disk-badge",
+    /// The state of its clock.
+    Clock = "clock-badge",
+    /// The number of messages that wait for it.
+    Inbox = "inbox-badge",
+    /// The ring around a server that a violation concerns.
+    Concern = "concern",
+    /// A numbered step towards a violation.
+    Step = "number",
+
+    /// A time on the axis.
+    Tick = "tick",
+    /// The servers' bands.
+    Bands = "bands",
+    /// The parts of a band in one role and colour.
+    Piece = "piece",
+    /// The lines of messages.
+    Flights = "flights",
+    /// The crosses at the ends of lost messages.
+    Losses = "crosses",
+    /// The bands and messages of the compared run.
+    OtherRun = "beside",
+    /// The tint after the first difference between two runs.
+    Divergence = "parted",
+    /// The cover of everything after the current moment.
+    Future = "veil",
+    /// The handle of the playhead.
+    Knob = "knob",
+    /// The line below a marker.
+    Guide = "guide",
+    /// The marker of a client's request.
+    Request = "request-marker",
+    /// The marker of an election.
+    Election = "election-marker",
+    /// The marker of a fault.
+    Fault = "fault-marker",
+    /// The marker of the first difference between two runs.
+    Difference = "difference-marker",
+    /// The marker of a violation.
+    Violation = "violation-marker",
 }

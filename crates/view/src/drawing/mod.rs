@@ -5,12 +5,22 @@
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).
 
+pub mod icons;
+pub(crate) mod links;
 mod mark;
+mod message;
 mod paint;
+mod ring;
 mod roles;
+mod server;
 mod shape;
+mod timeline;
 
 pub use mark::Mark;
+pub use message::{CROSSED_FROM, MessageDrawing};
 pub use paint::{Colour, Font, Paint};
+pub use ring::RingDrawing;
 pub use roles::{RoleBox, RolesDrawing, Transition};
-pub use shape::{Form, Shape, Transform};
+pub use server::ServerDrawing;
+pub use shape::{Form, Shape, Transform, timer_offset};
+pub use timeline::TimelineDrawing;

@@ -3,6 +3,8 @@
 use super::mark::Mark;
 use super::paint::{Colour, Font, Paint};
 use crate::geometry::{Anchor, Point, Rect, Round, translate};
+use raft::NodeId;
+use std::f64::consts::TAU;
 
 /// The geometry of a shape.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,6 +17,15 @@ pub enum Form {
     Path(String),
     /// A line of text, and a point on its baseline.
     Text(String, Point, Font),
+    /// The arc of an election timer around the origin. The page moves it without a redraw.
+    Timer {
+        /// The server.
+        server: NodeId,
+        /// The radius.
+        radius: f64,
+        /// The share of the timeout that has passed.
+        share: f32,
+    },
     /// Several shapes, from the back to the front.
     Group(Vec<Shape>),
 }
@@ -222,9 +233,20 @@ impl Form {
                 }
                 all
             }
+            Self::Timer { radius, share, .. } => vec![
+                length("r", *radius),
+                length("stroke-dasharray", TAU * radius),
+                ("stroke-dashoffset", timer_offset(*radius, *share)),
+            ],
             Self::Group(_) => Vec::new(),
         }
     }
+}
+
+/// The `stroke-dashoffset` of a timer's arc.
+#[must_use]
+pub fn timer_offset(radius: f64, share: f32) -> String {
+    (TAU * radius * (1.0 - f64::from(share))).px().to_string()
 }
 
 fn length(name: &'static str, pixels: f64) -> (&'static str, String) {

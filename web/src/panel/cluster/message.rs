@@ -1,19 +1,18 @@
 //! A message in flight, drawn without Yew.
 
 use crate::panel::handle::Handle;
-use crate::panel::term_class;
+use crate::panel::{symbols, term_class};
 use crate::ports;
 use raft::NodeId;
-use sim::{MessageId, MessageKind};
+use sim::MessageId;
 use view::frame::Moving;
-use view::geometry::{Round, Spot, translate};
+use view::geometry::Round;
+use view::internal::drawing::MessageDrawing;
 use view::shapes::shape_id;
 use view::words::Language;
 use web_sys::Element;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
-/// A message is lost halfway; from here on it is crossed out.
-const CROSSED_FROM: f32 = 0.44;
 
 /// The elements of one message.
 pub(crate) struct Drawn {
@@ -29,10 +28,9 @@ impl Drawn {
         let group = child(layer, "g");
         child(&group, "title").set_text_content(Some(&name));
         Handle::new(child(&group, "circle")).set("class", "hit".to_owned());
-        let mut shape = Handle::new(child(&group, "use"));
-        shape.set("href", format!("#{}", shape_id(moving.kind)));
+        let shape = Handle::new(child(&group, "use"));
         let mut cross = Handle::new(child(&group, "use"));
-        cross.set("href", "#shape-lost".to_owned());
+        cross.set("href", format!("#{}", symbols::LOST));
         cross.set("class", "lost".to_owned());
         let mut group = Handle::new(group);
         group.set("data-message", format!("{}-{}-{number}", from.number(), to.number()));
@@ -41,20 +39,16 @@ impl Drawn {
         Self { group, shape }
     }
 
-    /// Puts it at `spot`.
-    pub(crate) fn show(&mut self, spot: Spot, moving: &Moving, is_selected: bool, stops: bool) {
-        let mut transform = translate(spot.point);
-        if spot.size < 1.0 {
-            transform.push_str(&format!(" scale({})", spot.size.fine()));
-        }
-        self.group.set("transform", transform);
-        if moving.kind == MessageKind::Heartbeat {
-            self.shape.set("transform", format!("rotate({})", spot.heading.round() as i32));
-        }
-        let is_lost = moving.is_doomed && CROSSED_FROM <= moving.way;
+    /// Moves it. `stops` is true if the Tab key stops at it.
+    pub(crate) fn show(&mut self, drawing: MessageDrawing, is_selected: bool, stops: bool) {
+        let MessageDrawing { kind, term, transform, rotation, is_lost } = drawing;
+        self.group.set("transform", transform.svg());
+        self.shape.set("href", format!("#{}", shape_id(kind)));
+        self.shape.set("transform", format!("rotate({})", rotation.px()));
+
         let class = format!(
             "message {}{}{}",
-            term_class(moving.term),
+            term_class(term),
             if is_lost { " is-lost" } else { "" },
             if is_selected { " is-selected" } else { "" },
         );

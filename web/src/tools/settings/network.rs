@@ -3,9 +3,11 @@
 use super::general::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
+use crate::panel::shape;
 use scenario::{say, say_amount};
 use sim::{Amount, LinkAct};
-use view::frame::{DialView, NetworkView, TroubleView, WayCell, WayView};
+use view::frame::{DialView, Mark, NetworkView, TroubleView, WayCell, WayView};
+use view::internal::drawing::icons;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use wasm_bindgen::JsCast;
@@ -108,15 +110,15 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
         (!cell.figure.is_empty()).then_some("is-own"),
         cell.is_chosen.then_some("is-chosen"),
     );
-    let mark = if cell.is_cut { Some("link-one-way") } else { cell.mark.map(|mark| mark.id()) };
+    let mark = if cell.is_cut { Some(Mark::LinkOneWay) } else { cell.mark };
     html! {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}
                 aria-pressed={cell.is_chosen.to_string()} tabindex={if cell.is_chosen { "0" } else { "-1" }}
                 onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Way(from, to)))}>
                 if let Some(mark) = mark {
-                    <svg key={mark} class="badge-mark" viewBox="-17 -12 34 24" aria-hidden="true">
-                        <use href={format!("#mark-{mark}")} />
+                    <svg key={mark.id()} viewBox="-17 -12 34 24" aria-hidden="true">
+                        { shape::draw(&icons::fault(mark)) }
                     </svg>
                 }
                 if mark.is_none() { <span key="open" class="dot" /> }

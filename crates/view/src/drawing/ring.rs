@@ -1,0 +1,72 @@
+//! The ring of servers with its network.
+
+use super::links::links;
+use super::mark::Mark;
+use super::paint::Colour;
+use super::server::{ServerDrawing, ServerLayout};
+use super::shape::Shape;
+use crate::frame::Cluster;
+use crate::frame::facts::Facts;
+use crate::geometry::{Border, Ring, path};
+use crate::state::choice::Composed;
+use raft::{NodeId, NodeSet};
+use scenario::Language;
+
+/// The ring, without its messages.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RingDrawing {
+    /// The links and the borders.
+    pub network: Shape,
+    /// The servers, which lie over them, in the order of the cluster.
+    pub servers: Vec<ServerDrawing>,
+}
+
+impl RingDrawing {
+    /// Lays out a cluster. `timers` has the share of each election timeout that has passed.
+    #[must_use]
+    pub fn of(
+        cluster: &Cluster,
+        facts: &Facts,
+        ring: &Ring,
+        timers: &[(NodeId, f32)],
+        language: Language,
+    ) -> Self {
+        let mut network = links(cluster, ring);
+
+        // If no border can separate the groups, each server gets the letter of its own.
+        let mut lettered: &[NodeSet] = &[];
+        match ring.border(&facts.clusters) {
+            Some(border) => network.push(line(&border, Colour::Ink).marked(Mark::ClusterBorder)),
+            None => lettered = &facts.clusters,
+        }
+        match ring.border(&cluster.groups) {
+            Some(border) => {
+                network.push(line(&border, Colour::Danger).dashed(7.0, 5.0).marked(Mark::Partition))
+            }
+            None if cluster.groups.is_empty() => {}
+            None => lettered = &cluster.groups,
+        }
+        if let Some(composer) = &cluster.composing
+            && composer.of == Composed::Partition
+            && composer.parts.len() > 1
+        {
+            lettered = &composer.parts;
+        }
+
+        let servers = cluster.servers.iter().map(|server| {
+            let composed = cluster.composing.as_ref().map(|composer| {
+                let before = composer.parts.iter().take_while(|part| !part.contains(server.id));
+                (composer.of, before.count())
+            });
+            let group = lettered.iter().position(|group| group.contains(server.id));
+            let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);
+            ServerLayout { server, facts, ring, composed, group, timer, language }.draw()
+        });
+        Self { network: Shape::group(network), servers: servers.collect() }
+    }
+}
+
+fn line(border: &Border, colour: Colour) -> Shape {
+    let data: String = border.lines.iter().map(|line| path(line)).collect();
+    Shape::path(data).stroke(colour, 2.0)
+}

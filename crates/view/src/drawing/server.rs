@@ -1,0 +1,378 @@
+//! One server on the ring: its colour is its term, and its shape its role.
+
+use super::icons;
+use super::mark::Mark;
+use super::paint::{Colour, Font};
+use super::shape::{Form, Shape};
+use crate::frame::facts::Facts;
+use crate::frame::{Mark as Fault, ServerView};
+use crate::geometry::shapes::CROWN;
+use crate::geometry::{Anchor, LINE, Point, Rect, Ring};
+use crate::state::choice::Composed;
+use raft::NodeId;
+use scenario::{Language, say};
+use sim::RoleKind;
+
+/// The radius for which a server's face and badges are drawn; they are scaled from it.
+const DRAWN_FOR: f64 = 31.0;
+/// The distance of a badge from the centre, along either axis, as a share of the radius.
+const DIAGONAL: f64 = 0.71;
+
+/// A server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ServerDrawing {
+    /// The server.
+    pub id: NodeId,
+    /// The position of its centre.
+    pub place: Point,
+    /// Its role, term and faults, for screen readers.
+    pub description: String,
+    /// The purpose of the selection that is being composed, and this server's part of it.
+    pub composed: Option<(Composed, usize)>,
+    /// The drawing, around the origin.
+    pub shape: Shape,
+}
+
+/// Everything on which the look of a server depends.
+pub(super) struct ServerLayout<'a> {
+    pub(super) server: &'a ServerView,
+    pub(super) facts: &'a Facts,
+    pub(super) ring: &'a Ring,
+    pub(super) composed: Option<(Composed, usize)>,
+    /// The number of its group, if only a letter can show it.
+    pub(super) group: Option<usize>,
+    /// The share of its election timeout that has passed.
+    pub(super) timer: f32,
+    pub(super) language: Language,
+}
+
+impl ServerLayout<'_> {
+    pub(super) fn draw(&self) -> ServerDrawing {
+        let id = self.server.id;
+        let place = self.ring.place(id).unwrap_or_default();
+
+        let mut shapes = Vec::new();
+        self.add_track(&mut shapes);
+        self.add_body(&mut shapes);
+        shapes.push(if self.ring.has_labels() { self.face() } else { self.small_face() });
+        self.add_labels(&mut shapes, place);
+        self.add_badges(&mut shapes);
+
+        let shape = Shape::group(shapes).titled(self.facts.name(id).unwrap_or_default());
+        ServerDrawing { id, place, description: self.description(), composed: self.composed, shape }
+    }
+
+    /// True if an imported log does not say what its role is now.
+    fn is_unknown(&self) -> bool {
+        self.facts.gaps.role.contains(self.server.id)
+    }
+
+    /// Adds the outer circle, and the election timer on it.
+    fn add_track(&self, shapes: &mut Vec<Shape>) {
+        let server = self.server;
+        let radius = self.ring.radius;
+        let colour = Colour::Term(server.term);
+        let track = Shape::circle(radius).fill(Colour::Panel).marked(Mark::Track);
+        shapes.push(match server.standing {
+            RoleKind::Learner | RoleKind::Down => track,
+            _ if server.frozen.is_some() => track.stroke(Colour::Muted, 1.8).dashed(1.0, 5.0),
+            RoleKind::Leader => track.stroke(colour, 1.8),
+            RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate => {
+                track.stroke(Colour::Line, 3.6)
+            }
+        });
+
+        if !matches!(server.standing, RoleKind::Leader | RoleKind::Learner | RoleKind::Down) {
+            let timer = Shape::new(Form::Timer { server: server.id, radius, share: self.timer });
+            shapes.push(timer.stroke(colour, 3.6).rotated(-90.0).marked(Mark::Timer));
+        }
+    }
+
+    /// Adds the shape of the role: a circle, or a square for a server without a vote.
+    fn add_body(&self, shapes: &mut Vec<Shape>) {
+        let server = self.server;
+        let side = 1.72 * self.ring.radius;
+        let is_learner = server.standing == RoleKind::Learner;
+        let body = if is_learner {
+            Shape::centred_rect(side, side, 9.0)
+        } else {
+            Shape::circle(side / 2.0)
+        };
+
+        let line = Colour::Term(server.term);
+        let tint = Colour::Tint(server.term);
+        let body = body.fill(Colour::Panel).marked(Mark::Body);
+        shapes.push(match server.standing {
+            _ if server.refuses => body.stroke(Colour::Danger, 1.8),
+            _ if server.frozen.is_some() => body.stroke(line, 1.8),
+            RoleKind::Leader => body.fill(Colour::Solid(server.term)),
+            RoleKind::Candidate => body.fill(tint).stroke(line, 2.2).dashed(5.0, 3.2),
+            RoleKind::PreCandidate => body.stroke(line, 3.0).dashed(0.1, 5.4).round(),
+            RoleKind::Follower | RoleKind::Learner => body.fill(tint).stroke(line, 1.8),
+            RoleKind::Down => body.stroke(Colour::Muted, 1.8).dashed(4.0, 5.0),
+        });
+
+        if is_learner && self.ring.has_labels() {
+            let outline = Shape::centred_rect(side - 8.0, side - 8.0, 6.0);
+            shapes.push(outline.stroke(line, 1.0).marked(Mark::LearnerOutline));
+        }
+    }
+
+    /// The colour of the text on the body.
+    fn ink(&self) -> Colour {
+        let server = self.server;
+        if server.standing == RoleKind::Down {
+            Colour::Muted
+        } else if server.standing == RoleKind::Leader && server.frozen.is_none() {
+            Colour::OnSolid
+        } else {
+            Colour::Ink
+        }
+    }
+
+    fn name(&self, baseline: f64, size: f64) -> Shape {
+        let at = Point::new(0.0, baseline);
+        Shape::text(self.server.id.to_string(), at, Font::new(size).bold(), self.ink())
+            .marked(Mark::Name)
+    }
+
+    fn crown(&self, y: f64, scale: f64) -> Shape {
+        Shape::path(CROWN).fill(self.ink()).at(Point::new(0.0, y)).scaled(scale).marked(Mark::Crown)
+    }
+
+    /// The sign of the role, the name, the term, and a candidate's votes.
+    fn face(&self) -> Shape {
+        let server = self.server;
+        let is_leader = server.standing == RoleKind::Leader;
+        let is_candidate = matches!(server.standing, RoleKind::Candidate | RoleKind::PreCandidate);
+
+        let mut shapes = Vec::new();
+        if server.refuses {
+            shapes.push(Shape::path("M-4-21h8v8h-8Z").fill(Colour::Danger).marked(Mark::Stopped));
+        } else if server.frozen.is_some() {
+            shapes.push(
+                Shape::path("M-5-21v9M5-21v9").stroke(Colour::Muted, 4.0).marked(Mark::Frozen),
+            );
+        } else if is_leader {
+            shapes.push(self.crown(-16.5, 0.8));
+        }
+
+        let baseline = if is_leader {
+            4.0
+        } else if is_candidate {
+            -3.0
+        } else {
+            1.0
+        };
+        shapes.push(self.name(baseline, 15.0));
+        if !self.facts.gaps.term.contains(server.id) {
+            // The number has room even in clusters that ran for years.
+            let term = server.term.0;
+            let text = if term < 100 {
+                say!(self.language, "term", term = term)
+            } else {
+                term.to_string()
+            };
+            let at = Point::new(0.0, baseline + 13.0);
+            shapes.push(Shape::text(text, at, Font::new(11.5), self.ink()).marked(Mark::Term));
+        }
+
+        if is_candidate {
+            self.add_votes(&mut shapes);
+        }
+        Shape::group(shapes).scaled(self.ring.radius / DRAWN_FOR)
+    }
+
+    /// Adds a box for each vote that a candidate needs. That of a pre-vote stands on its corner.
+    fn add_votes(&self, shapes: &mut Vec<Shape>) {
+        let server = self.server;
+        let colour = Colour::Term(server.term);
+        let rotation = if server.standing == RoleKind::PreCandidate { 45.0 } else { 0.0 };
+        for position in 0..server.votes_needed {
+            let x = 8.0 * f64::from(position) - 4.0 * f64::from(server.votes_needed - 1);
+            let vote = Shape::centred_rect(6.0, 6.0, 1.5).stroke(colour, 1.0);
+            let vote = vote.at(Point::new(x, 17.0)).rotated(rotation);
+            if (position as usize) < server.votes.len() {
+                shapes.push(vote.fill(colour).marked(Mark::Vote));
+            } else {
+                shapes.push(vote.marked(Mark::MissingVote));
+            }
+        }
+    }
+
+    /// The face of a server that has room only for its name.
+    fn small_face(&self) -> Shape {
+        let server = self.server;
+        let radius = self.ring.radius;
+        if server.standing == RoleKind::Leader {
+            return Shape::group(vec![
+                self.crown(-radius / 2.0, (radius / 25.0).min(0.7)),
+                self.name(6.0, 10.5),
+            ]);
+        }
+
+        let name = self.name(4.0, 10.5);
+        if server.standing != RoleKind::Down || server.refuses || self.is_unknown() {
+            return name;
+        }
+        let cross = Shape::path("m-8-8 16 16m0-16-16 16").stroke(Colour::Strong, 3.0).round();
+        Shape::group(vec![
+            cross.scaled(radius / 16.0).marked(Mark::Cross),
+            name.stroke(Colour::Panel, 4.0),
+        ])
+    }
+
+    /// Adds the role outside the ring, and the faults beyond it.
+    fn add_labels(&self, shapes: &mut Vec<Shape>, place: Point) {
+        let server = self.server;
+        let (at, anchor) = self.ring.label(place);
+        let font = Font::new(12.0).anchored(anchor);
+        let is_plain = server.standing == RoleKind::Follower
+            && self.composed.is_none_or(|(_, part)| part == 0)
+            && server.frozen.is_none();
+        if self.ring.has_labels() || !is_plain {
+            shapes.push(self.label(&self.role_words(), place, at, font, Colour::Muted));
+        }
+
+        let mut notes = server.goes_on(self.language);
+        notes.extend(self.facts.short_name(server.id));
+        if self.ring.has_labels() && !notes.is_empty() {
+            let (font, colour) = if server.troubles.is_empty() {
+                (font, Colour::Muted)
+            } else if server.refuses {
+                (font.bold(), Colour::Danger)
+            } else {
+                (font.bold(), Colour::Warning)
+            };
+            let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
+            shapes.push(self.label(&notes, place, beyond, font, colour));
+        }
+    }
+
+    /// A line of words at a point relative to the server's place, moved into the area if it is too wide.
+    fn label(
+        &self,
+        words: &[String],
+        place: Point,
+        at: Point,
+        font: Font,
+        colour: Colour,
+    ) -> Shape {
+        let text = words.join(" · ");
+        let mut at = at;
+        if font.anchor == Anchor::Middle {
+            at.x = self.ring.inside(place.x + at.x, font.width(&text)) - place.x;
+        }
+        Shape::text(text, at, font, colour).marked(Mark::Label)
+    }
+
+    fn role_words(&self) -> Vec<String> {
+        let mut words = self.additions();
+        if let Some(letter) = self.group.and_then(|group| ('A'..='Z').nth(group)) {
+            words.push(letter.to_string());
+        }
+
+        // While members or groups are composed, the label says what a server will be.
+        let shows_future =
+            matches!(self.composed, Some((Composed::Members | Composed::Partition, _)));
+        if self.is_unknown() {
+            words.insert(0, self.language.part("standing", "unknown", 0).to_owned());
+        } else if !shows_future || words.is_empty() {
+            words.insert(0, self.server.role(self.language).to_owned());
+        }
+        words
+    }
+
+    /// The additions to the role.
+    fn additions(&self) -> Vec<String> {
+        let language = self.language;
+        let mut words = self.server.besides(language);
+        let part = match self.composed {
+            None | Some((Composed::Partition | Composed::Several, 0)) => return words,
+            Some((Composed::Several, _)) => say!(language, "chosen"),
+            Some((Composed::Partition, _)) => say!(language, "other-side"),
+            Some((Composed::Members, 0)) => say!(language, "votes"),
+            Some((Composed::Members, 1)) => say!(language, "listens"),
+            Some((Composed::Members, _)) => say!(language, "no-member"),
+        };
+        words.push(part.to_owned());
+        words
+    }
+
+    fn description(&self) -> String {
+        let Self { server, facts, language, .. } = *self;
+        let role = if self.is_unknown() { "unknown" } else { server.standing.id() };
+        let mut words = vec![server.id.to_string(), language.part("standing", role, 0).to_owned()];
+        if !facts.gaps.term.contains(server.id) {
+            words.push(say!(language, "term", term = server.term.0));
+        }
+        words.extend(facts.name(server.id).map(str::to_owned));
+        words.extend(self.additions());
+        words.extend(server.goes_on(language));
+        words.join(", ")
+    }
+
+    /// Adds the marks on the edge. The lower ones stand farther out, to leave the term free.
+    fn add_badges(&self, shapes: &mut Vec<Shape>) {
+        let server = self.server;
+        let radius = self.ring.radius;
+        let far = DIAGONAL * radius;
+        if let Some((chunk, chunks)) = server.receiving {
+            shapes.push(self.progress_bar((chunk - 1) as f64 / chunks as f64));
+        }
+        if let Some(concern) = server.concern {
+            let beyond = DIAGONAL * (radius + 14.0);
+            shapes.push(
+                Shape::circle(radius + 4.0).stroke(Colour::Danger, 2.0).marked(Mark::Concern),
+            );
+            shapes.push(icons::step(concern).at(Point::new(-beyond, -beyond)));
+        }
+
+        let scale = (radius / DRAWN_FOR).clamp(0.5, 1.0);
+        if let Some((is_old, is_new)) = server.in_joint {
+            let halves =
+                Shape::group(vec![membership("o", is_old, -7.0), membership("n", is_new, 7.0)]);
+            shapes.push(halves.at(Point::new(-far, -far)).scaled(scale).marked(Mark::Membership));
+        }
+        if let Some(clock) = server.clock {
+            shapes.push(
+                icons::fault(clock).at(Point::new(far, -far)).scaled(scale).marked(Mark::Clock),
+            );
+        }
+        if let Some(disk) = server.disk {
+            shapes.push(
+                icons::fault(disk).at(Point::new(radius, far)).scaled(scale).marked(Mark::Disk),
+            );
+        }
+        if let Some(count) = server.frozen {
+            let font = Font::new(11.5).bold().code();
+            let count = Shape::text(count.to_string(), Point::new(0.0, 2.6), font, Colour::Ink);
+            let inbox = Shape::group(vec![icons::fault(Fault::Inbox), count]);
+            shapes.push(inbox.at(Point::new(-radius, far)).scaled(scale).marked(Mark::Inbox));
+        }
+    }
+
+    /// A bar on the lower edge, of which this share is filled.
+    fn progress_bar(&self, share: f64) -> Shape {
+        let term = self.server.term;
+        let radius = self.ring.radius;
+        let whole = Rect { x: -0.9 * radius, y: radius - 4.0, width: 1.8 * radius, height: 8.0 };
+        let bar = Shape::group(vec![
+            Shape::rect(whole, 4.0).fill(Colour::Panel).stroke(Colour::Term(term), 1.5),
+            Shape::rect(Rect { width: share * whole.width, ..whole }, 4.0)
+                .fill(Colour::Solid(term)),
+        ]);
+        bar.marked(Mark::Receiving)
+    }
+}
+
+/// The letter of one half of a joint configuration, filled if the server votes in it.
+fn membership(letter: &str, is_voter: bool, x: f64) -> Shape {
+    let (fill, ink) =
+        if is_voter { (Colour::Ink, Colour::Panel) } else { (Colour::Panel, Colour::Ink) };
+    let half = Shape::group(vec![
+        Shape::centred_rect(14.0, 14.0, 4.0).fill(fill).stroke(Colour::Ink, 1.2),
+        Shape::text(letter, Point::new(0.0, 4.0), Font::new(11.0).bold().code(), ink),
+    ]);
+    half.at(Point::new(x, 0.0))
+}
