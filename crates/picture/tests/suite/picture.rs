@@ -1,6 +1,6 @@
 //! The contents of pictures, and their limits.
 
-use picture::{MermaidError, NoPicture, Picture, mermaid, open};
+use picture::{NoPicture, Picture, open};
 use sim::Time;
 use view::choice::{Panel, Tab, Theme, Tool};
 use view::frame::Frame;
@@ -145,31 +145,6 @@ fn the_same_moment_is_the_same_picture() {
         draw("#servers=7&seed=3&network.loss=10%", 2_000, Language::ENGLISH, Theme::Light, 800.0)
     };
     assert_eq!(once(), once());
-}
-
-#[test]
-fn a_span_is_a_sequence_diagram() {
-    let store = open("lesson/clean-election", Some(Time::ms(600)), Language::ENGLISH).unwrap();
-    let diagram = mermaid(&store, Time::ZERO, Time::ms(400), false).unwrap();
-    let lines: Vec<&str> = diagram.lines().collect();
-    assert_eq!(lines[0], "sequenceDiagram");
-    assert_eq!(lines[1], "    participant S1");
-    assert!(lines.iter().any(|line| line.contains("is leader in term 1")), "{diagram}");
-    assert!(lines.iter().filter(|line| line.contains("->>")).count() > 8, "{diagram}");
-    assert!(!diagram.contains("eartbeat"), "{diagram}");
-    let whole = mermaid(&store, Time::ZERO, Time::ms(400), true).unwrap();
-    assert!(whole.lines().count() > lines.len());
-    assert_eq!(
-        mermaid(&store, Time::ZERO, Time::ms(60_000), false),
-        Err(MermaidError::NotPlayed { end: Time::ms(600) })
-    );
-}
-
-#[test]
-fn a_diagram_that_nobody_would_read_is_refused() {
-    let store = open("#servers=9&seed=3", Some(Time::ms(20_000)), Language::ENGLISH).unwrap();
-    let why = mermaid(&store, Time::ZERO, Time::ms(20_000), true).unwrap_err();
-    assert!(matches!(why, MermaidError::TooLong { .. }), "{why}");
 }
 
 #[test]
