@@ -1,12 +1,12 @@
 //! A moment of a run as a picture: SVG for paper, books and readers without scripts.
 //!
-//! What is drawn, and where, is what the page draws: the same frames, the same geometry, the same
-//! shapes. Only the pen is another one. A picture needs nothing besides itself: no style of the page
-//! around it, no font file, no script; and it says in words what it shows.
+//! `view` lays out the panels for the page and for pictures alike, and this crate translates them to
+//! SVG. A picture is self-contained: it needs no stylesheet, font file or script, and it describes
+//! itself for screen readers.
 //!
 //! # Invariants
 //!
-//! - A picture shows the same run as the page (`it_shows_what_the_page_shows`).
+//! - A picture paints the same shapes as the page (`web/tests/pictures.test.mjs`).
 
 #![allow(
     clippy::float_arithmetic,
@@ -57,8 +57,9 @@ use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion, Why};
 use view::geometry::Round;
 use view::geometry::text_width;
+use view::internal::drawing::{Font, LogsDrawing};
 use view::internal::measures::figure;
-use view::internal::{Facts, Headline, Pinned};
+use view::internal::{Facts, Headline, Pinned, Table};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -150,7 +151,6 @@ impl Picture {
     fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Frame) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
-        logs::fit(&mut store, width);
         if self.panels.contains(&Panel::Timeline) {
             store.dispatch(Msg::Fit);
         }
@@ -166,41 +166,60 @@ impl Picture {
                 detail: String::new(),
             }];
         }
-        let motion = Motion::of(&store);
-        let palette = Palette::of(self.theme);
-        let mut pen = Pen::new(palette, frame.language);
+
+        let table = Table::of_picture(&store, width - 2.0 * Self::MARGIN);
         let scene = stage.map(|plan| Staged::of(&store, plan));
-        self.panels(&mut pen, &frame, &Facts::of(&store), &motion, scene.as_ref());
-        if let Some(it) = Pinned::of(&store) {
-            pins::draw(&mut pen, &it, width);
-        }
-        (pen, frame)
+        (self.panels(&store, &frame, &table, &Motion::of(&store), scene.as_ref()), frame)
     }
 
-    /// Draws every panel below the title.
+    /// Draws every panel and the pins, below the title.
     fn panels(
         &self,
-        pen: &mut Pen,
+        store: &Store,
         frame: &Frame,
-        facts: &Facts,
+        table: &Table,
         motion: &Motion,
         stage: Option<&Staged>,
-    ) {
+    ) -> Pen {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
+        let language = frame.language;
+        let facts = &Facts::of(store);
+        let mut pinned = Pinned::of(store).unwrap_or_default();
+        let mut pen = Pen::new(Palette::of(self.theme), language);
+
         pen.down(Self::TITLE);
         if let Some(staged) = stage {
-            stage::draw(pen, staged, width);
+            stage::draw(&mut pen, staged, width);
         }
         for panel in &self.panels {
             match panel {
                 Panel::Cluster if stage.is_some() => {}
-                Panel::Cluster => cluster::draw(pen, frame, facts, motion, width),
-                Panel::Tab(Tab::Logs) => logs::draw(pen, frame, width),
-                Panel::Tab(Tab::Roles) => roles::draw(pen, frame, facts, width),
-                Panel::Timeline => timeline::draw(pen, frame, facts, motion.now, width),
-                Panel::Tab(_) | Panel::Tool(_) => why(pen, frame, width),
+                Panel::Cluster => cluster::draw(&mut pen, frame, facts, motion, width),
+                Panel::Tab(Tab::Logs) => {
+                    // The table shows the pinned variables for which it has columns.
+                    let (table, logs) = &table.filled(store);
+                    let count = table.pinned_count().min(pinned.variables.len());
+                    let variables: Vec<_> = pinned.variables.drain(..count).collect();
+                    let drawing = LogsDrawing {
+                        logs,
+                        table,
+                        facts,
+                        pinned: &variables,
+                        shows_progress: true,
+                        language,
+                    };
+                    logs::draw(&mut pen, &drawing, width);
+                }
+                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, frame, facts, width),
+                Panel::Timeline => timeline::draw(&mut pen, frame, facts, motion.now, width),
+                Panel::Tab(_) | Panel::Tool(_) => why(&mut pen, frame, width),
             }
         }
+
+        if !pinned.pins.is_empty() {
+            pins::draw(&mut pen, &pinned, width);
+        }
+        pen
     }
 }
 
@@ -209,12 +228,13 @@ fn heading(sheet: &mut Pen, frame: &Frame, (title, when): (&str, &str), width: f
     let palette = sheet.palette();
     let room = width - 2.0 * Picture::MARGIN;
     let time = format!(" · {when}");
-    let raft = pen::cut(&frame.header.raft, room - text_width(&time, 12.0), 12.0) + &time;
+    let raft =
+        pen::shortened(&frame.header.raft, room - text_width(&time, 12.0), Font::new(12.0)) + &time;
     // The title is bold, and so wider than its size.
     let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < room;
     let (upper, lower) = if fits { (25, 25) } else { (18, 32) };
     let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
-    sheet.element("text", &format!("x=\"14\" y=\"{upper}\" {style}"), &pen::cut(title, room, 14.0));
+    sheet.text_within(&format!("x=\"14\" y=\"{upper}\" {style}"), title, room, Font::new(14.0));
     let fill = if frame.header.is_standard { palette.muted } else { palette.warning };
     let right = (width - Picture::MARGIN).px();
     let place = format!("x=\"{right}\" y=\"{lower}\" text-anchor=\"end\" fill=\"{fill}\"");

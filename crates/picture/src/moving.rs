@@ -8,14 +8,14 @@ use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
 use crate::stage::{Look, Staged, TIMER_RADIUS};
-use crate::{NoPicture, Picture, cluster, in_words, logs, palette, pins, whole};
+use crate::{NoPicture, Picture, cluster, in_words, palette, whole};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion};
 use view::geometry::Round;
-use view::internal::{Facts, Mark, Pinned, marks};
+use view::internal::{Mark, Table, marks};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -162,6 +162,7 @@ struct Scenes {
     /// The panels whose height is always the same come first.
     picture: Picture,
     store: Store,
+    table: Table,
     stage: Option<Plan>,
     until: Time,
     parts: Parts,
@@ -178,15 +179,14 @@ impl Scenes {
         let panels = order.into_iter().filter(|panel| picture.panels.contains(panel)).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
         let mut store = store.clone();
-        // The logs show what they show at the end.
+        // The logs keep the columns that they have at the end.
         go(&mut store, until);
-        logs::fit(&mut store, width);
-        let first = view::internal::panels(&store).logs.first;
-        store.dispatch(Msg::ScrollLogs(Some(first)));
+        let table = Table::of_picture(&store, width - 2.0 * Picture::MARGIN);
         go(&mut store, from);
         Self {
             picture: Picture { panels, theme: picture.theme, width },
             store,
+            table,
             stage,
             until,
             parts: Parts::default(),
@@ -197,7 +197,6 @@ impl Scenes {
     }
 
     fn draw(&self, frame: &Frame, motion: &Motion) -> Pen {
-        let mut pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut stage = self.stage.map(|plan| Staged::of(&self.store, plan));
         // Without a motion, messages and timers are animated by themselves.
         if let Some(Staged { scene, .. }) = stage.as_mut()
@@ -208,11 +207,7 @@ impl Scenes {
                 actor.waited = None;
             }
         }
-        self.picture.panels(&mut pen, frame, &Facts::of(&self.store), motion, stage.as_ref());
-        if let Some(it) = Pinned::of(&self.store) {
-            pins::draw(&mut pen, &it, self.picture.width);
-        }
-        pen
+        self.picture.panels(&self.store, frame, &self.table, motion, stage.as_ref())
     }
 
     /// Takes in the messages and timers of this moment.

@@ -4,6 +4,7 @@ use crate::palette::Palette;
 use scenario::internal::typography::breakable;
 use std::fmt::Write as _;
 use view::geometry::text_width;
+use view::internal::drawing::Font;
 use view::words::Language;
 
 /// Writes SVG from top to bottom.
@@ -49,6 +50,16 @@ impl Pen {
         let space = if attributes.is_empty() { "" } else { " " };
         // Writing into a string cannot fail.
         let _ = write!(self.text, "<{name}{space}{attributes}>{}</{name}>", escaped(text));
+    }
+
+    /// Writes a text within this width. If it is shortened, its tooltip has all of it.
+    pub(crate) fn text_within(&mut self, attributes: &str, text: &str, width: f64, font: Font) {
+        let shown = shortened(text, width, font);
+        self.raw(&format!("<text {attributes}>{}", escaped(&shown)));
+        if shown != text {
+            self.element("title", "", text);
+        }
+        self.raw("</text>");
     }
 
     /// Begins the part of the drawing with this name. What moves is drawn part by part.
@@ -97,25 +108,41 @@ pub(crate) fn lines(text: &str, width: f64, size: f64) -> Vec<String> {
             Some(line) if width_of(line) + width_of(part) + size * 0.3 < width => {
                 line.push_str(part)
             }
-            _ => lines.push(part.to_owned()),
+            _ => lines.extend(broken(part, width, Font::new(size))),
         }
     }
     lines.iter().map(|line| line.trim_end().to_owned()).collect()
 }
 
-/// The part of a text that fits into this width, with an ellipsis if it was cut.
-pub(crate) fn cut(text: &str, width: f64, size: f64) -> String {
-    if text_width(text, size) <= width {
-        return text.to_owned();
-    }
-    let mut kept = String::new();
-    for sign in text.chars() {
-        if width < text_width(&kept, size) + 1.6 * size {
+/// A word in pieces of at most this width.
+fn broken(word: &str, width: f64, font: Font) -> Vec<String> {
+    let mut pieces = Vec::new();
+    let mut rest = word;
+    while font.width(rest.trim_end()) > width {
+        let piece = fitting_prefix(rest, width, font);
+        if piece.is_empty() {
             break;
         }
-        kept.push(sign);
+        pieces.push(piece.to_owned());
+        rest = &rest[piece.len()..];
     }
-    kept + "…"
+    pieces.push(rest.to_owned());
+    pieces
+}
+
+/// The part of a text that fits into this width, with an ellipsis if it was cut.
+pub(crate) fn shortened(text: &str, width: f64, font: Font) -> String {
+    // A column that was made for a text has its width only up to a rounding error.
+    if font.width(text) <= width + 0.01 {
+        return text.to_owned();
+    }
+    format!("{}…", fitting_prefix(text, width - font.width("…"), font))
+}
+
+fn fitting_prefix(text: &str, width: f64, font: Font) -> &str {
+    let mut ends = text.char_indices().map(|(start, sign)| (start, start + sign.len_utf8()));
+    ends.find(|(_, end)| font.width(&text[..*end]) > width)
+        .map_or(text, |(start, _)| &text[..start])
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
 //! The pinned values: a row for each variable, and a line for each message and request.
 
 use crate::Picture;
-use crate::pen::{Pen, cut, lines};
+use crate::pen::{Pen, lines};
 use view::geometry::Round;
 use view::internal::Pinned;
+use view::internal::drawing::Font;
 use view::shapes::CLIENT;
 
 const ROW: f64 = 19.0;
@@ -23,7 +24,8 @@ pub(crate) fn draw(pen: &mut Pen, pinned: &Pinned, width: f64) {
         for (place, value) in values.iter().enumerate() {
             let x = Picture::MARGIN + NAMES + step * (place as f64 + 0.5);
             let look = format!("text-anchor=\"middle\" font-weight=\"600\" fill=\"{colour}\"");
-            text(pen, x, &look, &cut(value, step - 4.0, 12.0));
+            let look = format!("x=\"{}\" y=\"{}\" {look}", x.px(), (pen.height() + 16.0).px());
+            pen.text_within(&look, value, step - 4.0, Font::new(12.0));
         }
         pen.down(ROW);
     };

@@ -88,14 +88,6 @@ impl Default for Sizes {
 }
 
 impl Sizes {
-    /// The number of indexes for which the logs have room, beside names, numbers and stores.
-    pub(crate) fn columns(&self) -> usize {
-        let (others, cell, gap, least) =
-            if self.logs.width < 450.0 { (160.0, 40.0, 3.0, 4) } else { (238.0, 43.0, 3.0, 6) };
-        let fit = (self.logs.width - others + gap) / (cell + gap);
-        (fit.max(0.0) as usize).clamp(least, 24)
-    }
-
     /// A pane was measured.
     pub(crate) fn set(&mut self, pane: Pane, size: Size) {
         match pane {

@@ -1,14 +1,14 @@
 //! The texts on the stage.
 
-use crate::pen::{Pen, cut};
+use crate::pen::Pen;
 use crate::shape::CODE_FONTS;
 use view::geometry::{Anchor, Point, Round, text_width};
+use view::internal::drawing::Font;
 
 /// The smallest font size.
 pub(super) const SMALLEST: f64 = 10.0;
-/// The factors by which a bold word and code are wider than plain text.
+/// The factor by which a bold word is wider than plain text.
 const BOLD_WIDTH: f64 = 1.2;
-const CODE_WIDTH: f64 = 1.08;
 
 /// The look of a text.
 #[derive(Clone, Copy, Debug)]
@@ -62,21 +62,21 @@ impl Label {
 
     /// The estimated width of a text.
     pub(super) fn width(self, text: &str) -> f64 {
-        let factor = if self.is_code {
-            CODE_WIDTH
-        } else if self.is_bold {
-            BOLD_WIDTH
-        } else {
-            1.0
-        };
+        if self.is_code {
+            return Font::new(self.size).code().width(text);
+        }
+        let factor = if self.is_bold { BOLD_WIDTH } else { 1.0 };
         text_width(text, self.size * factor)
     }
 
     /// Writes a text whose middle is at the height of this point.
     pub(super) fn write(self, pen: &mut Pen, at: Point, text: &str) {
-        if text.is_empty() {
-            return;
+        if !text.is_empty() {
+            pen.element("text", &self.attributes(at), text);
         }
+    }
+
+    fn attributes(self, at: Point) -> String {
         let x = at.x.px();
         let y = (at.y + 0.35 * self.size).px();
         let mut look = format!(
@@ -99,13 +99,14 @@ impl Label {
         if let Some(colour) = self.outline {
             look += &format!(" stroke=\"{colour}\" stroke-width=\"5\" paint-order=\"stroke\"");
         }
-        pen.element("text", &look, text);
+        look
     }
 
     /// Writes a text within this width: smaller if that is enough, otherwise with an ellipsis.
     pub(super) fn write_within(self, pen: &mut Pen, at: Point, text: &str, width: f64) {
         let fitting = self.size * width / self.width(text).max(1.0);
         let size = fitting.clamp(SMALLEST.min(self.size), self.size);
-        Self { size, ..self }.write(pen, at, &cut(text, width, size));
+        let font = Font { is_code: self.is_code, ..Font::new(size) };
+        pen.text_within(&Self { size, ..self }.attributes(at), text, width, font);
     }
 }

@@ -27,6 +27,14 @@ fn unescaped(text: &str) -> String {
     trace::internal::unescaped(text).replace(['\n', '\t'], " ")
 }
 
+/// A command as [`short`] writes it, however long it is.
+#[doc(hidden)]
+#[must_use]
+pub fn whole(command: &str) -> String {
+    let text = unescaped(command);
+    if written(&text).is_some() { short(command) } else { text }
+}
+
 /// A command in a few letters: `x=1`.
 #[must_use]
 pub fn short(command: &str) -> String {

@@ -132,4 +132,31 @@ marks! {
     Difference = "difference-marker",
     /// The marker of a violation.
     Violation = "violation-marker",
+
+    /// A cell of a log.
+    Cell = "entry",
+    /// A cell without an entry.
+    Empty = "is-empty",
+    /// A cell over the indexes that a snapshot replaced.
+    Snapshot = "is-snapshot",
+    /// An entry that its server knows to be committed.
+    Committed = "is-committed",
+    /// An entry that is not on disk yet.
+    Unsynced = "is-writing",
+    /// An entry with a configuration.
+    Configuration = "is-configuration",
+    /// An entry that conflicts with the leader's.
+    Conflicting = "is-conflict",
+    /// An entry that is corrupt on disk.
+    Corrupt = "is-corrupt",
+    /// An entry that a violation concerns.
+    Concerned = "is-concerned",
+    /// An entry that shows nothing but its term.
+    OnlyTerm = "is-only-term",
+    /// The leader's `nextIndex` for a server.
+    NextIndex = "next-index",
+    /// Its `matchIndex`.
+    MatchIndex = "match-index",
+    /// The number of entries outside the table.
+    Outside = "outside",
 }

@@ -2,11 +2,14 @@
 //!
 //! A panel is a tree of [`Shape`]s with their paint. `web/src/panel/shape.rs` translates it to Yew,
 //! and `picture/src/shape.rs` to SVG text. The page adds only what takes input.
+//! The log table is HTML on the page, so its cells are closed lists of [`CellMark`]s, which both
+//! renderers match in full.
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).
 
 pub mod icons;
 pub(crate) mod links;
+mod logs;
 mod mark;
 mod message;
 mod paint;
@@ -16,6 +19,8 @@ mod server;
 mod shape;
 mod timeline;
 
+pub use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn};
+pub use logs::{CellDrawing, CellMark, LogsDrawing, Pointer, RowDrawing, SideValue};
 pub use mark::Mark;
 pub use message::{CROSSED_FROM, MessageDrawing};
 pub use paint::{Colour, Font, Paint};

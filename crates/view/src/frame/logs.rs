@@ -1,7 +1,5 @@
 //! The log tables.
 
-use super::table::Table;
-use crate::state::layout::Layout;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{self, Concern, command, entry};
@@ -87,15 +85,16 @@ const MAX_LINES: u64 = 5;
 const MAX_STORED: usize = 6;
 
 impl Logs {
-    pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
+    /// The logs in so many columns from this index.
+    pub(super) fn in_columns(
+        store: &Store,
+        shown: &Observed<'_>,
+        first: Index,
+        columns: usize,
+    ) -> Self {
         let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
         let about = messages::index(&store.play);
-        let (first, columns) = Self::columns(
-            Layout { columns: Table::fit(store, last).columns, ..store.layout },
-            last,
-            about,
-        );
-        let indexes = (first, columns);
+        let indexes = (first, columns as u64);
         let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
             (Some(world), _) => {
                 let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
@@ -109,21 +108,7 @@ impl Logs {
             row.concern = about.zip(messages::concern(&store.play, row.id));
         }
         name_configurations(&mut rows);
-        Self { first, columns: columns as usize, last, rows }
-    }
-
-    /// The first column's index, and the number of columns, for logs that end at `last`.
-    fn columns(layout: Layout, last: Index, about: Option<Index>) -> (Index, u64) {
-        let columns = layout.columns.max(2) as u64;
-        // The last column is the next index: there is where something will happen.
-        let end = Index(last.0.saturating_sub(columns - 2)).max(Index(1));
-        // The next index gives way to the first entry if shrunken cells then fit.
-        let shows_all = layout.shrinks_logs && layout.log_width.is_some() && last.0 <= columns;
-        let end = if shows_all { Index(1) } else { end };
-        // The entry that a broken property is about is in sight.
-        let about = about.map(|it| Index(it.0.saturating_sub(columns / 2)));
-        let sought = layout.logs_from.or(about);
-        (sought.map_or(end, |from| from.clamp(Index(1), end)), columns)
+        Self { first, columns, last, rows }
     }
 }
 
@@ -218,11 +203,10 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
         let cell = |index| {
             let entry = log.trace.entry(state.log, Index(index)).filter(|it| Term(0) < it.term)?;
             let theirs = leader.and_then(|leader| log.trace.entry(leader.log, Index(index)));
-            let label = command::short(entry.command);
             Some(Cell {
                 term: entry.term,
-                brief: label.clone(),
-                label,
+                label: command::whole(entry.command),
+                brief: command::short(entry.command),
                 is_configuration: false,
                 is_committed: Index(index) <= state.commit
                     || is_down && is_saved(Index(index), entry.place),
@@ -294,22 +278,4 @@ pub(super) fn stored(server: &Server, language: Language) -> String {
 fn together(parts: impl Iterator<Item = String>, between: &str) -> Option<String> {
     let parts: Vec<String> = parts.collect();
     (!parts.is_empty()).then(|| parts.join(between))
-}
-
-impl Table {
-    /// The layout of these logs.
-    pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
-        let first = logs.first.0;
-        let end = logs.first.0 + logs.columns as u64;
-        let servers = store.play.shown().servers;
-        let hidden = logs.rows.iter().map(|row| {
-            let last = servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);
-            let compacted = row.snapshot.map_or(0, |it| it.index.0);
-            [
-                last.min(first - 1).saturating_sub(compacted),
-                last.saturating_sub(compacted.max(end - 1)),
-            ]
-        });
-        Self { hidden: hidden.collect(), ..Self::fit(store, logs.last) }
-    }
 }

@@ -154,7 +154,7 @@ impl Frame {
             cluster: Cluster::of(store, &shown),
             roles: Roles::of(&shown, playback::internal::Gaps::of(&store.play).role, language),
             broken: if breaks { BrokenView::of(&store.play, language) } else { None },
-            logs: Logs::of(store, &shown),
+            logs: table::visible_logs(store, &shown),
             lamps: PropertyBadges::of(&shown, store.open_trace(), language),
             client: if is_log { Client::default() } else { Client::of(store) },
             timeline: TimelineView::of(store, &shown),

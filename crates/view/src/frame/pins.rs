@@ -3,7 +3,6 @@
 use super::client::{self, RequestState};
 use super::logs::{progress, stored};
 use super::pending::{fields, previewed};
-use super::table::name;
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{Language, Pin, Variable, say};
@@ -72,7 +71,7 @@ impl Pinned {
                     let next = next.filter(|next| *next != now);
                     (now, next)
                 });
-                let name = name(world, variable, language);
+                let name = variable_name(world, variable, language);
                 let values = values.collect();
                 pinned.variables.push(PinnedVariable { name, values });
             } else if let Pin::Message(id) = *pin {
@@ -146,4 +145,15 @@ fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
     let view = client::view(store, status);
     let ends = format!("{} → {}", status.client, view.server);
     PinnedCard { pin, ends, text: view.text, state: view.outcome, request: Some(view.state) }
+}
+
+/// The heading of a variable.
+pub(super) fn variable_name(world: &World, variable: Variable, language: Language) -> String {
+    let is_leaders = matches!(variable, Variable::NextIndex | Variable::MatchIndex);
+    let leader = if is_leaders { world.leader() } else { None };
+    match leader {
+        Some(leader) => say!(language, "pin-of-leader", server = leader, name = variable.name()),
+        None if variable == Variable::Store => say!(language, "store").to_owned(),
+        None => variable.name().to_owned(),
+    }
 }

@@ -157,7 +157,7 @@ fn entries_shrink_before_they_are_hidden_and_hidden_ones_are_counted() {
     assert_eq!(table(4, 568), (false, 1, 0, 0));
     assert_eq!(table(11, 568), (true, 1, 0, 0));
     assert_eq!(table(11, 346), (true, 1, 0, 0), "the 12 indexes of Figure 7 on a phone");
-    assert_eq!(table(39, 568), (true, 18, 17, 1));
+    assert_eq!(table(39, 568), (true, 19, 18, 1));
 }
 
 #[test]

@@ -1,0 +1,137 @@
+//! Translates the log table to SVG. `web/src/panel/logs/table.rs` does the same for the page.
+
+mod cell;
+
+use crate::Picture;
+use crate::pen::{Pen, lines, shortened};
+use scenario::say;
+use sim::RoleKind;
+use view::geometry::{Anchor, Point, Rect, Size};
+use view::internal::drawing::{
+    COMMAND_PADDING, CellMark, Colour, Font, GAP, LogsDrawing, Mark, RowDrawing, Shape, SideColumn,
+    SideValue,
+};
+
+const ROW: f64 = 28.0;
+const HEAD: f64 = 24.0;
+const SMALL: Font = Font::new(11.0).code();
+const LARGE: Font = Font::new(12.5).code();
+
+pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
+    let table = drawing.table;
+    let rows = drawing.rows();
+    let width = width - 2.0 * Picture::MARGIN;
+
+    // The left edge of each column after the names, and the right edge of the last.
+    let mut edges = vec![table.name_width];
+    for width in table.widths.iter().chain(table.side.iter().map(|(_, width)| width)) {
+        edges.push(edges[edges.len() - 1] + width);
+    }
+    let side_edges = &edges[table.widths.len()..];
+
+    // An animation needs the same opening tag throughout, so it has no height: servers can join.
+    pen.part("logs");
+    pen.open_panel("logs", Picture::MARGIN, Size { width, height: 0.0 });
+    pen.part("headings");
+    for (index, column) in (table.first.0..).zip(0..table.widths.len()) {
+        let at = Point::new(f64::midpoint(edges[column], edges[column + 1] - GAP), 15.0);
+        pen.shape(&Shape::text(index.to_string(), at, SMALL, Colour::Muted));
+    }
+    for (&(column, _), &edges) in table.side.iter().zip(side_edges.array_windows()) {
+        pen.shape(&side_text(drawing.heading(column), column, edges, 15.0, SMALL, Colour::Muted));
+    }
+
+    for (position, row) in rows.iter().enumerate() {
+        let RowDrawing { id, role, sign, outside, cells, values } = row;
+        let y = HEAD + ROW * position as f64;
+        pen.part(format!("log of {id}"));
+        pen.shape(&sign.clone().at(Point::new(8.0, y + 13.0)));
+        let font = LARGE.bold().anchored(Anchor::Start);
+        pen.shape(&Shape::text(id.to_string(), Point::new(19.0, y + 17.0), font, Colour::Ink));
+        if let Some((count, title)) = outside {
+            let at = Point::new(table.name_width - GAP, y + 17.0);
+            let count = Shape::text(count, at, SMALL.anchored(Anchor::End), Colour::Muted);
+            pen.shape(&count.marked(Mark::Outside).titled(title));
+        }
+
+        for cell in cells {
+            let x = edges[cell.columns.start];
+            let rect = Rect { x, y, width: edges[cell.columns.end] - x - GAP, height: ROW - GAP };
+            pen.part(format!("{id} at {}", cell.columns.start));
+            pen.shape(&cell::draw(cell, rect, *role == RoleKind::Down));
+        }
+
+        pen.part(format!("values of {id}"));
+        for (value, &edges) in values.iter().zip(side_edges.array_windows()) {
+            pen.shape(&side_value(value, edges, y + 17.0));
+        }
+    }
+    pen.part("logs end");
+    pen.close_panel(HEAD + ROW * rows.len() as f64 + 6.0);
+
+    pen.part("logs legend");
+    let font = Font::new(11.0).anchored(Anchor::Start);
+    for line in lines(&legend(drawing, &rows).join(" · "), width, font.size) {
+        let at = Point::new(Picture::MARGIN, pen.height() + 7.0);
+        pen.shape(&Shape::text(line, at, font, Colour::Muted));
+        pen.down(14.0);
+    }
+}
+
+fn side_value(value: &SideValue, edges: [f64; 2], y: f64) -> Shape {
+    let SideValue { column, text, next, is_lost } = value;
+    let text = next.as_ref().map_or(text.clone(), |next| format!("{text} → {next}"));
+    if *column == SideColumn::Store {
+        return side_text(&text, *column, edges, y, SMALL, Colour::Muted);
+    }
+    side_text(&text, *column, edges, y, LARGE, if *is_lost { Colour::Muted } else { Colour::Ink })
+}
+
+fn side_text(
+    text: &str,
+    column: SideColumn,
+    [left, right]: [f64; 2],
+    y: f64,
+    font: Font,
+    colour: Colour,
+) -> Shape {
+    let (x, anchor, padding) = match column {
+        SideColumn::Store => (left + 8.0, Anchor::Start, COMMAND_PADDING),
+        SideColumn::Commit | SideColumn::Applied | SideColumn::Pinned(_) => {
+            (f64::midpoint(left, right - GAP), Anchor::Middle, GAP)
+        }
+    };
+    let shown = shortened(text, right - left - padding, font);
+    let title = if shown == text { "" } else { text };
+    Shape::text(shown, Point::new(x, y), font.anchored(anchor), colour).titled(title)
+}
+
+/// The meaning of the marks that occur, and each shortened command in full, because paper has no tooltips.
+fn legend(drawing: &LogsDrawing, rows: &[RowDrawing]) -> Vec<String> {
+    let LogsDrawing { logs, language, .. } = *drawing;
+    let mut entries = logs.rows.iter().flat_map(|row| row.cells.iter().flatten());
+    let mut parts = Vec::new();
+    if entries.clone().any(|entry| !entry.is_committed) {
+        parts.push(say!(language, "scene.logs-dashed").to_owned());
+    }
+    if entries.any(|entry| entry.conflicts) {
+        parts.push(say!(language, "legend-red", meaning = say!(language, "legend-conflict")));
+    }
+    if logs.rows.iter().any(|row| row.snapshot.is_some_and(|last| last.index >= logs.first)) {
+        parts.push(say!(language, "legend-snapshot").to_owned());
+    }
+    if logs.rows.iter().any(|row| row.next_index.is_some()) {
+        parts.push("▲\u{a0}nextIndex · ◆\u{a0}matchIndex".to_owned());
+    }
+
+    for cell in rows.iter().flat_map(|row| &row.cells) {
+        for mark in &cell.marks {
+            let CellMark::Command(command) = mark else { continue };
+            let note = format!("{}:\u{a0}{command}", logs.first.0 + cell.columns.start as u64);
+            if !drawing.fits(command, cell.columns.clone()) && !parts.contains(&note) {
+                parts.push(note);
+            }
+        }
+    }
+    parts
+}

@@ -1,0 +1,320 @@
+//! The log table: a row for each server, and a cell for each index.
+
+use super::icons;
+use super::mark::Mark;
+use super::paint::{Colour, Font};
+use super::shape::Shape;
+use crate::frame::facts::Facts;
+use crate::frame::pins::PinnedVariable;
+use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, SideColumn, Table};
+use crate::frame::{Cell, Concern, LogRow, Logs};
+use crate::geometry::{Point, code_width};
+use core::ops::Range;
+use raft::{Index, LogPosition, NodeId, Term};
+use scenario::{Language, say};
+use sim::RoleKind;
+
+/// The text in place of a missing value.
+const NONE: &str = "–";
+
+/// A server's row.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RowDrawing {
+    /// The server.
+    pub id: NodeId,
+    /// Its role. The entries of a server that is down are paler.
+    pub role: RoleKind,
+    /// The sign of that role, with its name as the title.
+    pub sign: Shape,
+    /// The number of entries outside the table, as `‹17`, and the same in words.
+    pub outside: Option<(String, String)>,
+    /// The cells, which cover all indexes.
+    pub cells: Vec<CellDrawing>,
+    /// A value for each side column.
+    pub values: Vec<SideValue>,
+}
+
+/// An entry, a snapshot or an empty place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CellDrawing {
+    /// The positions of the columns that it covers.
+    pub columns: Range<usize>,
+    /// The term, which decides the colour.
+    pub term: Term,
+    /// The whole command and its state, in words.
+    pub title: String,
+    /// Everything that differs from a plain box with a dashed border.
+    pub marks: Vec<CellMark>,
+}
+
+/// A detail of a cell.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CellMark {
+    /// No border: the log has no entry here.
+    Empty,
+    /// Stripes, and the indexes that a snapshot replaced.
+    Snapshot(String),
+    /// A solid border and a fill: the server knows that the entry is committed.
+    Committed,
+    /// Hatching: the entry is not on disk yet.
+    Unsynced,
+    /// A thick left edge: the entry holds a configuration.
+    Configuration,
+    /// Red: the leader has another entry at this index.
+    Conflicting,
+    /// A crack: the entry on disk is corrupt.
+    Corrupt,
+    /// The command. A renderer ends it with an ellipsis if it does not fit.
+    Command(String),
+    /// The term, in the corner.
+    Term,
+    /// The term alone, in the middle.
+    OnlyTerm,
+    /// The leader's `nextIndex` or `matchIndex`.
+    Pointer(Pointer),
+    /// A frame, and the number of a step towards a violation.
+    Step(Concern),
+}
+
+/// A sign that points at one index.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pointer {
+    /// The sign, with its meaning as the title.
+    pub shape: Shape,
+    /// The position, in shares of the cell's width and height.
+    pub place: Point,
+}
+
+/// A value right of the entries.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideValue {
+    /// The column.
+    pub column: SideColumn,
+    /// The value. A renderer ends a store with an ellipsis if it does not fit.
+    pub text: String,
+    /// The value that the previewed message would give it.
+    pub next: Option<String>,
+    /// True if the server has lost the value in a crash.
+    pub is_lost: bool,
+}
+
+/// The log table, from which the renderers take its headings and rows.
+#[derive(Clone, Copy, Debug)]
+pub struct LogsDrawing<'a> {
+    /// The entries.
+    pub logs: &'a Logs,
+    /// The columns.
+    pub table: &'a Table,
+    /// The facts about the run.
+    pub facts: &'a Facts,
+    /// The pinned variables.
+    pub pinned: &'a [PinnedVariable],
+    /// True if the leader's `nextIndex` and `matchIndex` are marked.
+    pub shows_progress: bool,
+    /// The language.
+    pub language: Language,
+}
+
+impl LogsDrawing<'_> {
+    /// The heading of a side column.
+    #[must_use]
+    pub fn heading(&self, column: SideColumn) -> &str {
+        match column {
+            SideColumn::Commit => say!(self.language, "commit"),
+            SideColumn::Applied => say!(self.language, "applied"),
+            SideColumn::Store => say!(self.language, "store"),
+            SideColumn::Pinned(position) => self.pinned.get(position).map_or("", |it| &it.name),
+        }
+    }
+
+    /// The term of the newest leader, whose colour `nextIndex` and `matchIndex` have.
+    #[must_use]
+    pub fn leader_term(&self) -> Term {
+        let leaders = self.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
+        leaders.map(|row| row.term).max().unwrap_or_default()
+    }
+
+    /// The rows.
+    #[must_use]
+    pub fn rows(&self) -> Vec<RowDrawing> {
+        let rows = self.logs.rows.iter().enumerate().map(|(position, row)| RowDrawing {
+            id: row.id,
+            role: row.standing,
+            sign: self.sign(row),
+            outside: self.outside(self.table.hidden[position]),
+            cells: self.cells(row),
+            values: self
+                .table
+                .side
+                .iter()
+                .map(|(column, _)| self.value(position, *column))
+                .collect(),
+        });
+        rows.collect()
+    }
+
+    fn sign(&self, row: &LogRow) -> Shape {
+        if self.facts.gaps.role.contains(row.id) {
+            let sign =
+                Shape::text("?", Point::new(0.0, 5.0), Font::new(15.0).bold(), Colour::Muted);
+            return sign.titled(self.language.part("standing", "unknown", 0));
+        }
+        icons::role(row.standing, row.term).titled(self.language.part(
+            "standing",
+            row.standing.id(),
+            0,
+        ))
+    }
+
+    fn outside(&self, [before, after]: [u64; 2]) -> Option<(String, String)> {
+        let text = match (before, after) {
+            (0, 0) => return None,
+            (_, 0) => format!("‹{before}"),
+            (0, _) => format!("{after}›"),
+            _ => format!("‹{}›", before + after),
+        };
+        Some((text, say!(self.language, "logs-hidden", count = before + after)))
+    }
+
+    fn cells(&self, row: &LogRow) -> Vec<CellDrawing> {
+        let mut cells = Vec::new();
+        let mut compacted = 0;
+        if let Some(last) = row.snapshot
+            && last.index >= self.logs.first
+        {
+            compacted = self.column_of(last.index).map_or(row.cells.len(), |column| column + 1);
+            cells.push(self.snapshot(last, 0..compacted));
+        }
+
+        for (column, entry) in row.cells.iter().enumerate().skip(compacted) {
+            let columns = column..column + 1;
+            cells.push(match entry {
+                Some(entry) => self.entry(entry, columns),
+                None => CellDrawing {
+                    columns,
+                    term: Term(0),
+                    title: String::new(),
+                    marks: vec![CellMark::Empty],
+                },
+            });
+        }
+
+        if self.shows_progress {
+            let next = Shape::path("M0-3.5 4 3H-4Z").marked(Mark::NextIndex);
+            let matched = Shape::path("M0-3.5 3.5 0 0 3.5-3.5 0Z").marked(Mark::MatchIndex);
+            self.point_at(
+                &mut cells,
+                row.next_index,
+                next.titled(say!(self.language, "legend-next")),
+            );
+            self.point_at(
+                &mut cells,
+                row.match_index,
+                matched.titled(say!(self.language, "legend-match")),
+            );
+        }
+        if let Some((index, concern)) = row.concern
+            && let Some(column) = self.column_of(index)
+            && let Some(cell) = cells.iter_mut().find(|cell| cell.columns.contains(&column))
+        {
+            cell.marks.push(CellMark::Step(concern));
+        }
+        cells
+    }
+
+    /// The position of an index's column, if the table has it.
+    fn column_of(&self, index: Index) -> Option<usize> {
+        let column = index.0.checked_sub(self.logs.first.0)?;
+        if column < self.logs.columns as u64 { Some(column as usize) } else { None }
+    }
+
+    fn width(&self, columns: Range<usize>) -> f64 {
+        self.table.widths[columns].iter().sum()
+    }
+
+    /// True if a cell over these columns shows this text whole.
+    #[must_use]
+    pub fn fits(&self, text: &str, columns: Range<usize>) -> bool {
+        code_width(text, COMMAND_SIZE) + COMMAND_PADDING <= self.width(columns)
+    }
+
+    /// Puts a sign in the column of its index, also within a snapshot. On the lower edge it hides no text.
+    fn point_at(&self, cells: &mut [CellDrawing], index: Option<Index>, sign: Shape) {
+        let Some(column) = index.and_then(|index| self.column_of(index)) else { return };
+        let Some(cell) = cells.iter_mut().find(|cell| cell.columns.contains(&column)) else {
+            return;
+        };
+
+        let middle = self.width(cell.columns.start..column) + self.table.widths[column] / 2.0;
+        let y = if cell.marks.contains(&CellMark::Empty) { 0.5 } else { 1.0 };
+        cell.marks.push(CellMark::Pointer(Pointer {
+            shape: sign.fill(Colour::Solid(self.leader_term())),
+            place: Point::new(middle / self.width(cell.columns.clone()), y),
+        }));
+    }
+
+    fn snapshot(&self, last: LogPosition, columns: Range<usize>) -> CellDrawing {
+        // A part of an index would read as another, so a narrow cell has only its stripes.
+        let mut range = format!("1–{}", last.index);
+        if !self.fits(&range, columns.clone()) {
+            range.clear();
+        }
+
+        let mut marks = vec![CellMark::Snapshot(range)];
+        if !self.table.is_compact {
+            marks.push(CellMark::Term);
+        }
+        let title = say!(self.language, "compacted", index = last.index, term = last.term);
+        CellDrawing { columns, term: last.term, title, marks }
+    }
+
+    fn entry(&self, entry: &Cell, columns: Range<usize>) -> CellDrawing {
+        let language = self.language;
+        let term = say!(language, "term", term = entry.term.0);
+        let mut words = vec![entry.label.as_str(), &term];
+        if !entry.is_committed {
+            words.push(say!(language, "uncommitted"));
+        }
+
+        let mut marks = Vec::new();
+        for (applies, mark, word) in [
+            (entry.is_committed, CellMark::Committed, say!(language, "committed")),
+            (!entry.is_durable, CellMark::Unsynced, say!(language, "not-durable")),
+            (entry.conflicts, CellMark::Conflicting, say!(language, "conflicts")),
+            (entry.is_corrupt, CellMark::Corrupt, say!(language, "mark.disk-corrupt")),
+            (entry.is_configuration, CellMark::Configuration, ""),
+        ] {
+            if applies {
+                marks.push(mark);
+                words.push(word);
+            }
+        }
+        words.retain(|word| !word.is_empty());
+
+        if self.table.is_compact || entry.label.is_empty() {
+            marks.push(CellMark::OnlyTerm);
+        } else {
+            marks.extend([CellMark::Command(entry.label.clone()), CellMark::Term]);
+        }
+        CellDrawing { columns, term: entry.term, title: words.join(", "), marks }
+    }
+
+    fn value(&self, position: usize, column: SideColumn) -> SideValue {
+        let row = &self.logs.rows[position];
+        let gaps = self.facts.gaps;
+        let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
+        match (column, &row.volatile) {
+            (SideColumn::Pinned(variable), _) => {
+                let pinned = self.pinned.get(variable).and_then(|it| it.values.get(position));
+                (value.text, value.next) = pinned.cloned().unwrap_or_default();
+            }
+            (_, None) => value.is_lost = !gaps.role.contains(row.id),
+            (SideColumn::Commit, _) if gaps.commit.contains(row.id) => {}
+            (SideColumn::Applied, _) if gaps.applied.contains(row.id) => {}
+            (SideColumn::Commit, Some(state)) => value.text = state.commit.0.to_string(),
+            (SideColumn::Applied, Some(state)) => value.text = state.applied.0.to_string(),
+            (SideColumn::Store, Some(state)) => value.text.clone_from(&state.store),
+        }
+        value
+    }
+}

@@ -1,0 +1,167 @@
+//! Translates the log table to HTML. `picture/src/logs` does the same for pictures.
+
+use crate::panel::broken::of_kind;
+use crate::panel::word::named;
+use crate::panel::{pins, shape, standing_class, term_class};
+use raft::NodeId;
+use scenario::say;
+use view::geometry::Round;
+use view::internal::drawing::{
+    CellDrawing, CellMark, GAP, LogsDrawing, Mark, Pointer, RowDrawing, SideColumn, SideValue,
+};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The table. `asked` is the entry that the user asked about.
+pub(super) fn draw(
+    drawing: &LogsDrawing,
+    asked: Option<(NodeId, usize)>,
+    onclick: Option<Callback<MouseEvent>>,
+) -> Html {
+    let LogsDrawing { table, facts, language, .. } = *drawing;
+
+    // The content security policy forbids `style`, but not the older `width`.
+    let mut widths = vec![table.name_width];
+    widths.extend(&table.widths);
+    widths.extend(table.side.iter().map(|(_, width)| width));
+    let total: f64 = widths.iter().map(|width| width - GAP).sum();
+    let columns =
+        widths.iter().map(|width| html! { <col width={percent((width - GAP) / total)} /> });
+
+    let indexes = (table.first.0..).take(table.widths.len());
+    let class = classes!(
+        table.is_compact.then_some("is-compact"),
+        (!facts.names.is_empty()).then_some("has-names")
+    );
+    html! {
+        <table {class} translate="no">
+            <colgroup>{ for columns }</colgroup>
+            <thead>
+                <tr>
+                    <td><span class="unseen">{ say!(language, "server") }</span></td>
+                    { for indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> }) }
+                    { for table.side.iter().map(|(column, _)| heading(drawing, *column)) }
+                </tr>
+            </thead>
+            <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, asked)) }</tbody>
+        </table>
+    }
+}
+
+fn percent(share: f64) -> String {
+    format!("{}%", (100.0 * share).fine())
+}
+
+fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
+    let text = drawing.heading(column);
+    let content = match column {
+        SideColumn::Commit => named("committed", text, drawing.language),
+        SideColumn::Applied => named("applied", text, drawing.language),
+        SideColumn::Store => named("store", text, drawing.language),
+        SideColumn::Pinned(_) => text.into(),
+    };
+    html! { <th class={side_class(column)} scope="col">{ content }</th> }
+}
+
+const fn side_class(column: SideColumn) -> &'static str {
+    match column {
+        SideColumn::Commit | SideColumn::Applied => "number",
+        SideColumn::Store => "stored",
+        SideColumn::Pinned(_) => "number is-pinned",
+    }
+}
+
+fn row(row: RowDrawing, drawing: &LogsDrawing, asked: Option<(NodeId, usize)>) -> Html {
+    let RowDrawing { id, role, sign, outside, cells, values } = row;
+    let cells = cells.into_iter().map(|it| {
+        let index = drawing.table.first.0 + it.columns.start as u64;
+        cell(it, index, asked == Some((id, index as usize)))
+    });
+    html! {
+        <tr key={id.number()} data-server={id.number().to_string()} class={standing_class(role)}>
+            <th scope="row">
+                <svg class="sign" viewBox="-9 -8 18 16" role="img" aria-label={sign.title.clone()}>
+                    { shape::draw(&sign.titled("")) }
+                </svg>
+                { id.to_string() }
+                if let Some((count, title)) = outside {
+                    <small class={Mark::Outside.name()} role="img" aria-label={title.clone()} {title}>
+                        { count }
+                    </small>
+                }
+                if let Some(name) = drawing.facts.short_name(id) {
+                    <small class="log-name" title={drawing.facts.name(id).map(str::to_owned)}>
+                        { name }
+                    </small>
+                }
+            </th>
+            { for cells }
+            { for values.into_iter().map(|it| value(it, drawing.language)) }
+        </tr>
+    }
+}
+
+fn cell(
+    CellDrawing { columns, term, title, marks }: CellDrawing,
+    index: u64,
+    is_asked: bool,
+) -> Html {
+    let mut class = classes!(Mark::Cell.name(), term_class(term), is_asked.then_some("is-asked"));
+    let mut entry_index = Some(index.to_string());
+    let mut contents = Vec::new();
+    for mark in marks {
+        match mark {
+            CellMark::Empty => {
+                class.push(Mark::Empty.name());
+                entry_index = None;
+            }
+            CellMark::Snapshot(range) => {
+                class.push(Mark::Snapshot.name());
+                contents.push(text("command", range));
+                entry_index = None;
+            }
+            CellMark::Committed => class.push(Mark::Committed.name()),
+            CellMark::Unsynced => class.push(Mark::Unsynced.name()),
+            CellMark::Configuration => class.push(Mark::Configuration.name()),
+            CellMark::Conflicting => class.push(Mark::Conflicting.name()),
+            CellMark::Corrupt => class.push(Mark::Corrupt.name()),
+            CellMark::Command(command) => contents.push(text("command", command)),
+            CellMark::Term => contents.push(text("of-term", term.0.to_string())),
+            CellMark::OnlyTerm => {
+                class.push(Mark::OnlyTerm.name());
+                contents.push(text("of-term", term.0.to_string()));
+            }
+            CellMark::Pointer(Pointer { shape, place }) => contents.push(html! {
+                <svg class="pointer" role="img" aria-label={shape.title.clone()}>
+                    <svg x={percent(place.x)} y={percent(place.y)}>{ shape::draw(&shape) }</svg>
+                </svg>
+            }),
+            CellMark::Step(step) => {
+                class.push(Mark::Concerned.name());
+                let class = classes!("step", term_class(step.term), of_kind(step.kind));
+                contents.push(html! {
+                    <span {class} aria-hidden="true"><b class="place">{ step.number }</b></span>
+                });
+            }
+        }
+    }
+
+    let colspan = columns.len().to_string();
+    html! {
+        <td key={index} {class} {colspan} data-index={entry_index} title={title.clone()}>
+            { for contents }
+            if !title.is_empty() { <span class="unseen">{ title }</span> }
+        </td>
+    }
+}
+
+/// A visible text of a cell. Screen readers get the cell's title instead.
+fn text(class: &'static str, text: String) -> Html {
+    html! { <span {class} aria-hidden="true">{ text }</span> }
+}
+
+fn value(SideValue { column, text, next, is_lost }: SideValue, language: Language) -> Html {
+    let title = if is_lost { say!(language, "volatile").to_owned() } else { text.clone() };
+    let class = classes!(side_class(column), is_lost.then_some("is-gone"));
+    html! { <td {class} {title}>{ pins::value(&(text, next)) }</td> }
+}
