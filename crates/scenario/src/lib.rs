@@ -66,7 +66,7 @@ pub use model::aim::{Aim, server_name};
 pub use model::comparison::{Change, Comparison, told_apart};
 pub use model::cost::{Cost, Metric, cost_of_one};
 pub use model::expect::{Claim, Expect, Fact, RequestFate, SourceLine};
-pub use model::marked::Marked;
+pub use model::marked::{Marked, StageDetail};
 pub use model::moment::Moment;
 pub use model::pin::{Pin, Variable};
 pub use model::scenario::{Note, Scenario};

@@ -32,6 +32,54 @@ pub enum Marked {
     SecondRun,
     /// The first run again, from this note on: `first-run`.
     FirstRun,
+    /// A detail that the stage shows, whatever the text says: `store`.
+    Show(StageDetail),
+    /// A detail that it hides: `no store`.
+    Hide(StageDetail),
+}
+
+/// A part of the stage whose default is guessed from the words of a lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StageDetail {
+    /// Indexes, terms and no-ops, in the whole lesson.
+    Indexes,
+    /// The Candidate lane, in the whole lesson.
+    Candidates,
+    /// The applied values below each server.
+    Store,
+    /// The line with the last request of a client.
+    Reply,
+    /// The size of a majority.
+    Majority,
+    /// The indexes beside the logs, as answers to the question.
+    IndexAnswers,
+}
+
+impl StageDetail {
+    const ALL: [Self; 6] = [
+        Self::Indexes,
+        Self::Candidates,
+        Self::Store,
+        Self::Reply,
+        Self::Majority,
+        Self::IndexAnswers,
+    ];
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Indexes => "index",
+            Self::Candidates => "candidates",
+            Self::Store => "store",
+            Self::Reply => "reply",
+            Self::Majority => "majority",
+            Self::IndexAnswers => "index-answers",
+        }
+    }
+
+    fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|detail| detail.name().eq_ignore_ascii_case(name))
+    }
 }
 
 impl Marked {
@@ -63,7 +111,14 @@ impl Marked {
             "second-run" => Ok(Self::SecondRun),
             "first-run" => Ok(Self::FirstRun),
             "none" => Ok(Self::Nothing),
-            _ => Err(words.error(first, phrase!("wants-mark"))),
+            "no" => {
+                let word = words.item();
+                let detail = word.and_then(|it| StageDetail::named(it.text));
+                detail.map(Self::Hide).ok_or_else(|| words.error(word, phrase!("wants-detail")))
+            }
+            name => StageDetail::named(name)
+                .map(Self::Show)
+                .ok_or_else(|| words.error(first, phrase!("wants-mark"))),
         }
     }
 }
@@ -91,6 +146,8 @@ impl fmt::Display for Marked {
             Self::Client => f.write_str("client"),
             Self::SecondRun => f.write_str("second-run"),
             Self::FirstRun => f.write_str("first-run"),
+            Self::Show(detail) => f.write_str(detail.name()),
+            Self::Hide(detail) => write!(f, "no {}", detail.name()),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
             Self::Pin(Some(pin)) => pin.fmt(f),
         }

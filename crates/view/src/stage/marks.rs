@@ -5,7 +5,7 @@ use super::lane::Lane;
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
-use scenario::{Marked, Note, Word, say};
+use scenario::{Marked, Note, say};
 use sim::{MessageKind, World};
 
 /// Frames the entries that the sentence names, and gives a refusal its word.
@@ -67,17 +67,14 @@ fn next_index(world: &World, id: NodeId) -> Option<Index> {
     leader.peers.iter().find(|peer| peer.id == id).map(|peer| peer.next_index)
 }
 
-/// Writes each server's first values below it, if the note speaks of applying.
-pub(super) fn show_stores(stage: &mut Stage, note: &str, play: &Playback, language: Language) {
-    let Some(word) = Word::named("applied").and_then(|word| word.find(note, language)) else {
-        return;
-    };
+/// Writes each server's first values below it.
+pub(super) fn show_stores(stage: &mut Stage, play: &Playback, language: Language) {
     for actor in &mut stage.servers {
         let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
         let values = running.iter().flat_map(|it| it.store().iter()).take(2);
         let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
         if !values.is_empty() && actor.note.is_empty() {
-            actor.note = format!("{}: {}", &note[word.clone()], values.join(" "));
+            actor.note = say!(language, "stage-applied", values = values.join(" "));
         }
     }
 }

@@ -7,6 +7,7 @@ use super::marks::{light, mark, show_stores};
 use super::scene::{Kind, Scene};
 use crate::frame::headline::Headline;
 use crate::frame::{Frame, GoalView, LessonView, QuestionView};
+use crate::state::details::NoteDetails;
 use crate::state::plan::Plan;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
@@ -15,7 +16,7 @@ use playback::internal::Health;
 use playback::{Lesson, Playback};
 use raft::Index;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
-use scenario::{Aim, Choice, Marked, Note, Pin, Word, say};
+use scenario::{Aim, Marked, Note, Pin, Word, say};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,6 +47,7 @@ impl Narration {
         if !is_shown || !has_room {
             return None;
         }
+
         let plan = store.staging.plan?;
         let play = &store.play;
         let language = store.language;
@@ -62,21 +64,24 @@ impl Narration {
         if frame.embed.is_some() {
             return Some(narration);
         }
+
         let lesson = play.lesson()?;
         let view = frame.lesson.as_ref()?;
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         narration.number = place.map(|place| place + 1);
         narration.word =
             store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
-        narration.narrate(lesson, view, play);
+
+        let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
+        let details = NoteDetails::of(lesson, is_asking, language);
+        narration.narrate(lesson, view, details, play);
         if let Some(note) = lesson.scenario.notes.get(lesson.place)
             && play.is_at_note()
         {
             mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
         }
-        let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
-        let speaks = view.note.to_ascii_lowercase().contains(say!(language, "stage-client"));
-        let has_reply = play.pins().iter().any(|it| matches!(it, Pin::Reply(_)))
+
+        let has_card = play.pins().iter().any(|it| matches!(it, Pin::Reply(_)))
             || lesson.scenario.teaching.has_mark(&Marked::Client);
         if let Some(passage) = lesson.passage {
             // The last note no longer describes the picture.
@@ -89,8 +94,8 @@ impl Narration {
             narration.status =
                 last.map(|timed| scenario::mark(&timed.act, language)).unwrap_or_default();
         } else if let Some(last) = frame.client.requests.first()
-            && speaks
-            && !has_reply
+            && details.has_reply
+            && !has_card
             && !is_asking
             && has_request(lesson)
         {
@@ -111,20 +116,25 @@ impl Narration {
         super::measures::is_long(&self.large)
     }
 
-    fn narrate(&mut self, lesson: &Lesson, view: &LessonView, play: &Playback) {
+    fn narrate(
+        &mut self,
+        lesson: &Lesson,
+        view: &LessonView,
+        details: NoteDetails,
+        play: &Playback,
+    ) {
         let language = self.scene.language;
         let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
         let asked = asked.map_or("", |it| it.text.read(language));
-        self.scene.hides_majority = asks_for_votes_later(lesson);
+        self.scene.hides_majority = details.hides_majority;
         if let Some(question) = &view.question {
-            self.ring(question);
+            self.ring(question, details.has_index_answers);
         }
+
         if let Some(question) = view.question.as_ref().filter(|it| !it.text.is_empty()) {
             self.large = question.text.clone();
             self.rest = view.note.clone();
             // Nothing may give the answer away.
-            self.scene.hides_majority |= self.scene.answers.is_empty()
-                && question.answers.iter().any(|it| it.label.parse::<u64>().is_ok());
             let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
             for entry in entries {
                 entry.conflicts = false;
@@ -139,8 +149,11 @@ impl Narration {
             self.rest = rest.to_owned();
             if play.is_at_note() {
                 light(&mut self.scene.stage, large, language);
-                show_stores(&mut self.scene.stage, &view.note, play, language);
             }
+        }
+
+        if details.has_store && play.is_at_note() {
+            show_stores(&mut self.scene.stage, play, language);
         }
     }
 
@@ -163,11 +176,9 @@ impl Narration {
     }
 
     /// Marks the servers and the indexes that are answers.
-    fn ring(&mut self, question: &QuestionView) {
+    fn ring(&mut self, question: &QuestionView, has_index_answers: bool) {
         let Scene { stage, hint, language, answers, .. } = &mut self.scene;
-        if question.is_open
-            && Word::named("index").is_some_and(|it| it.find(&question.text, *language).is_some())
-        {
+        if question.is_open && has_index_answers {
             let numbers = question.answers.iter().zip(0..);
             answers.extend(
                 numbers.filter_map(|(it, place)| Some((Index(it.label.parse().ok()?), place))),
@@ -192,17 +203,6 @@ impl Narration {
             }
         }
     }
-}
-
-/// True if a later question asks for a number of votes, which the stage must not show before.
-fn asks_for_votes_later(lesson: &Lesson) -> bool {
-    let Some(vote) = Word::named("vote") else { return false };
-    let later = lesson.place + 1..lesson.scenario.notes.len();
-    later.filter_map(|place| lesson.question_at(place)).any(|question| {
-        let is_number = question.answers.iter().any(|it| matches!(it.choice, Choice::Number(_)));
-        let mut languages = Language::ALL.iter().copied();
-        is_number && languages.any(|it| vote.find(question.text.read(it), it).is_some())
-    })
 }
 
 /// The key and the value that the open goal wants committed, if there is a leader that lacks them.

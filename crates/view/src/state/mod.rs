@@ -2,6 +2,7 @@
 
 pub mod choice;
 pub mod console;
+pub(crate) mod details;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;
 mod effect;

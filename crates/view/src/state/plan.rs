@@ -1,7 +1,8 @@
 //! The size of the stage for a whole run, and which runs it can show.
 
+use super::details;
 use raft::{Index, NodeId, Payload};
-use scenario::{Aim, Claim, Language, Marked, Scenario, Word};
+use scenario::{Aim, Scenario};
 use sim::internal::{ActKind, switches_manual};
 use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
 
@@ -77,7 +78,7 @@ impl Outlook {
             timeline.turn();
             outlook.include(Self::of(lesson, timeline.branch().script())?);
         }
-        outlook.has_candidate_lane |= has_goals || mentions(lesson, &["vote", "candidate"]);
+        outlook.has_candidate_lane |= has_goals || details::has_candidate_lane(lesson);
         if outlook.shows_all { Some(outlook) } else { None }
     }
 
@@ -103,7 +104,7 @@ impl Outlook {
             has_candidate_lane |= note.is_some() && run.world().servers().iter().any(is_candidate);
         }
 
-        let has_indexes = speaks_of_indexes(scenario);
+        let has_indexes = details::has_indexes(scenario);
         let length = |server: &Server| {
             let log = server.node().log();
             let commands =
@@ -144,30 +145,6 @@ fn has_manual_steps(script: &Script) -> bool {
 fn is_of_clocks(act: &Act) -> bool {
     matches!(ActKind::of(act), ActKind::Clock(_))
         && act.said().is_some_and(|(verb, _)| verb.name != "align")
-}
-
-/// True if a note, a mark or a violation names something that only a log with indexes shows.
-fn speaks_of_indexes(scenario: &Scenario) -> bool {
-    let mut marks = scenario.teaching.marks.iter();
-    // The sentence about a violation names an index.
-    let is_violated = scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
-    is_violated
-        || !scenario.script.settings.start.is_empty()
-        || marks.any(|(_, it)| matches!(it, Marked::Indexes | Marked::Entry(..) | Marked::Next(_)))
-        || mentions(scenario, &["index", "noop", "joint", "snapshot"])
-}
-
-/// True if a note uses one of these words of the glossary, in any language.
-fn mentions(scenario: &Scenario, words: &[&str]) -> bool {
-    for word in words.iter().filter_map(|id| Word::named(id)) {
-        for language in Language::ALL.iter().copied() {
-            let mut texts = scenario.notes.iter().map(|note| note.text.read(language));
-            if texts.any(|text| word.find(text, language).is_some()) {
-                return true;
-            }
-        }
-    }
-    false
 }
 
 /// True if the stage shows every fault of this world.

@@ -361,3 +361,41 @@ fn a_second_run_without_a_comparison_gets_a_warning() {
     assert!(*line == 5 && text.contains("compare"), "{line}: {text}");
     assert_eq!(warnings("compare raft pre-vote on"), []);
 }
+
+#[test]
+fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
+    type IsShown = fn(&Page) -> bool;
+    fn scene(page: &Page) -> &view::stage::Scene {
+        &page.telling.as_ref().unwrap().scene
+    }
+    let number = "Look.\nask How many?\nright 2\nwrong 1";
+    let cases: [(&str, &str, &str, IsShown); 6] = [
+        ("store", "S2 applies the entry.", "The same timeout applies to every follower.", |it| {
+            scene(it).stage.servers[1].note == "applied: x=1"
+        }),
+        ("index", "See index 2.", "Look.", |it| scene(it).stage.first.is_some()),
+        ("candidates", "Each has a vote.", "Look.", |it| !it.annotations.hides_candidate_lane),
+        ("reply", "The client is done.", "Look.", |it| {
+            !it.telling.as_ref().unwrap().status.is_empty()
+        }),
+        ("majority", "Look.", number, |it| !scene(it).hides_majority),
+        ("index-answers", "Look.\nask Which index?\nright 2\nwrong 1", number, |it| {
+            !scene(it).answers.is_empty()
+        }),
+    ];
+    for (detail, with, without, is_shown) in cases {
+        let notes = [
+            with.to_owned(),
+            format!("{with}\nmark no {detail}"),
+            without.to_owned(),
+            format!("{without}\nmark {detail}"),
+        ];
+        let shown = notes.map(|note| {
+            let run = "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 200ms put x 1";
+            let text = format!("{run}\nat 600ms\nnote {note}\nat 700ms\nnote End.\n");
+            let printed = scenario::print(&scenario::parse(&text).unwrap());
+            is_shown(&Page::of(&mut open(&format!("scenario/{printed}")), false))
+        });
+        assert_eq!(shown, [true, false, false, true], "{detail}");
+    }
+}

@@ -1,0 +1,106 @@
+//! The details that the stage shows for a lesson. A `mark` line decides; without one, the words of the
+//! lesson do.
+//!
+//! Invariant: no other module searches a lesson for glossary words to decide what the stage draws.
+
+use playback::Lesson;
+use scenario::{Choice, Claim, Language, Marked, Scenario, StageDetail, Text, Word, say};
+
+/// The details of one note.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct NoteDetails {
+    pub(crate) has_store: bool,
+    pub(crate) has_reply: bool,
+    /// True if the numbers among the answers are indexes, which can be clicked beside the logs.
+    pub(crate) has_index_answers: bool,
+    /// True if the size of a majority could give an answer away.
+    pub(crate) hides_majority: bool,
+}
+
+impl NoteDetails {
+    /// The details of a lesson's current note. `is_asking` is true while its question is shown.
+    pub(crate) fn of(lesson: &Lesson, is_asking: bool, language: Language) -> Self {
+        let Some(note) = lesson.scenario.notes.get(lesson.place) else { return Self::default() };
+        let marked = |detail| choice(lesson.scenario.teaching.marks_at(note.moment), detail);
+
+        // A timeout also "applies" to a server, so the note must name something that is applied.
+        let text = note.text.read(language);
+        let names_entry = text.contains('=')
+            || text.contains("lastApplied")
+            || uses(text, &["entry", "committed", "store", "index"], language);
+        let is_statement = !is_asking && lesson.goal().is_none();
+        let is_about_applying = is_statement && names_entry && uses(text, &["applied"], language);
+        let is_about_client = text.to_ascii_lowercase().contains(say!(language, "stage-client"));
+
+        let question = if is_asking { numeric_question(lesson, lesson.place) } else { None };
+        let asks_for_index =
+            question.is_some_and(|it| uses(it.read(language), &["index"], language));
+        let has_index_answers = marked(StageDetail::IndexAnswers).unwrap_or(asks_for_index);
+
+        let later = lesson.place + 1..lesson.scenario.notes.len();
+        let asks_for_votes_later = later
+            .filter_map(|place| numeric_question(lesson, place))
+            .any(|it| mentions(it, &["vote"]));
+        let may_be_answer = asks_for_votes_later || question.is_some() && !has_index_answers;
+
+        Self {
+            has_store: marked(StageDetail::Store).unwrap_or(is_about_applying),
+            has_reply: marked(StageDetail::Reply).unwrap_or(is_about_client),
+            has_index_answers,
+            hides_majority: !marked(StageDetail::Majority).unwrap_or(!may_be_answer),
+        }
+    }
+}
+
+/// True if the logs have indexes, terms and no-ops.
+pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
+    let mut marks = lesson.teaching.marks.iter().map(|(_, mark)| mark);
+    if let Some(is_shown) = choice(marks.clone(), StageDetail::Indexes) {
+        return is_shown;
+    }
+
+    // The sentence about a violation names an index.
+    let is_violated = lesson.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
+    is_violated
+        || !lesson.script.settings.start.is_empty()
+        || marks.any(|it| {
+            matches!(
+                it,
+                Marked::Indexes
+                    | Marked::Entry(..)
+                    | Marked::Next(_)
+                    | Marked::Show(StageDetail::IndexAnswers)
+            )
+        })
+        || lesson.notes.iter().any(|it| mentions(&it.text, &["index", "noop", "joint", "snapshot"]))
+}
+
+/// True if candidates get a lane, even if no note stops on one.
+pub(crate) fn has_candidate_lane(lesson: &Scenario) -> bool {
+    let marks = lesson.teaching.marks.iter().map(|(_, mark)| mark);
+    choice(marks, StageDetail::Candidates)
+        .unwrap_or_else(|| lesson.notes.iter().any(|it| mentions(&it.text, &["vote", "candidate"])))
+}
+
+/// The author's choice among these marks: true to show the detail. The last one counts.
+fn choice<'a>(marks: impl Iterator<Item = &'a Marked>, detail: StageDetail) -> Option<bool> {
+    let last =
+        marks.filter(|it| **it == Marked::Show(detail) || **it == Marked::Hide(detail)).last()?;
+    Some(*last == Marked::Show(detail))
+}
+
+/// The question at this note, if a number is among its answers.
+fn numeric_question(lesson: &Lesson, place: usize) -> Option<&Text> {
+    let question = lesson.question_at(place)?;
+    let has_number = question.answers.iter().any(|it| matches!(it.choice, Choice::Number(_)));
+    if has_number { Some(&question.text) } else { None }
+}
+
+/// True if a text uses one of these words of the glossary, in any language.
+fn mentions(text: &Text, words: &[&str]) -> bool {
+    Language::ALL.iter().any(|language| uses(text.read(*language), words, *language))
+}
+
+fn uses(text: &str, words: &[&str], language: Language) -> bool {
+    words.iter().filter_map(|id| Word::named(id)).any(|word| word.find(text, language).is_some())
+}
