@@ -57,6 +57,7 @@ use view::choice::{Panel, Tab, Theme};
 use view::frame::{Frame, Motion, Why};
 use view::geometry::Round;
 use view::geometry::text_width;
+use view::intent::Intent;
 use view::internal::drawing::{Font, LogsDrawing};
 use view::internal::measures::figure;
 use view::internal::{Facts, Headline, Pinned, Table};
@@ -151,6 +152,8 @@ impl Picture {
     fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Frame) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
+        // A new store explains a violation only after a message. This is also the first that the page sends.
+        store.dispatch(Intent::LogWidth(width as u32));
         if self.panels.contains(&Panel::Timeline) {
             store.dispatch(Msg::Fit);
         }

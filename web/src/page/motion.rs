@@ -49,6 +49,8 @@ impl Mover {
     /// Notes that the page was redrawn, so that elements may be new.
     pub(crate) fn redrawn(&mut self) {
         self.handles.forget_lost();
+        // The drawings of the timers and the veil have these attributes too, so Yew may have set them.
+        self.handles.forget_values(&["stroke-dashoffset", "width"]);
         self.messages.retain(|_, drawn| drawn.is_there());
     }
 

@@ -90,6 +90,11 @@ impl Handles {
         self.by_name.get_mut(name)
     }
 
+    /// Forgets the last values of these attributes, so that they are set again.
+    pub(crate) fn forget_values(&mut self, attributes: &[&str]) {
+        self.by_name.retain(|_, handle| !attributes.iter().any(|name| handle.says(name)));
+    }
+
     /// Forgets the elements that are no longer in the document, or have become others.
     pub(crate) fn forget_lost(&mut self) {
         let is_it = |handle: &Handle, name: &str| {

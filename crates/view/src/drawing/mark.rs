@@ -1,4 +1,6 @@
 //! The names of the shapes that have a meaning of their own.
+//!
+//! Invariant: each occurs in a run of `crates/scenario/corpus/marks` (`web/tests/pictures.test.mjs`).
 
 /// Defines [`Mark`] from one row for each.
 macro_rules! marks {
@@ -10,9 +12,6 @@ macro_rules! marks {
         }
 
         impl Mark {
-            /// All marks. The runs in `crates/scenario/corpus/marks` must show each.
-            pub const ALL: &[Self] = &[$(Self::$mark),*];
-
             /// The class of its element on the page, and its `data-mark` in a picture.
             #[must_use]
             pub const fn name(self) -> &'static str {
@@ -51,7 +50,7 @@ marks! {
     /// A link that is cut in one direction.
     OneWayCut = "one-way-cut",
     /// The settings of a link.
-    LinkLabel = "link-label",
+    LinkLabel = "link-settings",
     /// The border of a partition.
     Partition = "border",
     /// The border between separate clusters.

@@ -177,7 +177,7 @@ fn role_box(
 
     let servers = roles.servers.iter().filter(|(_, standing, _)| *standing == role);
     let ids: Vec<NodeId> = servers.clone().map(|(id, ..)| *id).collect();
-    let name_width = text_width(name, font.size).max(36.0);
+    let name_width = text_width(name, font.size).max(41.0);
     let mut names = Vec::new();
     for (&(id, _, term), place) in servers.zip(chips(stand, name_width, &ids)) {
         let name = facts.name(id).map_or_else(|| id.to_string(), str::to_owned);
