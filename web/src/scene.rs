@@ -83,6 +83,7 @@ pub(crate) fn scene(view: &Scene, annotations: &Annotations, notify: &Callback<P
         "scene",
         size,
         stage.first.map(|_| "has-indexes"),
+        view.has_wide_entries().then_some("has-wide-entries"),
         stage.plan.has_joint.then_some("has-joint"),
         annotations.clusters.as_ref().map(|_| "has-clusters"),
         annotations.hides_candidate_lane.then_some("has-two-lanes"),
@@ -344,6 +345,8 @@ fn body(standing: RoleKind, timer: Html) -> Html {
 
 fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     let mut class = classes!(term_class(it.term));
+    let text = view.entry(it);
+    let mut title = None;
     let mut term = None;
     for detail in details {
         match detail {
@@ -352,15 +355,21 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
             EntryMark::Unsynced => class.push("is-unsynced"),
             EntryMark::Conflicting => class.push("is-struck"),
             EntryMark::Highlighted => class.push("is-named"),
+            EntryMark::Long(ems) => {
+                // The stylesheet has twelve steps, each of 1.5 em.
+                class.push(classes!("is-long", at((2 * ems).div_ceil(3).min(12))));
+                title = Some(text.clone());
+            }
             EntryMark::Term(text) => term = Some(text),
         }
     }
-    if 0 < it.covers {
+
+    if it.covers > 0 {
         class.push(format!("covers {}", at(it.covers)));
     }
     html! {
-        <li {class}>
-            { view.entry(it) }
+        <li {class} {title}>
+            <span class="command">{ text }</span>
             if let Some(term) = term {
                 <small data-term={it.term.0.to_string()}><span>{ term }</span></small>
             }

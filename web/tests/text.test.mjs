@@ -7,35 +7,45 @@ import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
 import { VIEWS, visit } from './support/views.mjs';
 
-/** The faults that are older than this test, by view. Remove one when you fix it, and never add one. */
+/** The faults that are older than this test, by view. One that no longer occurs fails the test. Never add one. */
 const KNOWN = {
-  lesson: ['clipped .front-bar .front-brand'],
   settings: ['ellipsis .column .why-line', 'ellipsis .drawer .hint'],
-  scenario: ['covered .cluster .panel-head', 'ellipsis .column .why-line', 'ellipsis .drawer .hint'],
+  scenario: ['ellipsis .column .why-line', 'ellipsis .drawer .hint'],
   status: ['ellipsis .column .why-line'],
   search: ['ellipsis .column .why-line'],
-  comparison: ['covered .markers .marker'],
-  exercise: ['clipped .front-bar .front-brand'],
-  'README embed': ['covered .server .of-term'],
-  'crowded commands': ['covered .panel-head .legend', 'overlapped .entry .mark'],
 };
 
 const here = together();
+
+/** The known faults that occurred, for each group of views and language so far. */
+const visits = [];
 
 for (const [group, views] of Object.entries(VIEWS)) {
   for (const locale of LOCALES) {
     test(`all text of the ${group} can be read, in ${locale}`, async () => {
       const found = new Map();
+      const known = [];
       await visit(here, views, locale, async (page, view, size) => {
         for (const { kind, place, text } of await page.evaluate(illegibleText)) {
           const fault = `${kind} ${place}`;
-          if (!KNOWN[view]?.includes(fault)) found.set(`${view}: ${fault}`, `"${text}" at ${size}`);
+          if (KNOWN[view]?.includes(fault)) known.push(`${view}: ${fault}`);
+          else found.set(`${view}: ${fault}`, `"${text}" at ${size}`);
         }
       });
+      visits.push(known);
       assert.deepEqual([...found].map((it) => it.join(', such as ')), []);
     });
   }
 }
+
+test('each entry of KNOWN still occurs', (t) => {
+  if (visits.length < Object.keys(VIEWS).length * LOCALES.length) {
+    t.skip('not all views were visited');
+    return;
+  }
+  const entries = Object.entries(KNOWN).flatMap(([view, faults]) => faults.map((fault) => `${view}: ${fault}`));
+  assert.deepEqual(entries.filter((it) => !visits.flat().includes(it)), []);
+});
 
 const NARROW = 'width: 40px; white-space: nowrap';
 const DOTTED = `${NARROW}; overflow: hidden; text-overflow: ellipsis`;
@@ -55,6 +65,10 @@ const SAMPLES = [
   ['<svg width="40" height="30"><text y="20">wider than its picture</text></svg>', ['clipped']],
   [`<div title="something else" style="${DOTTED}">a long sentence</div>`, ['ellipsis']],
   [`<div class="number" title="1234567890" style="${DOTTED}">1234567890</div>`, ['ellipsis']],
+  [`<div class="entry" title="balance=2500, term 1"><div class="command" style="${DOTTED}">balance=2500</div></div>`, []],
+  [`<div class="entry"><div class="command" style="${DOTTED}">balance=2500</div></div>`, ['ellipsis']],
+  [`<div class="entry is-snapshot" title="1–1234567"><div class="command" style="${DOTTED}">1–1234567</div></div>`, ['ellipsis']],
+  [`<div class="entry" title="1234567890"><div class="of-term" style="${DOTTED}">1234567890</div></div>`, ['ellipsis']],
   [`under<div style="${OVER}">over</div>`, ['overlapped']],
   [`under<div style="${OVER}; width: 20px; height: 20px; background: red; pointer-events: none"></div>`, ['covered']],
 ];

@@ -174,7 +174,7 @@ impl Component for Own {
         html! {
             <div class={page_class} key={language.code()}>
                 <header class="front-bar">
-                    <a class="front-brand" href="#start">{ "Raft Playground" }</a>
+                    <a class="front-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a>
                     if let Ok(workshop) = workshop {
                         { draw::exercises(workshop.exercise(), language) }
                     }

@@ -34,7 +34,7 @@ impl App {
         html! {
             <div key={format!("{} stage", language.code())} class={page_class}>
                 <header class="front-bar">
-                    <a class="front-brand" href="#start">{ "Raft Playground" }</a>
+                    <a class="front-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a>
                     <span class="front-spring" />
                     { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
                     <button class="plain is-wide" onclick={go(Screen::Present)}>

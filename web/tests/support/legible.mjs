@@ -12,14 +12,16 @@
 /**
  * Runs in the page, so it uses nothing outside its body. Text is no fault if it is wholly hidden, can be scrolled
  * into view, or lies under a menu or a dialog. An ellipsis is none if a title or label has the whole text, unless
- * the text is a term, an index or a value.
+ * the text is a term, an index or a time.
  * @returns {Fault[]}
  */
 export function illegibleText() {
   /** The pixels of a glyph that may be lost, because ink is measured only to about one pixel. */
   const SLACK = 1.5;
-  /** Terms, indexes and values: a part of one reads as another. */
-  const EXACT = '.entry, .number, .stored, .value, .term, .of-term, .clock, dd';
+  /** Terms, indexes and times: a part of one reads as another. */
+  const EXACT = '.entry, .number, .value, .term, .of-term, .clock, dd, thead th, .indexes, .log small';
+  /** The commands and the stored values within those. */
+  const DATA = '.entry:not(.is-snapshot) .command, td.stored';
   /** Layers that are meant to lie over the page. The drawer does so on a phone. */
   const FLOATING = 'dialog, .menu, .notices, .drawer';
 
@@ -141,8 +143,9 @@ export function illegibleText() {
     if (cutBy) {
       const { textOverflow, webkitLineClamp } = styleOf(cutBy);
       const hasEllipsis = textOverflow === 'ellipsis' || webkitLineClamp !== 'none';
+      const isExact = element.closest(EXACT) && !element.closest(DATA);
       if (!hasEllipsis) report('clipped', element, text);
-      else if (element.closest(EXACT) || !isReachable(element, text)) report('ellipsis', element, text);
+      else if (isExact || !isReachable(element, text)) report('ellipsis', element, text);
     }
     const covers = lines.flatMap((line) => coversOf(line, element));
     const isInSameLayer = (/** @type {Element} */ other) => other.closest(FLOATING) === element.closest(FLOATING);

@@ -25,16 +25,22 @@ const press = (...keys) => async (/** @type {Page} */ page) => {
   for (const key of keys) await page.keyboard.press(key);
 };
 
+/** Keys and values as people write them. The last is too long for any cell. */
+const DATA = ['balance 2500', 'user:42 alice', '재고 15', 'session/7f3a9c2e alice.anderson@example.org'];
+
 /**
  * A run of three servers with this many writes, which opens at its note.
  * @param {number} writes
  * @param {string} [settings]
  */
-function written(writes, settings = '') {
-  const puts = Array.from({ length: writes }, (_, place) => `at ${400 + 10 * place}ms put x ${place + 1}\n`);
+function scenarioWith(writes, settings = '') {
+  const puts = Array.from({ length: writes }, (_, place) => `at ${400 + 4 * place}ms put ${DATA[place % DATA.length]}\n`);
   const text = `raft-scenario 1\nservers 3\nseed 7\n${settings}${puts.join('')}at 1s\nnote All writes are committed.\n`;
-  return `#scenario/${encodeURIComponent(text)};lab`;
+  return `#scenario/${encodeURIComponent(text)}`;
 }
+
+/** The same run in the lab. @param {number} writes @param {string} [settings] */
+const written = (writes, settings) => `${scenarioWith(writes, settings)};lab`;
 
 /** @param {Page} page */
 async function importLog(page) {
@@ -72,7 +78,10 @@ export const VIEWS = {
   ],
   'log tables': [
     { name: 'commands', address: written(2), ready: '.logs .command', tab: 'logs' },
-    { name: 'terms only', address: written(40), ready: '.logs .is-compact', tab: 'logs' },
+    { name: 'long commands', address: written(4), ready: '.logs .command', tab: 'logs' },
+    { name: 'commands in an embed', address: `?embed&panels=stage,logs&start=1s${scenarioWith(4)}`, ready: '.scene .is-long' },
+    { name: 'commands in a lesson', address: scenarioWith(4) + encodeURIComponent('mark index\n'), ready: '.scene .is-long' },
+    { name: 'terms only', address: written(120), ready: '.logs .is-compact', tab: 'logs' },
     {
       name: 'crowded commands', address: written(40), ready: '.logs table:not(.is-compact)', tab: 'logs',
       act: (page) => page.locator('.logs .panel-head > .is-on').click(),

@@ -81,7 +81,7 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
 fn side_value(value: &SideValue, edges: [f64; 2], y: f64) -> Shape {
     let SideValue { column, text, next, is_lost } = value;
     let text = next.as_ref().map_or(text.clone(), |next| format!("{text} → {next}"));
-    if *column == SideColumn::Store {
+    if column.is_store() {
         return side_text(&text, *column, edges, y, SMALL, Colour::Muted);
     }
     side_text(&text, *column, edges, y, LARGE, if *is_lost { Colour::Muted } else { Colour::Ink })
@@ -95,11 +95,10 @@ fn side_text(
     font: Font,
     colour: Colour,
 ) -> Shape {
-    let (x, anchor, padding) = match column {
-        SideColumn::Store => (left + 8.0, Anchor::Start, COMMAND_PADDING),
-        SideColumn::Commit | SideColumn::Applied | SideColumn::Pinned(_) => {
-            (f64::midpoint(left, right - GAP), Anchor::Middle, GAP)
-        }
+    let (x, anchor, padding) = if column.is_store() {
+        (left + 8.0, Anchor::Start, COMMAND_PADDING)
+    } else {
+        (f64::midpoint(left, right - GAP), Anchor::Middle, GAP)
     };
     let shown = shortened(text, right - left - padding, font);
     let title = if shown == text { "" } else { text };

@@ -77,6 +77,8 @@ impl Log {
                     let look = format!("fill=\"none\" stroke=\"{accent}\" stroke-width=\"1.6\"");
                     self.cell(rows, 1.8, &look);
                 }
+                // `text` fits every command into its cell.
+                EntryMark::Long(_) => {}
                 EntryMark::Term(text) => term = Some(text.clone()),
             }
         }
@@ -145,7 +147,8 @@ impl Log {
 
 pub(super) fn indexes(pen: &mut Pen, rows: &[(Index, Option<usize>)], room: Room) {
     let palette = pen.palette();
-    let x = room.left() + (room.column_width() / 2.0 - em(5.2)).max(0.0) - em(0.6);
+    let x = room.left() + ((room.column_width() - room.entry_width()) / 2.0 - em(0.2)).max(0.0)
+        - em(0.6);
     for (row, (index, answer)) in rows.iter().enumerate() {
         let (top, height) = room.rows(row, 1);
         let colour = if answer.is_some() { palette.accent } else { palette.muted };

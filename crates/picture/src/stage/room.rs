@@ -24,6 +24,7 @@ pub(crate) struct Room {
     pub(super) top: f64,
     pub(super) plan: Plan,
     has_clusters: bool,
+    has_wide_entries: bool,
 }
 
 impl Room {
@@ -36,6 +37,7 @@ impl Room {
             top: top + clients,
             plan: scene.stage.plan,
             has_clusters: annotations.clusters.is_some(),
+            has_wide_entries: scene.has_wide_entries(),
         }
     }
 
@@ -105,7 +107,8 @@ impl Room {
     }
 
     pub(super) fn entry_width(self) -> f64 {
-        (self.column_width() * 0.92).min(em(10.0))
+        let whole = self.column_width() * 0.92;
+        if self.has_wide_entries { whole } else { whole.min(em(10.0)) }
     }
 
     /// The top of the legend.

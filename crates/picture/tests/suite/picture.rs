@@ -50,25 +50,20 @@ fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_
 }
 
 #[test]
-fn it_shows_what_the_page_shows() {
-    let store = open("lesson/cut-off-leader", Some(Time::ms(1_100)), Language::ENGLISH).unwrap();
-    let frame = Frame::of(&store);
-    let picture = Picture { panels: ALL.to_vec(), ..Picture::default() };
-    let said = texts(&picture.draw(&store).unwrap());
-    for server in &frame.cluster.servers {
-        assert!(said.contains(&server.id.to_string()));
+fn a_command_is_whole_or_has_an_ellipsis_and_stands_whole_in_the_legend() {
+    let run = "scenario/raft-scenario 1\nservers 3\nat 400ms put stock 100\nat 410ms put stock 15\nat 420ms put balance 2500\n";
+    let store = open(run, Some(Time::ms(900)), Language::ENGLISH).unwrap();
+    let logs = |width| {
+        let picture = Picture { panels: vec![Panel::Tab(Tab::Logs)], width, ..Picture::default() };
+        texts(&picture.draw(&store).unwrap())
+    };
+    for command in ["stock=100", "stock=15", "balance=2500"] {
+        assert_eq!(logs(640.0).iter().filter(|it| *it == command).count(), 3, "{command}");
     }
-    for text in ["Leader · cut off", "x=7", "x=9", "noop", "wins a", "majority ×2", "heal"] {
-        assert!(said.iter().any(|it| it == text), "{text}: {said:?}");
-    }
-    // The same rows: one commit index a server.
-    let commits: Vec<_> = frame
-        .logs
-        .rows
-        .iter()
-        .map(|row| row.volatile.as_ref().unwrap().commit.to_string())
-        .collect();
-    assert!(commits.iter().all(|commit| said.contains(commit)));
+
+    let narrow = logs(400.0);
+    assert!(narrow.iter().any(|it| it.starts_with("bal") && it.ends_with('…')), "{narrow:?}");
+    assert!(narrow.concat().contains("4:\u{a0}balance=2500"), "{narrow:?}");
 }
 
 #[test]

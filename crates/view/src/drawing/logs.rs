@@ -123,7 +123,7 @@ impl LogsDrawing<'_> {
             SideColumn::Commit => say!(self.language, "commit"),
             SideColumn::Applied => say!(self.language, "applied"),
             SideColumn::Store => say!(self.language, "store"),
-            SideColumn::Pinned(position) => self.pinned.get(position).map_or("", |it| &it.name),
+            SideColumn::Pinned(position, _) => self.pinned.get(position).map_or("", |it| &it.name),
         }
     }
 
@@ -304,7 +304,7 @@ impl LogsDrawing<'_> {
         let gaps = self.facts.gaps;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {
-            (SideColumn::Pinned(variable), _) => {
+            (SideColumn::Pinned(variable, _), _) => {
                 let pinned = self.pinned.get(variable).and_then(|it| it.values.get(position));
                 (value.text, value.next) = pinned.cloned().unwrap_or_default();
             }

@@ -225,19 +225,25 @@ impl Plot {
     }
 
     fn markers(&self, markers: &[MarkerView]) -> Vec<Shape> {
-        let labels = markers.iter().map(|marker| {
-            (self.scale.x(marker.time), FONT.width(&marker.label) + 16.0, marker.kind as u8)
-        });
-        let shown = place_labels(&labels.collect::<Vec<_>>(), self.scale.right());
-        markers
+        let places: Vec<f64> = markers.iter().map(|marker| self.scale.x(marker.time)).collect();
+        let labels = markers
             .iter()
-            .zip(shown)
-            .map(|(marker, has_label)| self.marker(marker, has_label))
-            .collect()
+            .zip(&places)
+            .map(|(marker, x)| (*x, FONT.width(&marker.label) + 16.0, marker.kind as u8));
+        let shown = place_labels(&labels.collect::<Vec<_>>(), self.scale.right());
+
+        let mut shapes = Vec::new();
+        for ((marker, x), has_label) in markers.iter().zip(&places).zip(shown) {
+            // A label begins after the markers that overlap its own.
+            let overlap =
+                places.iter().map(|other| other - x).filter(|it| *it <= 6.0).fold(0.0, f64::max);
+            shapes.push(self.marker(marker, if has_label { Some(8.0 + overlap) } else { None }));
+        }
+        shapes
     }
 
     /// A marker has a shape of its own, so that colour is never alone. It is hollow while still to come.
-    fn marker(&self, marker: &MarkerView, has_label: bool) -> Shape {
+    fn marker(&self, marker: &MarkerView, label_x: Option<f64>) -> Shape {
         const DISC: &str = "M0 1.5a6 6 0 1 1 0 12a6 6 0 1 1 0-12Z";
         const NOT_EQUAL: &str = "M-3 5.7H3M-3 9.3H3M1.8 3.8-1.8 11.2";
         const EXCLAMATION: &str = "M0 4.2v4M0 10v1.2";
@@ -258,8 +264,8 @@ impl Plot {
         };
         shapes.push(body);
         shapes.extend(sign.map(|sign| Shape::path(sign).stroke(ink, 1.6)));
-        if has_label {
-            let label = Shape::text(&marker.label, Point::new(7.0, 11.0), FONT, colour);
+        if let Some(x) = label_x {
+            let label = Shape::text(&marker.label, Point::new(x, 11.0), FONT, colour);
             shapes.push(label.stroke(Colour::Panel, 3.0));
         }
 

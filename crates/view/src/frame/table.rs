@@ -47,7 +47,15 @@ pub enum SideColumn {
     /// The state machine.
     Store,
     /// The pinned variable at this position. Such columns replace the others.
-    Pinned(usize),
+    Pinned(usize, Variable),
+}
+
+impl SideColumn {
+    /// True if it shows the state machine, whose text can be shortened.
+    #[must_use]
+    pub const fn is_store(self) -> bool {
+        matches!(self, Self::Store | Self::Pinned(_, Variable::Store))
+    }
 }
 
 /// The layout of the log table. Its widths are in pixels, and add up to that of the table.
@@ -102,7 +110,7 @@ impl Table {
     /// The number of columns for pinned variables.
     #[must_use]
     pub fn pinned_count(&self) -> usize {
-        self.side.iter().filter(|(column, _)| matches!(column, SideColumn::Pinned(_))).count()
+        self.side.iter().filter(|(column, _)| matches!(column, SideColumn::Pinned(..))).count()
     }
 
     /// The logs of this store in the same columns, which stay in place during an animation.
@@ -254,7 +262,8 @@ impl<'a> Space<'a> {
         }
 
         let side = self.side_columns(MIN_CELL * columns as f64);
-        let room = self.room - total(&side) - store_growth(&side, &newest);
+        let growth = store_growth(&side, &newest) + store_growth(&self.required, &newest);
+        let room = self.room - total(&side) - growth;
         while columns > self.needed.max(2) && sum(&wanted[..columns]) > room {
             columns -= 1;
         }
@@ -300,7 +309,7 @@ impl<'a> Space<'a> {
 
         // The store takes what it needs of the spare room, and the entries share the rest.
         let growth = store_growth(&side, logs).min(spare).max(0.0);
-        if let Some((SideColumn::Store, width)) = side.last_mut() {
+        if let Some((_, width)) = side.iter_mut().find(|(column, _)| column.is_store()) {
             *width += growth;
         }
         spread(&mut widths, spare - growth);
@@ -347,7 +356,7 @@ fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
         let name = variable_name(store.timeline().world(), variable, store.language);
         let least = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };
         columns.push((
-            SideColumn::Pinned(columns.len()),
+            SideColumn::Pinned(columns.len(), variable),
             least.max(code_width(&name, 11.0) + 2.0 * GAP),
         ));
     }
@@ -356,7 +365,7 @@ fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
 
 /// The width that the store's column lacks for its longest text, if it is among these.
 fn store_growth(side: &[(SideColumn, f64)], logs: &Logs) -> f64 {
-    let Some((SideColumn::Store, width)) = side.last() else { return 0.0 };
+    let Some((_, width)) = side.iter().find(|(column, _)| column.is_store()) else { return 0.0 };
     let stores = logs.rows.iter().filter_map(|row| row.volatile.as_ref());
     stores.map(|state| code_width(&state.store, 11.0) + COMMAND_PADDING - width).fold(0.0, f64::max)
 }

@@ -10,8 +10,10 @@ use super::flights::Flight;
 use super::lane::Lane;
 use super::links::LinkLine;
 use super::logs::EntryView;
+use super::measures::LONG_COMMAND;
 use super::members::Members;
 use super::scene::{Place, Scene};
+use crate::geometry::code_width;
 use crate::text::words::parts;
 use raft::Index;
 use scenario::{Line, key, say};
@@ -114,6 +116,8 @@ pub enum EntryMark {
     Conflicting,
     /// A frame: the text refers to the entry.
     Highlighted,
+    /// Smaller type, and then an ellipsis, if a command of so many em does not fit.
+    Long(usize),
     /// The entry's term.
     Term(String),
 }
@@ -306,8 +310,14 @@ fn entry(scene: &Scene, entry: &EntryView, is_committed: bool) -> Vec<EntryMark>
             all.push(mark);
         }
     }
+
+    let is_long = entry.text_width() > LONG_COMMAND;
+    if is_long {
+        all.push(EntryMark::Long(code_width(&scene.entry(entry), 1.0).ceil() as usize));
+    }
     if scene.stage.first.is_some() && entry.covers == 0 && !is_only_term {
-        all.push(EntryMark::Term(scene.term(entry.term)));
+        let term = if is_long { entry.term.0.to_string() } else { scene.term(entry.term) };
+        all.push(EntryMark::Term(term));
     }
     all
 }

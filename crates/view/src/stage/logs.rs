@@ -1,5 +1,6 @@
 //! The logs below the servers.
 
+use crate::geometry::code_width;
 use crate::state::plan::Plan;
 use playback::Playback;
 use playback::internal::founder;
@@ -27,6 +28,13 @@ pub struct EntryView {
     pub conflicts: bool,
     /// True if the text speaks of it.
     pub is_lit: bool,
+}
+
+impl EntryView {
+    /// The width of the text in em.
+    pub(super) fn text_width(&self) -> f64 {
+        code_width(&self.text, 1.0)
+    }
 }
 
 /// The index in the first row.
@@ -69,17 +77,23 @@ pub(super) fn shown(world: &World, node: &Node, plan: Plan) -> Vec<EntryView> {
         conflicts: leader.and_then(|it| it.log().term_at(index)).is_some_and(|it| it != entry.term),
         ..EntryView::default()
     };
+
     let log = node.log();
     let compacted = crate::frame::logs::compacted(node);
+    let snapshot =
+        EntryView { term: compacted.term, covers: 1, is_safe: true, ..EntryView::default() };
     if plan.has_indexes {
         let first = first_index(world, plan);
         let covers = compacted.index.next().0.saturating_sub(first.0) as usize;
-        let snapshot =
-            EntryView { term: compacted.term, covers, is_safe: true, ..EntryView::default() };
+        let snapshot = EntryView { covers, ..snapshot };
         let entries = log.iter_from(first.max(compacted.index.next())).map(cell);
         return (0 < covers).then_some(snapshot).into_iter().chain(entries).collect();
     }
+
     let mut last: Vec<EntryView> = newest_commands(node).take(plan.rows).map(cell).collect();
+    if compacted.index > Index::ZERO && last.len() < plan.rows {
+        last.push(snapshot);
+    }
     last.reverse();
     last
 }

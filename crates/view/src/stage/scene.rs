@@ -2,6 +2,7 @@
 
 use super::cluster::{Actor, Ring, Stage};
 use super::lane::Lane;
+use super::measures::{LONG_COMMAND, WIDE_COMMAND};
 use super::members::Members;
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::plan::{Plan, cuts};
@@ -206,8 +207,18 @@ impl Scene {
             say!(self.language, "scene.snapshot").to_owned()
         } else if saved.text.is_empty() {
             saved.term.0.to_string()
+        } else if saved.text_width() > LONG_COMMAND {
+            saved.text.replacen(" = ", "=", 1)
         } else {
             saved.text.clone()
         }
+    }
+
+    /// True if a command is so long that the entries take their whole columns.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_wide_entries(&self) -> bool {
+        let mut entries = self.stage.servers.iter().flat_map(|actor| &actor.log);
+        entries.any(|entry| entry.text_width() > WIDE_COMMAND)
     }
 }

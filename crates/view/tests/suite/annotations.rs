@@ -399,3 +399,13 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
         assert_eq!(shown, [true, false, false, true], "{detail}");
     }
 }
+
+#[test]
+fn a_stage_without_indexes_shows_a_snapshot() {
+    let run = "servers 3\nat 0us timeout S1\nat 200ms put balance 2500\nat 400ms snapshot S1";
+    let mut store = open(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
+    let scene = Page::of(&mut store, false).telling.unwrap().scene;
+    let entries = scene.stage.servers.iter().flat_map(|server| &server.log);
+    let texts: Vec<String> = entries.map(|entry| scene.entry(entry)).collect();
+    assert_eq!(texts, ["snapshot", "balance=2500", "balance=2500"]);
+}

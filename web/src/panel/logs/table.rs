@@ -58,7 +58,7 @@ fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
         SideColumn::Commit => named("committed", text, drawing.language),
         SideColumn::Applied => named("applied", text, drawing.language),
         SideColumn::Store => named("store", text, drawing.language),
-        SideColumn::Pinned(_) => text.into(),
+        SideColumn::Pinned(..) => text.into(),
     };
     html! { <th class={side_class(column)} scope="col">{ content }</th> }
 }
@@ -67,7 +67,8 @@ const fn side_class(column: SideColumn) -> &'static str {
     match column {
         SideColumn::Commit | SideColumn::Applied => "number",
         SideColumn::Store => "stored",
-        SideColumn::Pinned(_) => "number is-pinned",
+        SideColumn::Pinned(..) if column.is_store() => "stored is-pinned",
+        SideColumn::Pinned(..) => "number is-pinned",
     }
 }
 
