@@ -152,3 +152,38 @@ fn the_title_and_the_time_share_a_line_only_if_both_fit() {
     };
     assert_eq!([320.0, 1_600.0].map(share_a_line), [false, true]);
 }
+
+#[test]
+fn each_fault_has_its_mark_with_any_number_of_servers() {
+    let faults: [(&str, &[&str]); 16] = [
+        ("partition S1 S2", &["border"]),
+        ("partition S1 S3", &["border", "cut-off"]),
+        ("cut S2<->all", &["cut-off"]),
+        ("cut S1<->S3", &["two-way-cut"]),
+        ("cut S1->S3", &["one-way-cut"]),
+        ("cut all->S3", &["one-way-cut"]),
+        ("link S1->S3 network loss 20%", &["lossy-link"]),
+        ("link S1->S3 network latency 80ms", &["slow-link"]),
+        ("set network loss 20%", &["network-faults"]),
+        ("set network latency 80ms", &["network-faults"]),
+        ("disk S2 slow", &["disk-badge"]),
+        ("disk S2 stalled", &["disk-badge"]),
+        ("disk S2 full", &["disk-badge"]),
+        ("clock S2 50%", &["clock-badge"]),
+        ("jump S2 5ms", &["clock-badge"]),
+        ("pause S2", &["inbox-badge"]),
+    ];
+    let picture = Picture { panels: vec![Panel::Cluster], width: 340.0, ..Picture::default() };
+    for servers in 3..=25 {
+        for (fault, marks) in faults {
+            let is_marked = [5, 15].map(|ms| {
+                let run = format!("raft-scenario 1\nservers {servers}\nat 10ms {fault}\n");
+                let svg = picture
+                    .draw(&open(run, Some(Time::ms(ms)), Language::ENGLISH).unwrap())
+                    .unwrap();
+                marks.iter().any(|mark| svg.contains(&format!("data-mark=\"{mark}\"")))
+            });
+            assert_eq!(is_marked, [false, true], "{fault} with {servers} servers");
+        }
+    }
+}

@@ -4,51 +4,85 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
+use crate::frame::facts::Facts;
 use crate::frame::{Cluster, LinkView, Mark as Fault};
 use crate::geometry::curve::heading;
-use crate::geometry::{Point, Ring, Round, path};
+use crate::geometry::{LINE, Point, Ring, Round, path};
 use crate::state::choice::Composed;
 use raft::{NodeId, NodeSet};
 
-/// All links. Those without a fault of their own share two paths, because there can be 300.
-pub(super) fn links(cluster: &Cluster, ring: &Ring) -> Vec<Shape> {
+/// The most servers whose ordinary links are drawn. Those of more would hide the faulty ones.
+const MAX_WITH_ALL_LINKS: usize = 9;
+
+/// All links. Those without a fault of their own share two paths.
+pub(super) fn links(cluster: &Cluster, facts: &Facts, ring: &Ring) -> Vec<Shape> {
     let planned = match &cluster.composing {
         Some(composer) if composer.of == Composed::Partition => composer.parts.as_slice(),
         Some(_) | None => &[],
     };
+    let has_all_links = ring.places().len() <= MAX_WITH_ALL_LINKS;
+    let shared_fault = facts.network.as_ref().map(|(fault, _)| *fault);
 
     let mut working = String::new();
     let mut cut = String::new();
-    let mut faults = Vec::new();
+    let mut lines = Vec::new();
+    let mut labels = Vec::new();
     for (position, &(one, from)) in ring.places().iter().enumerate() {
         for &(other, to) in &ring.places()[position + 1..] {
-            let link = cluster.links.iter().find(|link| link.ends == (one, other));
-            let is_cut = separates(&cluster.groups, one, other)
+            // The marks of a partition and of an isolated server stand for all their links.
+            let is_separated = separates(&cluster.groups, one, other)
                 || separates(planned, one, other)
-                || link.is_some_and(|link| link.cut == (true, true));
-            if is_cut {
+                || facts.isolated.contains(one)
+                || facts.isolated.contains(other);
+            let link = cluster.links.iter().find(|link| link.ends == (one, other));
+            if !has_all_links && (is_separated || link.is_none()) {
+                continue;
+            }
+            if is_separated {
                 cut += &path(&[from, to]);
                 continue;
             }
 
-            match link.and_then(|link| faulty_line(link.mark?, from, to)) {
-                Some(line) => faults.push(line),
-                None => working += &path(&[from, to]),
+            if link.is_some_and(|link| link.cut == (true, true)) {
+                lines.push(
+                    Shape::path(path(&[from, to])).stroke(Colour::Danger, 1.2).dashed(1.5, 4.0),
+                );
+            } else if let Some(line) = link.and_then(|link| faulty_line(link.mark?, from, to)) {
+                lines.push(line);
+            } else if let Some(line) = shared_fault.and_then(|fault| faulty_line(fault, from, to)) {
+                lines.push(line.stroke(Colour::Strong, 1.0));
+            } else {
+                working += &path(&[from, to]);
             }
-            faults.extend(link.map(|link| signs(link, from, to, ring)));
+            labels.extend(link.map(|link| signs(link, from, to, ring)));
         }
     }
 
-    let width = if ring.has_labels() { 1.2 } else { 0.5 };
-    let cut_colour = if planned.is_empty() { Colour::Strong } else { Colour::Danger };
-    let mut shapes = vec![Shape::path(working).stroke(Colour::Line, width).marked(Mark::Links)];
-    if !cut.is_empty() {
-        shapes.push(
-            Shape::path(cut).stroke(cut_colour, width).dashed(1.5, 6.0).marked(Mark::CutLinks),
-        );
+    let mut shapes = Vec::new();
+    if !working.is_empty() {
+        shapes.push(Shape::path(working).stroke(Colour::Line, 1.2).marked(Mark::Links));
     }
-    shapes.extend(faults);
+    if !cut.is_empty() {
+        let colour = if planned.is_empty() { Colour::Strong } else { Colour::Danger };
+        shapes.push(Shape::path(cut).stroke(colour, 1.2).dashed(1.5, 6.0).marked(Mark::CutLinks));
+    }
+    shapes.extend(lines);
+    shapes.extend(labels);
+    shapes.extend(facts.network.as_ref().map(|(_, faults)| network_faults(faults, ring)));
     shapes
+}
+
+/// The faults that all links share, in the middle of the ring.
+fn network_faults(faults: &[String], ring: &Ring) -> Shape {
+    let size = ring.size();
+    let top = (size.height - LINE * faults.len() as f64) / 2.0;
+    let lines = faults.iter().enumerate().map(|(row, fault)| {
+        let at = Point::new(size.width / 2.0, top + LINE * row as f64);
+        Shape::text(fault, at, Font::new(12.0).bold(), Colour::Warning)
+            .stroke(Colour::Panel, 5.0)
+            .round()
+    });
+    Shape::group(lines.collect()).marked(Mark::NetworkFaults)
 }
 
 fn separates(groups: &[NodeSet], one: NodeId, other: NodeId) -> bool {
@@ -82,17 +116,17 @@ pub(crate) fn faulty_line(fault: Fault, from: Point, to: Point) -> Option<Shape>
         | Fault::ClockJumped
         | Fault::Inbox => return None,
     };
-    let line = Shape::path(data).stroke(Colour::Muted, width).marked(mark);
+    let line = Shape::path(data).stroke(Colour::Warning, width).marked(mark);
     Some(if fault == Fault::LinkLossy { line.dashed(9.0, 6.0) } else { line })
 }
 
-/// The settings of a link if they have room, and the arrow of a one-way cut.
+/// The settings of a link if they have room, and the sign of a cut.
 fn signs(link: &LinkView, from: Point, to: Point, ring: &Ring) -> Shape {
     let mut shapes = Vec::new();
     let font = Font::new(11.5);
     let width = font.width(&link.label) + 10.0;
     let has_room = ring.has_labels() && width < from.distance(to) - 2.0 * ring.radius;
-    if has_room && !link.label.is_empty() {
+    if has_room && link.cut == (false, false) && !link.label.is_empty() {
         let label = Shape::group(vec![
             Shape::centred_rect(width, 18.0, 4.0).fill(Colour::Panel),
             Shape::text(&link.label, Point::new(0.0, 4.0), font, Colour::Ink),
@@ -100,11 +134,13 @@ fn signs(link: &LinkView, from: Point, to: Point, ring: &Ring) -> Shape {
         shapes.push(label.at(from.toward(to, 0.42)).marked(Mark::LinkLabel));
     }
 
-    let (is_cut_forward, is_cut_back) = link.cut;
-    if is_cut_forward != is_cut_back {
-        let direction = if is_cut_forward { heading(from, to) } else { heading(to, from) };
-        let arrow = icons::fault(Fault::LinkOneWay).at(from.toward(to, 0.5)).rotated(direction);
-        shapes.push(arrow.marked(Mark::OneWayCut));
+    let middle = from.toward(to, 0.5);
+    let arrow = icons::fault(Fault::LinkOneWay).at(middle).marked(Mark::OneWayCut);
+    match link.cut {
+        (true, true) => shapes.push(icons::lost().at(middle).scaled(0.5).marked(Mark::TwoWayCut)),
+        (true, false) => shapes.push(arrow.rotated(heading(from, to))),
+        (false, true) => shapes.push(arrow.rotated(heading(to, from))),
+        (false, false) => {}
     }
     Shape::group(shapes).titled(&link.label)
 }

@@ -49,6 +49,12 @@ marks! {
     NarrowLink = "narrow-link",
     /// A link that is cut in one direction.
     OneWayCut = "one-way-cut",
+    /// The cross on a link that is cut in both directions.
+    TwoWayCut = "two-way-cut",
+    /// The faults that all links share, in words.
+    NetworkFaults = "network-faults",
+    /// The red ring around a server that is cut off, where no border shows that.
+    CutOff = "cut-off",
     /// The settings of a link.
     LinkLabel = "link-settings",
     /// The border of a partition.

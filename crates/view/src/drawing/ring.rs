@@ -31,20 +31,28 @@ impl RingDrawing {
         timers: &[(NodeId, f32)],
         language: Language,
     ) -> Self {
-        let mut network = links(cluster, ring);
+        let mut network = links(cluster, facts, ring);
 
-        // If no border can separate the groups, each server gets the letter of its own.
+        // If no border can separate the clusters, each server gets the letter of its own.
         let mut lettered: &[NodeSet] = &[];
         match ring.border(&facts.clusters) {
             Some(border) => network.push(line(&border, Colour::Ink).marked(Mark::ClusterBorder)),
             None => lettered = &facts.clusters,
         }
+
+        // Without a border, each server outside the largest group is marked as cut off.
+        let mut minorities = Vec::new();
         match ring.border(&cluster.groups) {
             Some(border) => {
                 network.push(line(&border, Colour::Danger).dashed(7.0, 5.0).marked(Mark::Partition))
             }
-            None if cluster.groups.is_empty() => {}
-            None => lettered = &cluster.groups,
+            None => {
+                let largest = cluster.groups.iter().max_by_key(|group| group.len());
+                minorities.extend(cluster.groups.iter().filter(|group| Some(*group) != largest));
+                if minorities.len() > 1 && !ring.has_labels() {
+                    lettered = &minorities;
+                }
+            }
         }
         if let Some(composer) = &cluster.composing
             && composer.of == Composed::Partition
@@ -60,7 +68,14 @@ impl RingDrawing {
             });
             let group = lettered.iter().position(|group| group.contains(server.id));
             let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);
-            ServerLayout { server, facts, ring, composed, group, timer, language }.draw()
+            let cut_off_with = if facts.isolated.contains(server.id) {
+                Some(NodeSet::EMPTY)
+            } else {
+                let group = minorities.iter().find(|group| group.contains(server.id));
+                group.map(|group| group.iter().filter(|id| *id != server.id).collect())
+            };
+            ServerLayout { server, facts, ring, composed, group, cut_off_with, timer, language }
+                .draw()
         });
         Self { network: Shape::group(network), servers: servers.collect() }
     }

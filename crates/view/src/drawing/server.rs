@@ -9,7 +9,7 @@ use crate::frame::{Mark as Fault, ServerView};
 use crate::geometry::shapes::CROWN;
 use crate::geometry::{Anchor, LINE, Point, Rect, Ring};
 use crate::state::choice::Composed;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use scenario::{Language, say};
 use sim::RoleKind;
 
@@ -41,6 +41,8 @@ pub(super) struct ServerLayout<'a> {
     pub(super) composed: Option<(Composed, usize)>,
     /// The number of its group, if only a letter can show it.
     pub(super) group: Option<usize>,
+    /// The servers that it still reaches, if it is cut off and no border shows that.
+    pub(super) cut_off_with: Option<NodeSet>,
     /// The share of its election timeout that has passed.
     pub(super) timer: f32,
     pub(super) language: Language,
@@ -52,6 +54,10 @@ impl ServerLayout<'_> {
         let place = self.ring.place(id).unwrap_or_default();
 
         let mut shapes = Vec::new();
+        if self.cut_off_with.is_some() {
+            let ring = Shape::circle(1.15 * self.ring.radius + 1.0).fill(Colour::DangerTint);
+            shapes.push(ring.stroke(Colour::Danger, 1.8).dashed(5.0, 3.0).marked(Mark::CutOff));
+        }
         self.add_track(&mut shapes);
         self.add_body(&mut shapes);
         shapes.push(if self.ring.has_labels() { self.face() } else { self.small_face() });
@@ -227,29 +233,39 @@ impl ServerLayout<'_> {
         let server = self.server;
         let (at, anchor) = self.ring.label(place);
         let font = Font::new(12.0).anchored(anchor);
-        let is_plain = server.standing == RoleKind::Follower
-            && self.composed.is_none_or(|(_, part)| part == 0)
-            && server.frozen.is_none();
-        if self.ring.has_labels() || !is_plain {
-            shapes.push(self.label(&self.role_words(), place, at, font, Colour::Muted));
+        let colour = if self.cut_off_with.is_some() { Colour::Danger } else { Colour::Muted };
+        let role = self.label(&self.role_words(), place, at, font, colour);
+        if !self.ring.has_labels() {
+            shapes.push(role);
+            return;
         }
 
         let mut notes = server.goes_on(self.language);
+        let has_news = !notes.is_empty();
         notes.extend(self.facts.short_name(server.id));
-        if self.ring.has_labels() && !notes.is_empty() {
-            let (font, colour) = if server.troubles.is_empty() {
-                (font, Colour::Muted)
-            } else if server.refuses {
-                (font.bold(), Colour::Danger)
-            } else {
-                (font.bold(), Colour::Warning)
-            };
-            let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
+        let (font, colour) = if server.troubles.is_empty() {
+            (font, Colour::Muted)
+        } else if server.refuses {
+            (font.bold(), Colour::Danger)
+        } else {
+            (font.bold(), Colour::Warning)
+        };
+
+        // At the edge of the area a fault takes the place of the role, which the shape shows too.
+        let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
+        let has_room = (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
+        if has_news && !has_room && self.composed.is_none() {
+            shapes.push(self.label(&notes, place, at, font, colour));
+            return;
+        }
+        shapes.push(role);
+        if !notes.is_empty() {
             shapes.push(self.label(&notes, place, beyond, font, colour));
         }
     }
 
-    /// A line of words at a point relative to the server's place, moved into the area if it is too wide.
+    /// A line of words at a point relative to the server's place. One that would leave the area moves
+    /// along its edge, or to the server's inner side.
     fn label(
         &self,
         words: &[String],
@@ -259,11 +275,18 @@ impl ServerLayout<'_> {
         colour: Colour,
     ) -> Shape {
         let text = words.join(" · ");
-        let mut at = at;
-        if font.anchor == Anchor::Middle {
-            at.x = self.ring.inside(place.x + at.x, font.width(&text)) - place.x;
-        }
-        Shape::text(text, at, font, colour).marked(Mark::Label)
+        let width = font.width(&text);
+        let x = place.x + at.x;
+        let inner = Point::new(-at.x, 8.0 - at.y);
+        let (at, anchor) = match font.anchor {
+            Anchor::Middle => {
+                (Point::new(self.ring.inside(x, width) - place.x, at.y), Anchor::Middle)
+            }
+            Anchor::Start if x + width > self.ring.size().width => (inner, Anchor::End),
+            Anchor::End if x < width => (inner, Anchor::Start),
+            Anchor::Start | Anchor::End => (at, font.anchor),
+        };
+        Shape::text(text, at, font.anchored(anchor), colour).marked(Mark::Label)
     }
 
     fn role_words(&self) -> Vec<String> {
@@ -275,12 +298,31 @@ impl ServerLayout<'_> {
         // While members or groups are composed, the label says what a server will be.
         let shows_future =
             matches!(self.composed, Some((Composed::Members | Composed::Partition, _)));
-        if self.is_unknown() {
+        let is_follower = self.server.standing == RoleKind::Follower;
+        if is_follower && !self.ring.has_labels() {
+            return words;
+        }
+        if let Some(cut_off) = self.cut_off_words()
+            && !self.server.cut_off
+            && !shows_future
+            && self.ring.has_labels()
+        {
+            words.insert(0, cut_off);
+        } else if self.is_unknown() {
             words.insert(0, self.language.part("standing", "unknown", 0).to_owned());
         } else if !shows_future || words.is_empty() {
             words.insert(0, self.server.role(self.language).to_owned());
         }
         words
+    }
+
+    /// `cut off, with S5`.
+    fn cut_off_words(&self) -> Option<String> {
+        let others = self.cut_off_with?;
+        if others.is_empty() {
+            return Some(say!(self.language, "cut-off").to_owned());
+        }
+        Some(say!(self.language, "cut-off-with", servers = others))
     }
 
     /// The additions to the role.
@@ -308,6 +350,9 @@ impl ServerLayout<'_> {
         }
         words.extend(facts.name(server.id).map(str::to_owned));
         words.extend(self.additions());
+        if !server.cut_off {
+            words.extend(self.cut_off_words());
+        }
         words.extend(server.goes_on(language));
         words.join(", ")
     }

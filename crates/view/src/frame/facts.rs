@@ -1,6 +1,7 @@
 //! The facts about a run that its panels draw, and for which the released `Frame` has no place.
 
 use super::annex::has_left;
+use super::marks::{Mark, isolated, network_faults};
 use crate::state::store::Store;
 use playback::internal::{Gaps, clusters, deciding_configuration};
 use playback::messages::is_usual;
@@ -22,6 +23,10 @@ pub struct Facts {
     pub names: Vec<(NodeId, String)>,
     /// The servers of each cluster, if a forced recovery has left several.
     pub clusters: Vec<NodeSet>,
+    /// The servers whose links are all cut, in both directions.
+    pub isolated: NodeSet,
+    /// The most important fault that all links share, and each such fault in words.
+    pub network: Option<(Mark, Vec<String>)>,
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
     pub majority: String,
     /// True if all servers that stand where learners do were removed.
@@ -51,6 +56,8 @@ impl Facts {
         Self {
             majority: majorities(world, &clusters, store.language),
             clusters,
+            isolated: isolated(world),
+            network: network_faults(world.settings(), store.language),
             has_left: has_left(world),
             console: console(store),
             ..Self::default()

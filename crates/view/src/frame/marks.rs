@@ -2,9 +2,11 @@
 
 use crate::state::store::Store;
 use crate::text::words::Language;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use scenario::{say, say_amount};
-use sim::{Amount, Clock, DiskState, Link, Server, Settings, Span, Status};
+use sim::{
+    Amount, Clock, DiskState, Link, Section, Server, Setting, Settings, Span, Status, World,
+};
 
 /// A mark on a server or a link. A healthy one has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -200,4 +202,42 @@ pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
     } else {
         None
     }
+}
+
+/// The servers whose links are all cut, in both directions.
+pub(super) fn isolated(world: &World) -> NodeSet {
+    let all = world.all();
+    if all.len() == 1 {
+        return NodeSet::EMPTY;
+    }
+    let isolated = all.iter().filter(|&id| {
+        all.iter().all(|other| other == id || world.is_cut(id, other) && world.is_cut(other, id))
+    });
+    isolated.collect()
+}
+
+/// The most important fault that all links share, and each such fault in words.
+pub(super) fn network_faults(
+    settings: &Settings,
+    language: Language,
+) -> Option<(Mark, Vec<String>)> {
+    // A network that is faster than the default has no fault.
+    let mut healthy = Settings::default();
+    if settings.link.latency.most <= healthy.link.latency.most {
+        healthy.link.latency = settings.link.latency;
+    }
+    let mark = kind(&settings.link, &healthy)?;
+
+    let mut faults = Vec::new();
+    for setting in Setting::ALL.iter().filter(|it| it.section == Section::Network) {
+        let amount = setting.get(settings);
+        if amount != setting.get(&healthy) {
+            faults.push(format!(
+                "{} {}",
+                language.part("setting", &setting.id(), 0),
+                say_amount(amount)
+            ));
+        }
+    }
+    Some((mark, faults))
 }

@@ -90,6 +90,11 @@ impl Ring {
         &self.places
     }
 
+    /// The size of the area.
+    pub(crate) const fn size(&self) -> Size {
+        self.size
+    }
+
     /// The position of this server.
     #[must_use]
     pub fn place(&self, server: NodeId) -> Option<Point> {
