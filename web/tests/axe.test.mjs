@@ -78,7 +78,7 @@ const CASES = [
 /** Opens a run in the page that is there: a window is sooner emptied than opened. Its address is new each
  * time, or nothing would open. */
 async function begin(page, address, turn) {
-  const open = page.locator('dialog[open], .drawer, .menu');
+  const open = page.locator('dialog[open], .drawer, .menu, .card-rows');
   for (let closes = 0; closes < 4 && 0 < await open.count(); closes += 1) {
     await page.keyboard.press('Escape');
     await drawn(page);

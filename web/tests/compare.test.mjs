@@ -76,8 +76,8 @@ test('a wide screen shows both runs at once', async (t) => {
 
   // A press in either does the same in both, and both move.
   await page.locator('.other [data-name=server-S3]').click();
-  await page.locator('.other .inspector h3').waitFor();
-  assert.deepEqual(await page.locator('.inspector h3').allTextContents(), ['S3', 'S3']);
+  await page.locator('.other .lab-card.is-selected h3').waitFor();
+  assert.deepEqual(await page.locator('.lab-card.is-selected h3').allTextContents(), ['S3', 'S3']);
   await page.keyboard.press('c');
   await becomes(() => page.locator('.stage .server.is-down').count(), (down) => down === 2);
   await page.keyboard.press(' ');

@@ -95,7 +95,7 @@ test('keys inject faults before the card arrives, and a menu then opens with the
   await page.getByRole('status').getByText('Loading…').waitFor();
   await passes(page, 400);
   answer();
-  await page.locator('.menu:focus').waitFor();
+  await page.locator('.lab-card:focus').waitFor();
 });
 
 test('a link that names a tool opens it when it arrives', async (t) => {

@@ -177,7 +177,7 @@ test('where one may only look, nothing can be pressed that would act', async (t)
   const it = await book(t, (url) => script(url) + embed('readonly panels="cluster,client,settings" start="900ms" lang="en"'));
   const frame = await frameOf(it.page);
   await frame.locator('[data-name=server-S1]').click();
-  await frame.locator('.inspector').waitFor();
+  await frame.locator('.lab-card.is-selected').waitFor();
   for (const name of ['Crash', 'Partition…', 'Send', 'More']) {
     assert.equal(await frame.getByRole('button', { name, exact: true }).count(), 0, name);
   }

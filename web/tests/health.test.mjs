@@ -42,7 +42,7 @@ test('a forced recovery opens from the sentence, and leaves two clusters with th
   await page.keyboard.press('Escape');
   await becomes(() => page.evaluate(() => document.activeElement.className), (it) => it === 'health');
   await click(page, 'More faults and members');
-  await page.locator('.menu').getByRole('button', { name: 'Forced recovery…' }).click();
+  await page.locator('.card-rows').getByRole('button', { name: 'Forced recovery…' }).click();
   await click(page, 'etcd');
   assert.equal(await sentence(page), 'The forced recovery has left separate clusters.');
   assert.match(await page.locator('.majority').textContent(), /3 of 5 \| S5 · majority: 1 of 1/);

@@ -60,7 +60,7 @@ test('after a pointer moved the speed, arrows step and do not change it', async 
 
 test('two digits choose one of more than nine servers', async (t) => {
   const { watched, page } = await open(t, CROWD);
-  const selected = () => page.locator('.inspector h3').textContent();
+  const selected = () => page.locator('.lab-card.is-selected h3').textContent();
   await page.keyboard.press('1');
   await drawn(page);
   assert.equal(await selected(), 'S1');
@@ -88,30 +88,32 @@ test('what can be done to a server is one step from it, and Escape goes back', a
   await page.locator('.stage .is-leader').first().waitFor();
   await page.locator('[data-name=server-S3]').focus();
   await page.keyboard.press('Enter');
+  await page.locator('.lab-card.is-selected').waitFor();
+  await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'menu');
   await page.keyboard.press('ArrowDown');
   const focusedText = () => page.evaluate(() => document.activeElement?.textContent);
   assert.equal(await focusedText(), 'Crash');
-  await page.keyboard.press('ArrowDown');
+  for (let action = 0; action < 4; action += 1) await page.keyboard.press('ArrowDown');
   await drawn(page);
   assert.equal(await focusedText(), 'Crash during a write');
   assert.equal(await page.evaluate(() => document.activeElement.ariaDisabled), 'true');
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'server-S3');
-  assert.equal(await page.locator('.menu').count(), 0);
+  assert.equal(await page.locator('.card-rows').count(), 0);
   await page.keyboard.press('Escape');
-  await page.locator('.inspector').waitFor({ state: 'detached' });
+  await page.locator('.lab-card.is-selected').waitFor({ state: 'detached' });
   assert.equal(await focused(), 'server-S3');
   await watched.assertClean();
 });
 
 test('a menu opens by the right button, by a second press and on a link, and its letters act', async (t) => {
   const { watched, page } = await open(t, ELECTED);
-  const menu = page.locator('.menu');
+  const menu = page.locator('.card-rows');
   await page.locator('[data-name=server-S3]').click({ button: 'right' });
   await menu.waitFor();
   await page.keyboard.press('H');
-  await page.locator('.menu .is-on', { hasText: 'slow' }).waitFor();
+  await page.getByRole('button', { name: 'Disk: slow' }).waitFor();
   await page.keyboard.press('Escape');
   await menu.waitFor({ state: 'detached' });
   await page.locator('[data-name=server-S2]').click();
@@ -126,7 +128,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await menu.waitFor();
   await page.keyboard.press('Shift+Digit9');
-  await page.locator('.menu .is-on.danger').waitFor();
+  await page.locator('.card-rows .is-on.danger').waitFor();
   await watched.assertClean();
 });
 
@@ -144,7 +146,7 @@ test('a server that is dragged onto another one makes a group with it', async (t
   await page.locator('[data-name=server-S4].is-other-side').waitFor();
   await page.locator('[data-name=server-S5].is-other-side').waitFor();
   assert.deepEqual(await middle(4), stands, 'its seat is kept');
-  assert.equal(await page.locator('.inspector').count(), 0, 'it was no press');
+  assert.equal(await page.locator('.lab-card.is-selected').count(), 0, 'it was no press');
   await page.locator('.composer .danger').click();
   await page.locator('.composer .heal').waitFor();
   assert.match(await page.locator('.composer .groups').textContent(), /S1 S2 S3 \| S4 S5/);
@@ -173,7 +175,7 @@ test('keys work while Hangul is typed, and on a French keyboard', async (t) => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key, code, keyCode, bubbles: true, cancelable: true }));
   }, [key, code, keyCode]);
   await press('&', 'Digit1');
-  await page.locator('.inspector').waitFor();
+  await page.locator('.lab-card.is-selected').waitFor();
   await press('ㅊ', 'KeyC', 229);
   await page.waitForFunction(() => document.querySelector('[data-name=server-S1]').classList.contains('is-down'));
   await watched.assertClean();
@@ -264,7 +266,7 @@ test('the same is done to several servers at once, by mouse, by keys and from th
 
   // From the menu of one, which is chosen then.
   await page.locator('[data-name=server-S1]').click({ button: 'right' });
-  await page.locator('.menu').getByRole('button', { name: 'Several…' }).click();
+  await page.locator('.card-rows').getByRole('button', { name: 'Several…' }).click();
   await becomes(() => chosen.count(), (count) => count === 1);
   assert.deepEqual(await page.locator('.composer button').allTextContents(), ['Crash', 'Freeze', 'Cancel']);
   await page.locator('[data-name=server-S2]').click();
@@ -278,7 +280,7 @@ test('on a phone several servers are chosen from the menu of one, and no button 
   const { watched, page } = await open(t, ELECTED, { width: 390, height: 844, hasTouch: true, isMobile: true });
   await page.locator('[data-name=server-S3]').tap();
   await page.locator('[data-name=server-S3]').tap();
-  await page.locator('.menu').getByRole('button', { name: 'Several…' }).tap();
+  await page.locator('.card-rows').getByRole('button', { name: 'Several…' }).tap();
   for (const id of [1, 2, 4, 5]) await page.locator(`[data-name=server-S${id}]`).tap();
   await becomes(() => page.locator('.stage .server.is-chosen').count(), (count) => count === 5);
   await page.locator('.composer').getByRole('button', { name: 'Freeze', exact: true }).tap();

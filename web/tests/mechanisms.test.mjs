@@ -68,15 +68,15 @@ test('a server saves a snapshot when asked, by menu and by key, once', async (t)
   await page.locator('.requests', { hasText: 'acknowledged' }).waitFor();
   await page.keyboard.press(' ');
   await page.locator('.stage .is-leader').first().click({ button: 'right' });
-  await page.locator('.menu', { hasText: 'Save a snapshot' }).waitFor();
+  await page.locator('.card-rows', { hasText: 'Save a snapshot' }).waitFor();
   await page.keyboard.press('S');
   await page.locator('.logs .is-snapshot').waitFor();
   assert.equal(await page.locator('.logs .is-snapshot').count(), 1);
   // It has nothing new to save now, and says so.
   await page.locator('.stage .is-leader').first().click({ button: 'right' });
-  const asks = page.locator('.menu button', { hasText: 'Save a snapshot' });
+  const asks = page.locator('.card-rows button', { hasText: 'Save a snapshot' });
   assert.equal(await asks.getAttribute('aria-disabled'), 'true');
-  assert.match(await page.locator('.menu').textContent(), /S\d has applied nothing since its last snapshot/);
+  assert.match(await asks.getAttribute('title'), /S\d has applied nothing since its last snapshot/);
   await watched.assertClean();
 });
 
@@ -87,10 +87,10 @@ test('leadership is handed over by menu and by key, and that can be seen', async
   const leader = await page.locator('.stage .is-leader').getAttribute('data-name');
   const target = leader === 'server-S3' ? 'server-S2' : 'server-S3';
   await page.locator(`[data-name=${leader}]`).click({ button: 'right' });
-  assert.equal(await page.locator('.menu button', { hasText: 'Transfer leadership' }).getAttribute('aria-disabled'), 'true');
+  assert.equal(await page.locator('.card-rows button', { hasText: 'Transfer leadership' }).getAttribute('aria-disabled'), 'true');
   await page.keyboard.press('Escape');
   await page.locator(`[data-name=${target}]`).click({ button: 'right' });
-  await page.locator('.menu button', { hasText: 'Transfer leadership' }).waitFor();
+  await page.locator('.card-rows button', { hasText: 'Transfer leadership' }).waitFor();
   await page.keyboard.press('T');
   await becomes(() => page.locator(`[data-name=${leader}]`).getAttribute('aria-label'), (name) => /transferring to S\d/.test(name));
   assert.equal(await page.locator('[data-name=messages] use[href="#shape-timeout-now"]').count(), 1);
@@ -164,7 +164,7 @@ test('a server joins by a button, listens while it catches up, and then votes', 
   const { page } = watched;
   await settled(page);
   await page.locator('[data-name=cluster-menu]').click();
-  await page.locator('.menu button', { hasText: 'S6' }).first().click();
+  await page.locator('.card-rows button', { hasText: 'S6' }).first().click();
   await page.locator('[data-name=server-S6]').waitFor();
   await page.locator('.speed input').fill('30');
   // With no rounds of catching up it votes as soon as it hears of itself.
@@ -172,7 +172,7 @@ test('a server joins by a button, listens while it catches up, and then votes', 
   await page.locator('.requests', { hasText: '+S6' }).filter({ hasText: 'acknowledged' }).waitFor();
   assert.equal(await page.locator('.logs tbody tr').count(), 6);
   await page.locator('.logs tbody td', { hasText: '+S6' }).first().waitFor();
-  await page.locator('.menu button', { hasText: 'S7' }).first().waitFor();
+  await page.locator('.card-rows button', { hasText: 'S7' }).first().waitFor();
   await watched.assertClean();
 });
 

@@ -31,10 +31,9 @@ function author(page) {
     },
     async server(name, action) {
       await click(page.locator(`[data-name=server-${name}]`));
-      const isInMenu = action !== 'Crash' && action !== 'Restart';
-      if (isInMenu) await button('More…');
-      await click(page.locator(isInMenu ? '.menu' : '.dock').getByRole('button', { name: action }).first());
-      if (isInMenu) await button('Close', page.locator('.menu'));
+      const item = page.locator('.lab-card').getByRole('button', { name: action }).first();
+      if (!await item.isVisible()) await button('More');
+      await click(item);
     },
     async pin(...names) {
       await click(page.locator('.pin-menu summary'));

@@ -58,13 +58,13 @@ test('a page that the browser translates while it plays goes on telling the trut
   assert.deepEqual(await page.locator('.logs tbody .stored').allTextContents(), Array(5).fill('x=7'));
   for (const server of ['S1', 'S2']) {
     await page.locator(`[data-name=server-${server}]`).click();
-    assert.equal(await page.locator('.inspector h3').textContent(), `«${server}»`);
+    assert.equal(await page.locator('.lab-card.is-selected h3').textContent(), `«${server}»`);
   }
-  const fields = await page.locator('.inspector dl').innerText();
+  const fields = await page.locator('.lab-card.is-selected dl').innerText();
   assert.match(fields, /commitIndex\s+2/);
   await page.locator('.doings button:first-child').click();
-  await becomes(() => page.locator('.inspector .state').textContent(), (state) => state === '«Down»');
-  assert.match(await page.locator('.inspector dl').innerText(), /commitIndex\s+–/);
+  await becomes(() => page.locator('.lab-card.is-selected .state').textContent(), (state) => state === '«Down»');
+  assert.match(await page.locator('.lab-card.is-selected dl').innerText(), /commitIndex\s+–/);
   assert.match(await page.locator('.doings').textContent(), /^«Restart»/);
   await page.locator('.speak').selectOption('ko');
   await page.waitForFunction(() => document.documentElement.lang === 'ko');
@@ -145,8 +145,8 @@ test('a link that was shared shows what was shown', async (t) => {
   assert.match(link, /#[\w-]+;S2;rules$/);
   const other = await openPage(here.browser, link, OPTIONS);
   t.after(() => other.close());
-  await other.page.locator('.inspector h3').waitFor();
-  assert.equal(await other.page.locator('.inspector h3').textContent(), 'S2');
+  await other.page.locator('.lab-card.is-selected h3').waitFor();
+  assert.equal(await other.page.locator('.lab-card.is-selected h3').textContent(), 'S2');
   assert.ok(await other.page.locator('.drawer').isVisible());
   await other.assertClean();
 });
@@ -216,8 +216,8 @@ test('two playgrounds live in one document, and nothing in them has an id', asyn
   await other.locator('.is-leader').first().waitFor();
   await page.keyboard.press(' ');
   await other.locator('[data-name=server-S2]').click();
-  assert.equal(await one.locator('.inspector').count(), 0);
-  assert.equal(await other.locator('.inspector h3').textContent(), 'S2');
+  assert.equal(await one.locator('.lab-card.is-selected').count(), 0);
+  assert.equal(await other.locator('.lab-card.is-selected h3').textContent(), 'S2');
   for (const tool of ['settings', 'text', 'analyze']) {
     await other.locator(`[data-name=tool-${tool}]`).click();
     assert.equal(await one.locator('.drawer').count(), 0);

@@ -83,6 +83,7 @@ pub mod internal {
         pub use crate::drawing::*;
     }
 
+    pub use crate::frame::entries::CarriedEntry;
     pub use crate::frame::facts::Facts;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
@@ -102,9 +103,11 @@ pub mod internal {
     pub use crate::stage::texts::server_names;
     pub use crate::state::embed::autoplays;
     pub use crate::state::past::HistoryStep;
+    pub use crate::state::selection::CardSection;
     pub use crate::state::store::{Effect, Toolbox};
     pub use crate::state::tool_id::ToolGroup;
     pub use crate::text::{file_name, sources};
+    pub use crate::tools::card::view::{CardView, Subject};
     pub use crate::tools::find::question::answers::Answers;
     pub use crate::tools::find::question::state::SearchMsg;
     pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};

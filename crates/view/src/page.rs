@@ -11,6 +11,7 @@ use crate::stage::annotations::Annotations;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
+use crate::tools::card::view::CardView;
 use crate::tools::find::question::answers::Answers;
 use crate::tools::find::question::state::FIGURE_8;
 use crate::tools::import::view::LogReport;
@@ -36,6 +37,10 @@ pub struct Page {
     pub facts: Rc<Facts>,
     /// The same for the compared run.
     pub other_facts: Rc<Facts>,
+    /// The card of the selection, or else the leader's.
+    pub card: Option<Rc<CardView>>,
+    /// The same for the compared run.
+    pub other_card: Option<Rc<CardView>>,
     /// True if the menu lists the forced recoveries.
     pub lists_recoveries: bool,
     /// True if Why lists lost messages; none if there are none to list.
@@ -120,6 +125,8 @@ impl Page {
             annotations: annotations.unwrap_or_default(),
             screen: store.screen(),
             other: other.frame,
+            card: tools.card,
+            other_card: other.card,
             other_table: other.table,
             other_pinned: other.pinned,
             pending: store.play.is_manual().then(|| Rc::new(Pending::of(store))),
@@ -154,6 +161,7 @@ pub fn panels(store: &Store) -> Frame {
 #[derive(Default)]
 struct OtherRun {
     frame: Option<Rc<Frame>>,
+    card: Option<Rc<CardView>>,
     facts: Facts,
     table: Table,
     pinned: Option<Rc<Pinned>>,
@@ -161,10 +169,12 @@ struct OtherRun {
 
 impl OtherRun {
     fn of(store: &Store, viewers: &Viewers) -> Self {
-        let frame = Frame::with_tools(store, &mut viewers.only(ToolId::Card).views(store));
+        let mut tools = viewers.only(ToolId::Card).views(store);
+        let frame = Frame::with_tools(store, &mut tools);
         let table = Table::of(store, &frame.logs);
         Self {
             frame: Some(Rc::new(frame)),
+            card: tools.card,
             facts: Facts::of(store),
             table,
             pinned: Pinned::of(store).map(Rc::new),

@@ -5,7 +5,7 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 29] = [
+const FILES: [&str; 30] = [
     "tokens",
     "layout",
     "controls",
@@ -25,6 +25,7 @@ const FILES: [&str; 29] = [
     "film",
     "share",
     "narrow",
+    "card",
     "compare",
     "own-log",
     "embed",

@@ -87,7 +87,7 @@ impl App {
                 { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
                 if let Some(narration) = stage { { self.embedded_stage(narration) } }
                 if let Some(panel) = first { { self.panel(panel) } }
-                { self.menu() }
+                { self.recoveries() }
                 if let Some(it) = pins { { pinned(it, language) } }
                 if frame.broken.is_some() {
                     { self.panel(Panel::Tab(Tab::Why)) }

@@ -9,9 +9,12 @@ use crate::panel::headline;
 use crate::panel::note::note_form;
 use crate::panel::part::Part;
 use crate::panel::why::why_line;
+use crate::ports;
 use crate::tools::tool::Slot;
 use scenario::say;
+use std::rc::Rc;
 use view::choice::{Panel, Tab};
+use view::internal::{CardView, Subject};
 use yew::prelude::*;
 
 impl App {
@@ -52,7 +55,7 @@ impl App {
                 { drawn(key(0), header) }
                 <main key={key(1)} class={self.panels_class()}>
                     { self.panel(Panel::Cluster) }
-                    { self.menu() }
+                    { self.recoveries() }
                     { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
                     <div class="column story">
                         if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
@@ -69,6 +72,9 @@ impl App {
                         { headline::panel(self.page.headline.clone(), language, dispatch()) }
                         if !is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         { self.pending() }
+                        if let Some(card) = self.card_beside() {
+                            { self.tools.view(Slot::Card(card), language, &self.dispatch) }
+                        }
                         if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }
                         { self.panel(Panel::Tab(Tab::Client)) }
@@ -83,6 +89,25 @@ impl App {
                 </p>
             </>
         }
+    }
+
+    /// True if the last column has more than the sentence, Why and the client.
+    fn is_column_busy(&self) -> bool {
+        let frame = &self.page.frame;
+        frame.lesson.is_some()
+            || frame.drawer.is_some()
+            || frame.pair.is_some()
+            || self.page.pending.is_some()
+    }
+
+    /// True if the card takes Why's place during a selection, because there is no room below the ring.
+    pub(super) fn is_card_beside(&self) -> bool {
+        self.page.frame.embed.is_none() && !self.is_column_busy() && ports::is_short_window()
+    }
+
+    fn card_beside(&self) -> Option<&Rc<CardView>> {
+        let card = self.page.card.as_ref()?;
+        if card.subject != Subject::Leader && self.is_card_beside() { Some(card) } else { None }
     }
 
     /// The classes that select the grid of the panels.
@@ -101,6 +126,7 @@ impl App {
             frame.is_looking.then_some("is-looking"),
             frame.lesson.is_some().then_some("has-lesson"),
             page.other.is_some().then_some("has-both"),
+            self.is_column_busy().then_some("is-column-busy"),
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),
             page.pending.is_some().then_some("is-manual"),

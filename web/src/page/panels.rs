@@ -15,6 +15,7 @@ use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
 use crate::panel::why::Whys;
 use crate::tools::tool::Slot;
+use raft::NodeId;
 use sim::RoleKind;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Tool};
@@ -38,7 +39,17 @@ impl App {
                 let roles = Part::of(frame, |frame| &frame.roles);
                 let room = self.sizes.roles;
                 let facts = self.facts_of(frame);
-                drawn("roles", Roles { roles, facts, room, language, dispatch })
+                drawn(
+                    "roles",
+                    Roles {
+                        roles,
+                        facts,
+                        selected: selected_server(frame),
+                        room,
+                        language,
+                        dispatch,
+                    },
+                )
             }
             Panel::Tab(Tab::Logs) => self.logs(frame),
             Panel::Tab(Tab::Lesson) => {
@@ -124,6 +135,7 @@ impl App {
                 shows_progress: frame.embed.is_some()
                     || frame.lesson.is_some()
                     || frame.cluster.servers.iter().any(is_selected_leader),
+                selected: selected_server(frame),
                 asked: if is_other { None } else { page.entry },
                 table: if is_other { &page.other_table } else { &page.table }.clone(),
                 pinned: if is_other { &page.other_pinned } else { &page.pinned }.clone(),
@@ -144,7 +156,13 @@ impl App {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
         let cluster = Part::of(frame, |frame| &frame.cluster);
-        let inspector = Part::of(frame, |frame| &frame.inspector);
+        let card = if !Rc::ptr_eq(frame, &self.page.frame) {
+            self.page.other_card.clone()
+        } else if self.is_card_beside() {
+            None
+        } else {
+            self.page.card.clone()
+        };
         let ring = Rc::new(self.ring_of(frame));
         let size = self.sizes.stage;
         let pair = Part::of(frame, |frame| &frame.pair);
@@ -153,7 +171,8 @@ impl App {
             Cluster {
                 cluster,
                 pair,
-                inspector,
+                card,
+                can_add: frame.embed.is_none() && !self.page.annex.is_foreign,
                 tools: self.tools.clone(),
                 ring,
                 size,
@@ -204,11 +223,11 @@ impl App {
         )
     }
 
-    pub(super) fn menu(&self) -> Html {
+    pub(super) fn recoveries(&self) -> Html {
         let frame = &self.page.frame;
         html! {
-            if let Some(menu) = &frame.menu {
-                { self.tools.view(Slot::Menu(menu), frame.language, &self.dispatch) }
+            if let (Some(menu), true) = (&frame.menu, self.page.lists_recoveries) {
+                { self.tools.view(Slot::Recoveries(menu), frame.language, &self.dispatch) }
             }
         }
     }
@@ -259,4 +278,8 @@ impl App {
             />
         }
     }
+}
+
+fn selected_server(frame: &Frame) -> Option<NodeId> {
+    frame.cluster.servers.iter().find(|server| server.is_selected).map(|server| server.id)
 }

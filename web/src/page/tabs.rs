@@ -2,7 +2,6 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use crate::panel::term_class;
 use scenario::say;
 use view::choice::Tab;
 use view::frame::Frame;
@@ -14,11 +13,6 @@ use yew::prelude::*;
 pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
     let shown = frame.tab;
     let language = frame.language;
-    let is_looking = frame.is_looking;
-    let selection = frame.inspector.as_ref().map(|inspector| {
-        let name = inspector.server.map(|id| id.to_string());
-        (name.unwrap_or_else(|| say!(language, "selection").to_owned()), inspector.term)
-    });
 
     let tab = |tab: &Tab| {
         let tab = *tab;
@@ -44,17 +38,6 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
     html! {
         <nav class="tabs" aria-label={say!(language, "panels")}>
             { for there.map(tab) }
-            if let Some((name, term)) = &selection {
-                <button
-                    class="tab of-selection"
-                    aria-pressed={is_looking.to_string()}
-                    onclick={on_click(dispatch, Msg::Look)}
-                >
-                    <span key={name.clone()} class={classes!("name", term_class(*term))}>
-                        { name }
-                    </span>
-                </button>
-            }
         </nav>
     }
 }

@@ -19,14 +19,14 @@ use message::message_of;
 use raft::NodeId;
 use scenario::say;
 use server::Server;
-use sim::{LinkAct, RoleKind, ServerAct};
+use sim::{LinkAct, MemberAct, RoleKind, ServerAct};
 use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
 use view::frame;
 use view::geometry::{Ring, Round, Size, path};
 use view::intent::Intent;
-use view::internal::Facts;
 use view::internal::drawing::RingDrawing;
+use view::internal::{CardView, Facts};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -44,7 +44,10 @@ pub(crate) const MESSAGES: &str = "messages";
 pub(crate) struct Cluster {
     pub(crate) cluster: Part<frame::Cluster>,
     pub(crate) pair: Part<Option<frame::Names>>,
-    pub(crate) inspector: Part<Option<frame::Inspector>>,
+    /// The card, if it stands below the ring.
+    pub(crate) card: Option<Rc<CardView>>,
+    /// True if a server can be added with one click.
+    pub(crate) can_add: bool,
     pub(crate) tools: Tools,
     pub(crate) ring: Rc<Ring>,
     pub(crate) size: Size,
@@ -60,9 +63,8 @@ pub(crate) struct Cluster {
 
 impl Drawing for Cluster {
     fn draw(&self) -> Html {
-        let Self {
-            cluster, pair, inspector, ring, size, is_log, has_both, language, dispatch, ..
-        } = self;
+        let Self { cluster, pair, card, ring, size, is_log, has_both, language, dispatch, .. } =
+            self;
 
         let (width, height) = (size.width, size.height);
         let composing = cluster.composing.as_ref();
@@ -107,7 +109,7 @@ impl Drawing for Cluster {
                     if *is_log {
                         <p key="log" class="hint">{ say!(language, "log-readonly") }</p>
                     } else {
-                        { head(cluster, *language, dispatch) }
+                        { head(cluster, self.can_add, *language, dispatch) }
                     }
                 </div>
                 <div data-name={STAGE} translate="no" class={stage_class}>
@@ -131,14 +133,14 @@ impl Drawing for Cluster {
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
                     </svg>
                 </div>
-                { dock(inspector.as_ref(), cluster, *is_log, &self.tools, *language, dispatch) }
+                { dock(card.as_ref(), cluster, *is_log, &self.tools, *language, dispatch) }
             </section>
         }
     }
 }
 
-/// The head of the panel: the two most common faults, and the menu with all others.
-fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Html {
+/// The head of the panel: the most common faults, and the menu with all others.
+fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &Dispatch) -> Html {
     let send = |msg: Msg| on_click(dispatch, msg);
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
@@ -165,7 +167,7 @@ fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Ht
             </button>
             if cluster.can_heal {
                 <button
-                    class="small danger heal"
+                    class="small heal"
                     aria-label={say!(language, "heal")}
                     onclick={send(Msg::Act(LinkAct::Heal().into()))}
                 >
@@ -174,10 +176,12 @@ fn head(cluster: &frame::Cluster, language: Language, dispatch: &Dispatch) -> Ht
             } else if 1 < cluster.servers.len() {
                 { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
+            if let (Some(id), true) = (cluster.next, can_add) {
+                { button("small add-server", say!(language, "add-server"), Msg::Act(MemberAct::Add(id).into()), dispatch) }
+            }
             <button
                 data-name={MENU_BUTTON}
                 class="small icon cluster-menu"
-                aria-haspopup="dialog"
                 aria-label={say!(language, "cluster-menu")}
                 title={say!(language, "cluster-menu")}
                 onclick={on_click(dispatch, Intent::ClusterMenu)}

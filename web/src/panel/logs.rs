@@ -38,6 +38,7 @@ pub(crate) struct Logs {
     pub(crate) has_legend: bool,
     /// True if the leader's `nextIndex` and `matchIndex` are marked.
     pub(crate) shows_progress: bool,
+    pub(crate) selected: Option<NodeId>,
     /// The entry that was asked about.
     pub(crate) asked: Option<(NodeId, usize)>,
     pub(crate) pinned: Option<Rc<Pinned>>,
@@ -114,7 +115,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, *asked, can_ask.then(|| on_entry_click(dispatch))) }
+                    { table::draw(&drawing, self.selected, *asked, on_table_click(*can_ask, dispatch)) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {
@@ -130,8 +131,9 @@ impl Drawing for Logs {
     }
 }
 
-/// A handler that asks about the entry that was clicked. One for the whole table keeps its cells cheap to draw.
-fn on_entry_click(dispatch: &Dispatch) -> Callback<MouseEvent> {
+/// A handler that asks about the entry that was clicked, or else selects the row's server. One for the
+/// whole table keeps its cells cheap to draw.
+fn on_table_click(can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let number = |name: &str| {
@@ -139,9 +141,11 @@ fn on_entry_click(dispatch: &Dispatch) -> Callback<MouseEvent> {
                 event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??;
             found.get_attribute(name)?.parse::<usize>().ok()
         };
-        let server = number("data-server").and_then(|it| NodeId::new(it as u8));
-        if let Some((id, index)) = server.zip(number("data-index")) {
-            dispatch.emit(Intent::Edit(Edit::Select(id, index)));
+        let Some(id) = number("data-server").and_then(|it| NodeId::new(it as u8)) else { return };
+        match number("data-index") {
+            Some(index) if can_ask => dispatch.emit(Intent::Edit(Edit::Select(id, index))),
+            Some(_) => {}
+            None => dispatch.emit(Msg::Select(id)),
         }
     })
 }

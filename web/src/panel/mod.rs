@@ -9,6 +9,7 @@ pub(crate) mod client;
 pub(crate) mod cluster;
 pub(crate) mod drawer;
 pub(crate) mod drawing;
+pub(crate) mod entries;
 pub(crate) mod handle;
 pub(crate) mod headline;
 mod legend;

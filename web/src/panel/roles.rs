@@ -6,10 +6,11 @@ use super::part::Part;
 use super::shape;
 use super::word::named;
 use crate::dispatch::Dispatch;
+use raft::NodeId;
 use scenario::say;
 use std::rc::Rc;
 use view::frame;
-use view::geometry::Size;
+use view::geometry::{Round, Size};
 use view::internal::Facts;
 use view::internal::drawing::{RoleBox, RolesDrawing, Transition};
 use view::msg::Msg;
@@ -27,12 +28,13 @@ pub(crate) struct Roles {
     pub(crate) room: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
+    pub(crate) selected: Option<NodeId>,
     pub(crate) facts: Rc<Facts>,
 }
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { roles, facts, room, language, dispatch } = self;
+        let Self { roles, facts, selected, room, language, dispatch } = self;
         let RolesDrawing { view_box, is_tall: _, transitions, boxes } =
             RolesDrawing::of(roles, facts, *room, *language);
         let majority = &facts.majority;
@@ -53,7 +55,7 @@ impl Drawing for Roles {
                         aria-label={say!(language, "panel.roles")}
                     >
                         { for transitions.into_iter().map(|it| transition(it, dispatch)) }
-                        { for boxes.into_iter().map(role_box) }
+                        { for boxes.into_iter().map(|it| role_box(it, facts, *selected, dispatch)) }
                     </svg>
                 </div>
             </section>
@@ -81,9 +83,29 @@ fn transition(transition: Transition, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn role_box(RoleBox { description, shape }: RoleBox) -> Html {
+fn role_box(
+    RoleBox { servers, description, shape }: RoleBox,
+    facts: &Facts,
+    selected: Option<NodeId>,
+    dispatch: &Dispatch,
+) -> Html {
     let mut element = shape::element(&shape);
     element.add_attribute("role", "img");
     element.add_attribute("aria-label", description);
+    element.add_children(servers.into_iter().map(|(id, rect)| {
+        html! {
+            <rect
+                class={classes!("chip-target", (selected == Some(id)).then_some("is-selected"))}
+                x={(rect.x - 2.0).px().to_string()}
+                y={(rect.y - 2.0).px().to_string()}
+                width={(rect.width + 4.0).px().to_string()}
+                height={(rect.height + 4.0).px().to_string()}
+                rx={(rect.height / 2.0 + 2.0).px().to_string()}
+                onclick={on_click(dispatch, Msg::Select(id))}
+            >
+                <title>{ facts.name(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
+            </rect>
+        }
+    }));
     element.into()
 }

@@ -124,6 +124,11 @@ pub(crate) fn has_room_for_two() -> bool {
     media_matches("(min-width: 106.25em) and (min-height: 50em)")
 }
 
+/// True if the lab has three columns, but no room for the card below the ring. `card.css` has the same query.
+pub(crate) fn is_short_window() -> bool {
+    media_matches("(min-width: 80em) and (max-height: 47.49em)")
+}
+
 pub(super) fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }

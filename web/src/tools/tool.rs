@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::frame::{Annex, Content, Dialog, Inspector, MenuView};
-use view::internal::{Answers, DraftView, EditorView, Effect, LogReport, Page, Sharing};
+use view::frame::{Annex, Content, Dialog, MenuView};
+use view::internal::{Answers, CardView, DraftView, EditorView, Effect, LogReport, Page, Sharing};
 use view::store::Store;
 use view::words::Language;
 use yew::Html;
@@ -25,12 +25,8 @@ pub(crate) enum Slot<'a> {
         engine: &'a str,
         sharing: &'a Sharing,
     },
-    /// The area below the ring.
-    Inspector {
-        inspector: &'a Inspector,
-        is_log: bool,
-    },
-    Menu(&'a MenuView),
+    Card(&'a Rc<CardView>),
+    Recoveries(&'a MenuView),
     /// The whole page below the header.
     Editor(&'a Rc<EditorView>),
 }

@@ -39,8 +39,8 @@ for (const [name, { skip, launch }] of Object.entries(OTHERS)) {
     await becomes(() => seen(page), ({ leaders }) => leaders === 1, LONG);
     await press(page, '.deck button', 'Pause');
     await press(page, '[data-name=server-S1]');
-    await becomes(() => page.run(() => Boolean(document.querySelector('.inspector'))), Boolean, LONG);
-    await press(page, '.inspector button', 'Crash');
+    await becomes(() => page.run(() => Boolean(document.querySelector('.lab-card.is-selected'))), Boolean, LONG);
+    await press(page, '.lab-card.is-selected button', 'Crash');
     const crashed = await becomes(() => seen(page), ({ down }) => down === 1, LONG);
     // What Share gives opens the same moment.
     await press(page, '.bar button', 'Share');

@@ -22,8 +22,8 @@ export function illegibleText() {
   const EXACT = '.entry, .number, .value, .term, .of-term, .clock, dd, thead th, .indexes, .log small';
   /** The commands and the stored values within those. */
   const DATA = '.entry:not(.is-snapshot) .command, td.stored';
-  /** Layers that are meant to lie over the page. The drawer does so on a phone. */
-  const FLOATING = 'dialog, .menu, .notices, .drawer';
+  /** Layers that are meant to lie over the page. The drawer and the card do so on a phone. */
+  const FLOATING = 'dialog, .menu, .notices, .drawer, .lab-card';
 
   const styleOf = (/** @type {Element} */ element) => window.getComputedStyle(element);
   const pen = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));

@@ -59,7 +59,7 @@ export const VIEWS = {
     { name: 'course', address: RUN, act: press('l'), ready: 'dialog[open]' },
     { name: 'lab', address: RUN, ready: '.stage .server' },
     { name: 'stuck cluster', address: '#BA6QX3Cviv00m5niO6JpAjs3llFW_0PBoTirnA', ready: '.repairs button' },
-    { name: 'selected leader', address: `${RUN};S1`, ready: '.peers', tab: 'selection' },
+    { name: 'selected leader', address: `${RUN};S1`, ready: '.peers' },
     { name: 'lesson in the lab', address: `${PARTITION};lab`, ready: '.lesson .note', tab: 'lesson' },
     { name: 'manual mode', address: '#servers=3&seed=7&manual=on', ready: '.pending' },
     { name: 'settings', address: `${RUN};settings`, ready: '.setting' },

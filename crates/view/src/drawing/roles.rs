@@ -52,6 +52,8 @@ pub struct Transition {
 /// A role with its servers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RoleBox {
+    /// The place of each server.
+    pub servers: Vec<(NodeId, Rect)>,
     /// The role and its servers, for screen readers.
     pub description: String,
     /// The drawing.
@@ -179,14 +181,17 @@ fn role_box(
     let ids: Vec<NodeId> = servers.clone().map(|(id, ..)| *id).collect();
     let name_width = text_width(name, font.size).max(41.0);
     let mut names = Vec::new();
+    let mut places = Vec::new();
     for (&(id, _, term), place) in servers.zip(chips(stand, name_width, &ids)) {
         let name = facts.name(id).map_or_else(|| id.to_string(), str::to_owned);
+        places.push((id, place.rect));
         shapes.push(chip(place, if is_down { Term(0) } else { term }, &name));
         names.push(name);
     }
 
     let members = if names.is_empty() { "–".to_owned() } else { names.join(", ") };
     RoleBox {
+        servers: places,
         description: format!("{name}: {members}"),
         shape: Shape::group(shapes).marked(Mark::RoleBox),
     }

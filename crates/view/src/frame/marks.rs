@@ -149,7 +149,7 @@ pub(crate) fn links(store: &Store) -> Vec<LinkView> {
     pairs.filter_map(|(one, other)| link(store, one, other)).collect()
 }
 
-fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
+pub(crate) fn link(store: &Store, one: NodeId, other: NodeId) -> Option<LinkView> {
     let world = store.timeline().world();
     let language = store.language;
     let cut = (world.is_cut(one, other), world.is_cut(other, one));

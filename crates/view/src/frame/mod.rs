@@ -11,6 +11,7 @@ mod composer;
 mod dialog;
 mod drawer;
 mod embed;
+pub(crate) mod entries;
 pub(crate) mod facts;
 mod header;
 pub(crate) mod headline;

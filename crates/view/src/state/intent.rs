@@ -2,6 +2,7 @@
 //! exhaustive and released.
 
 use crate::state::msg::Msg;
+use crate::state::selection::CardSection;
 use crate::state::staging::Screen;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::import::state::Load;
@@ -71,6 +72,9 @@ pub enum Intent {
     /// Opens or closes the menu of the whole cluster.
     #[doc(hidden)]
     ClusterMenu,
+    /// Opens or closes a group of actions in the card. Without a selection, that is the leader's.
+    #[doc(hidden)]
+    CardSection(CardSection),
     /// Pauses, and lists the costs of the forced recoveries, this server's first.
     #[doc(hidden)]
     Recoveries(NodeId),

@@ -104,7 +104,7 @@ impl Intent {
             Self::Pin(_) | Self::PinSelected | Self::TypeNote(_) | Self::RestoreDraft => {
                 RUN.draft()
             }
-            Self::ClusterMenu => VIEW.prepares(),
+            Self::ClusterMenu | Self::CardSection(_) => VIEW.prepares(),
             Self::Recoveries(_) => RUN.prepares(),
             Self::FollowLine(_) | Self::PresentDraft => OPENS,
             Self::BeginNote => RUN.lab_only(),

@@ -12,12 +12,28 @@ pub(crate) enum Selection {
     Link(NodeId, NodeId),
 }
 
+/// A group of actions that opens inside a card.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CardSection {
+    /// A server's disk.
+    Disk,
+    /// Its clock.
+    Clock,
+    /// Its membership.
+    Members,
+    /// All other actions.
+    #[default]
+    More,
+}
+
 /// The selection, and its place on the page.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Selected {
     pub(crate) what: Option<Selection>,
     /// True if the menu of the selection is open; without a selection, that of the cluster.
     pub(crate) is_menu_open: bool,
+    /// The part of that menu which the card shows.
+    pub(crate) section: CardSection,
     /// True if the menu of a server lists the forced recoveries instead of its actions.
     pub(crate) is_recovery_open: bool,
     /// True if the selection is shown in place of a panel, where there is room for one.

@@ -4,6 +4,7 @@
 //! them are therefore kept apart from the store's `Toolbox`, by whoever draws the page.
 
 use super::card::inspector::Inspector;
+use super::card::view::CardView;
 use super::find::question::answers::Answers;
 use super::import::view::LogReport;
 use super::scenario::view::DraftView;
@@ -18,6 +19,7 @@ use std::rc::Rc;
 /// The view models of the open tools.
 #[derive(Default)]
 pub(crate) struct Views {
+    pub(crate) card: Option<Rc<CardView>>,
     pub(crate) inspector: Option<Inspector>,
     pub(crate) menu: Option<MenuView>,
     pub(crate) drawer: Option<Content>,

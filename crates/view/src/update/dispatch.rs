@@ -230,6 +230,7 @@ impl Store {
             | Intent::Follow(_)
             | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
             Intent::ClusterMenu => self.open_cluster_menu(),
+            Intent::CardSection(section) => self.toggle_card_section(section),
             Intent::Recoveries(id) => self.open_recoveries(id),
             Intent::ShowLosses(does) => self.layout.shows_losses = does,
             Intent::RestoreDraft | Intent::FollowLine(_) | Intent::PresentDraft => {

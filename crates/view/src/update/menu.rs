@@ -1,7 +1,7 @@
 //! The menu of the selection.
 
 use crate::state::choice::MenuOf;
-use crate::state::selection::Selection;
+use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::Act;
@@ -28,6 +28,17 @@ impl Store {
         let has_menu = self.play.log().is_none() && self.selected.what.is_some();
         self.selected.is_menu_open = of != MenuOf::Nothing && has_menu;
         self.selected.is_recovery_open = false;
+    }
+
+    pub(crate) fn toggle_card_section(&mut self, section: CardSection) {
+        let was_open = self.selected.is_menu_open && self.selected.section == section;
+        let menu = match (self.selected.what, self.timeline().world().leader()) {
+            _ if was_open => MenuOf::Nothing,
+            (None, Some(leader)) => MenuOf::Server(leader),
+            (Some(_), _) | (None, None) => MenuOf::Shown,
+        };
+        self.open_menu(menu);
+        self.selected.section = section;
     }
 
     /// Lists the forced recoveries. Their costs hold for one moment, so the run pauses.

@@ -59,7 +59,8 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
             Page::with_viewers(&mut late, &Viewers::default(), false) != page,
             "{run} {intent:?}"
         );
-        let viewers = install(&mut late, group);
+        let mut viewers = install(&mut late, group);
+        viewers.extend(install(&mut late, ToolGroup::Card));
         assert!(Page::with_viewers(&mut late, &viewers, false) == page, "{run} {intent:?}");
         assert_eq!((late.missing_tools(), late.visit()), (None, whole.visit()));
     }

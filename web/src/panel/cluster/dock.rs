@@ -1,31 +1,33 @@
-//! The area below the ring: the inspector, or the quorums of a joint configuration.
+//! The area below the ring: the card, or the quorums of a joint configuration.
 
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::NodeId;
 use scenario::say;
 use sim::internal::quorum::{Count, Group};
+use std::rc::Rc;
 use view::frame::{self, Joint};
+use view::internal::{CardView, Subject};
 use view::words::Language;
 use yew::prelude::*;
 
 /// The area below the ring. It keeps its room even without a selection, so that the ring does not
 /// move.
 pub(crate) fn dock(
-    inspector: Option<&frame::Inspector>,
+    card: Option<&Rc<CardView>>,
     cluster: &frame::Cluster,
     is_log: bool,
     tools: &Tools,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let inside = match (inspector, &cluster.joint) {
-        (Some(inspector), _) => {
-            tools.view(Slot::Inspector { inspector, is_log }, language, dispatch)
-        }
+    // The quorums matter more than the card of a leader that nobody has selected.
+    let is_selected = card.is_some_and(|card| card.subject != Subject::Leader);
+    let inside = match (card, &cluster.joint) {
+        (_, Some(joint)) if !is_selected => strip(joint, language),
+        (Some(card), _) => tools.view(Slot::Card(card), language, dispatch),
         (None, _) if is_log => html! { <p class="hint">{ say!(language, "log-hint") }</p> },
-        (None, Some(joint)) => strip(joint, language),
-        (None, None) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
+        (None, _) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
     };
     html! { <div class="dock">{ inside }</div> }
 }

@@ -38,7 +38,7 @@ impl Drawing for Server {
         let Self { server, drawing, radius, dispatch } = self;
         let &ServerDrawing { id, place, ref description, composed, ref shape } = drawing;
 
-        // A first click selects. A second one, a key and a right click open the menu.
+        // A first click or key opens the card. A second one, or a right click, opens its other actions.
         let menu = Msg::Menu(MenuOf::Server(id));
         let msg = if composed.is_some() {
             Msg::SwitchSide(id)
@@ -47,7 +47,7 @@ impl Drawing for Server {
         };
         let click_msg =
             if msg == menu && !server.is_selected { Msg::Select(id) } else { msg.clone() };
-        let onkeydown = on_key_press(dispatch, msg.clone());
+        let onkeydown = on_key_press(dispatch, click_msg.clone());
         let oncontextmenu = dispatch.reform(move |event: MouseEvent| {
             event.prevent_default();
             msg.clone()

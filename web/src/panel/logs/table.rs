@@ -15,8 +15,9 @@ use yew::prelude::*;
 /// The table. `asked` is the entry that the user asked about.
 pub(super) fn draw(
     drawing: &LogsDrawing,
+    selected: Option<NodeId>,
     asked: Option<(NodeId, usize)>,
-    onclick: Option<Callback<MouseEvent>>,
+    onclick: Callback<MouseEvent>,
 ) -> Html {
     let LogsDrawing { table, facts, language, .. } = *drawing;
 
@@ -43,7 +44,7 @@ pub(super) fn draw(
                     { for table.side.iter().map(|(column, _)| heading(drawing, *column)) }
                 </tr>
             </thead>
-            <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, asked)) }</tbody>
+            <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, selected, asked)) }</tbody>
         </table>
     }
 }
@@ -72,14 +73,20 @@ const fn side_class(column: SideColumn) -> &'static str {
     }
 }
 
-fn row(row: RowDrawing, drawing: &LogsDrawing, asked: Option<(NodeId, usize)>) -> Html {
+fn row(
+    row: RowDrawing,
+    drawing: &LogsDrawing,
+    selected: Option<NodeId>,
+    asked: Option<(NodeId, usize)>,
+) -> Html {
     let RowDrawing { id, role, sign, outside, cells, values } = row;
     let cells = cells.into_iter().map(|it| {
         let index = drawing.table.first.0 + it.columns.start as u64;
         cell(it, index, asked == Some((id, index as usize)))
     });
+    let class = classes!(standing_class(role), (selected == Some(id)).then_some("is-selected"));
     html! {
-        <tr key={id.number()} data-server={id.number().to_string()} class={standing_class(role)}>
+        <tr key={id.number()} data-server={id.number().to_string()} {class}>
             <th scope="row">
                 <svg class="sign" viewBox="-9 -8 18 16" role="img" aria-label={sign.title.clone()}>
                     { shape::draw(&sign.titled("")) }

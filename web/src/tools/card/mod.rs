@@ -1,12 +1,13 @@
-//! The inspector and the menus.
+//! The card, and the list of forced recoveries.
 
-mod inspector;
-mod menu;
+mod actions;
+mod panel;
+mod recoveries;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use crate::panel::drawing::drawn;
-use menu::Menu;
+use panel::CardPanel;
 use view::words::Language;
 use yew::Html;
 
@@ -15,13 +16,11 @@ pub(super) struct Card;
 impl Tool for Card {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         match slot {
-            Slot::Inspector { inspector, is_log } => {
-                Some(inspector::card(inspector, is_log, language, dispatch))
-            }
-            Slot::Menu(menu) => Some(drawn(
-                "menu",
-                Menu { menu: menu.clone(), language, dispatch: dispatch.clone() },
+            Slot::Card(card) => Some(drawn(
+                "card",
+                CardPanel { card: card.clone(), language, dispatch: dispatch.clone() },
             )),
+            Slot::Recoveries(menu) => Some(recoveries::recoveries(menu, language, dispatch)),
             _ => None,
         }
     }

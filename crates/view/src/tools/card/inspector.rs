@@ -1,8 +1,9 @@
 //! The inspector: the fields of the selection by the paper's names, and acts on it.
 
+use super::menu::Offer;
 use crate::frame::clock::clock;
 use crate::frame::cluster::role;
-use crate::state::msg::Msg;
+use crate::frame::menu_items::Item;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
@@ -10,8 +11,7 @@ use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
-use sim::internal::ActKind;
-use sim::{Act, InFlight, LinkAct, LinkSelector, MessageAct, RoleKind, Server, ServerAct};
+use sim::{InFlight, RoleKind, Server};
 use trace::Field;
 use trace::internal::Details;
 
@@ -107,7 +107,7 @@ fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
     }
 }
 
-fn server(store: &Store, server: &Server) -> Inspector {
+pub(super) fn server(store: &Store, server: &Server) -> Inspector {
     let language = store.language;
     let node = server.node();
     let id = node.id();
@@ -148,7 +148,7 @@ fn server(store: &Store, server: &Server) -> Inspector {
         state: role(store.timeline().world(), server, language).to_owned(),
         fields,
         peers,
-        doings: first(store, server),
+        doings: doings(Offer { store }.main_server_actions(server)),
     }
 }
 
@@ -167,10 +167,7 @@ fn message(store: &Store, flight: &InFlight) -> Inspector {
         state: String::new(),
         fields,
         peers: Vec::new(),
-        doings: [MessageAct::Drop(flight.id), MessageAct::Deliver(flight.id)]
-            .into_iter()
-            .filter_map(|act| doing(store, act.into()))
-            .collect(),
+        doings: doings(Offer { store }.main_message_actions(flight.id)),
     }
 }
 
@@ -219,41 +216,10 @@ fn list(ids: impl IntoIterator<Item = NodeId>) -> String {
     if names.is_empty() { NONE.to_owned() } else { names.join(" ") }
 }
 
-/// The most frequent actions on a server; the menu has the others.
-fn first(store: &Store, server: &Server) -> Vec<Doing> {
-    let id = server.node().id();
-    let is_down = server.standing() == RoleKind::Down;
-    let freeze = if server.is_frozen() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
-    let acts: Vec<Act> = if is_down {
-        vec![ServerAct::Restart(id).into()]
-    } else {
-        let ways = LinkSelector::around(id);
-        let isolate = LinkAct::Cut(ways).into();
-        let cuts = store.timeline().world().allows(&isolate).is_ok();
-        let rejoin = LinkAct::Mend(ways).into();
-        vec![ServerAct::Crash(id).into(), freeze.into(), if cuts { isolate } else { rejoin }]
-    };
-    acts.into_iter().filter_map(|act| doing(store, act)).collect()
-}
-
-/// Something to be clicked, if it can be done now.
-fn doing(store: &Store, act: Act) -> Option<Doing> {
-    store.timeline().world().allows(&act).ok()?;
-    let of_menu = |id: &str| store.language.part("menu", id, 0).to_owned();
-    Some(Doing {
-        label: if matches!(ActKind::of(&act), ActKind::Link(LinkAct::Cut(_))) {
-            of_menu("isolate")
-        } else if matches!(ActKind::of(&act), ActKind::Link(LinkAct::Mend(_))) {
-            of_menu("rejoin")
-        } else {
-            scenario::verb(&act, store.language)
-        },
-        is_harm: matches!(
-            ActKind::of(&act),
-            ActKind::Server(ServerAct::Crash(_)) | ActKind::Message(MessageAct::Drop(_))
-        ),
-        message: Msg::Act(act),
-    })
+/// The main actions that are possible now, in their released form.
+fn doings(actions: Vec<Item>) -> Vec<Doing> {
+    let possible = actions.into_iter().filter(|action| action.refusal.is_none());
+    possible.map(|Item { label, message, is_harm, .. }| Doing { label, message, is_harm }).collect()
 }
 
 #[cfg(test)]

@@ -49,8 +49,8 @@ const SHARES: [u32; 3] = [0, 20, 50];
 const SLOWER: [u64; 3] = [1, 4, 10];
 
 /// Makes the rows.
-struct Offer<'a> {
-    store: &'a Store,
+pub(super) struct Offer<'a> {
+    pub(super) store: &'a Store,
 }
 
 /// The row that starts a selection of several servers.
@@ -66,7 +66,7 @@ impl Offer<'_> {
         self.store.language.part(group, id, part).to_owned()
     }
 
-    fn item(&self, label: String, key: &'static str, act: impl Into<Act>) -> Item {
+    pub(super) fn item(&self, label: String, key: &'static str, act: impl Into<Act>) -> Item {
         let act = act.into();
         let refusal = self.store.timeline().world().allows(&act).err();
         let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
@@ -75,7 +75,7 @@ impl Offer<'_> {
     }
 
     /// A row with one action and its consequence.
-    fn row(&self, key: &'static str, act: impl Into<Act>) -> Row {
+    pub(super) fn row(&self, key: &'static str, act: impl Into<Act>) -> Row {
         let act = act.into();
         let id = act.said().map(|(verb, _)| verb.id()).unwrap_or_default();
         let label = scenario::verb(&act, self.store.language);
@@ -86,7 +86,7 @@ impl Offer<'_> {
         }
     }
 
-    fn harm(&self, key: &'static str, act: impl Into<Act>) -> Row {
+    pub(super) fn harm(&self, key: &'static str, act: impl Into<Act>) -> Row {
         let mut row = self.row(key, act);
         for item in &mut row.items {
             item.is_harm = true;
@@ -146,7 +146,7 @@ impl Offer<'_> {
             let joins = world.next_server().into_iter().flat_map(|id| {
                 [
                     (say!(language, "menu-add-voter", server = id), MemberAct::Add(id)),
-                    (say!(language, "menu-add-learner", server = id), MemberAct::AddLearner(id)),
+                    (say!(language, "menu-add-learner").to_owned(), MemberAct::AddLearner(id)),
                 ]
                 .map(|(label, act)| self.item(label, "", act))
             });
@@ -243,11 +243,15 @@ impl Offer<'_> {
         let joins = world.next_server().map(|next| {
             vec![
                 self.item(
-                    format!("{next}: {}", say!(language, "votes")),
+                    say!(language, "menu-add-voter", server = next),
                     "*",
                     MemberAct::Add(next),
                 ),
-                self.item(say!(language, "listens").to_owned(), "", MemberAct::AddLearner(next)),
+                self.item(
+                    say!(language, "menu-add-learner").to_owned(),
+                    "",
+                    MemberAct::AddLearner(next),
+                ),
             ]
         });
         let hint = self.part("act", "members", 3);
@@ -267,7 +271,7 @@ impl Offer<'_> {
     }
 
     /// Cut off from all, or back among them.
-    fn isolate(&self, id: NodeId) -> Row {
+    pub(super) fn isolate(&self, id: NodeId) -> Row {
         let ways = LinkSelector::around(id);
         let world = self.store.timeline().world();
         let cut = world.allows(&LinkAct::Cut(ways).into()).is_ok();
@@ -392,7 +396,7 @@ impl Offer<'_> {
         }
     }
 
-    fn link(&self, one: NodeId, other: NodeId) -> MenuView {
+    pub(super) fn link(&self, one: NodeId, other: NodeId) -> MenuView {
         let both = LinkSelector::between(one, other);
         let way = |from: NodeId, to: NodeId, key| {
             let is_cut = self.store.timeline().world().is_cut(from, to);

@@ -1,8 +1,10 @@
 //! The state and the actions of the selected server, message or link, and the cluster's menu.
 
+mod actions;
 pub(crate) mod inspector;
 mod menu;
 mod recovery;
+pub(crate) mod view;
 
 use super::views::Views;
 use crate::frame::menu_items::MenuView;
@@ -10,6 +12,8 @@ use crate::state::intent::Intent;
 use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
 use inspector::Inspector;
+use std::rc::Rc;
+use view::CardView;
 
 #[derive(Debug)]
 pub(super) struct Card;
@@ -31,4 +35,5 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
         views.inspector = Inspector::of(store, &store.play.shown());
     }
     views.menu = MenuView::of(store);
+    views.card = CardView::of(store, views.inspector.as_ref(), views.menu.as_ref()).map(Rc::new);
 }

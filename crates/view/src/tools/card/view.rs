@@ -1,0 +1,201 @@
+//! The card: the state of one server, message or link, its main actions, and the others inside it.
+
+use super::inspector::{self, Inspector, PeerView};
+use super::menu::Offer;
+use crate::frame::clock::span;
+use crate::frame::entries::{CarriedEntry, carried};
+use crate::frame::menu_items::{Item, MenuView, Row};
+use crate::state::selection::{CardSection, Selection};
+use crate::state::store::Store;
+use raft::{NodeId, Term};
+use scenario::internal::typography::colon;
+use scenario::{Language, say, say_amount};
+use sim::{Amount, Fate, InFlight, MessageKind, Server};
+
+/// The subject of a card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The leader, while nothing is selected.
+    Leader,
+    /// The selected server.
+    Server,
+    /// The selected message.
+    Message,
+    /// The selected link.
+    Link,
+    /// The whole cluster.
+    Cluster,
+}
+
+/// The card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CardView {
+    /// The kind of thing that it is about.
+    pub subject: Subject,
+    /// `S3`, `S1 → S2` or `S1 – S3`.
+    pub title: String,
+    /// The term, which decides the title's colour.
+    pub term: Term,
+    /// The role of a server, or the kind of a message.
+    pub state: String,
+    /// The most useful actions, at most four.
+    pub actions: Vec<Item>,
+    /// The fields, by the paper's names.
+    pub fields: Vec<(&'static str, String)>,
+    /// A leader's knowledge of each other server.
+    pub peers: Vec<PeerView>,
+    /// The entries of a message.
+    pub entries: Vec<CarriedEntry>,
+    /// The groups of further actions, each with its label.
+    pub sections: Vec<(CardSection, String)>,
+    /// The group that is open.
+    pub open: Option<CardSection>,
+    /// The further actions that are shown. They take the place of the fields.
+    pub rows: Vec<Row>,
+}
+
+impl CardView {
+    /// The card of the selection, with this state and this open menu; without one, the leader's.
+    pub(super) fn of(
+        store: &Store,
+        state: Option<&Inspector>,
+        menu: Option<&MenuView>,
+    ) -> Option<Self> {
+        if store.play.log().is_some() {
+            return state.map(|state| Self::of_state(Subject::Server, state.clone()));
+        }
+
+        let world = store.timeline().world();
+        let mut card = match (store.selected.what, menu) {
+            (Some(Selection::Server(id)), _) => {
+                Self::of_server(store, world.server(id)?, Subject::Server)
+            }
+            (Some(Selection::Message(id)), _) => {
+                Self::of_message(store, world.messages().find(|it| it.id == id)?, state?)
+            }
+            (Some(Selection::Link(one, other)), _) => {
+                return Some(Self::of_link(store, one, other));
+            }
+            (None, Some(menu)) => return Some(Self::of_menu(Subject::Cluster, menu.clone())),
+            (None, None) if store.embedded.is_some() || store.composing.is_some() => return None,
+            (None, None) => Self::of_server(store, world.server(world.leader()?)?, Subject::Leader),
+        };
+        if let Some(menu) = menu
+            && !store.selected.is_recovery_open
+        {
+            card.open(store.selected.section, menu, store.language);
+        }
+        Some(card)
+    }
+
+    const fn new(subject: Subject, title: String) -> Self {
+        Self {
+            subject,
+            title,
+            term: Term(0),
+            state: String::new(),
+            actions: Vec::new(),
+            fields: Vec::new(),
+            peers: Vec::new(),
+            entries: Vec::new(),
+            sections: Vec::new(),
+            open: None,
+            rows: Vec::new(),
+        }
+    }
+
+    fn of_state(subject: Subject, state: Inspector) -> Self {
+        let Inspector { title, term, state, fields, peers, .. } = state;
+        Self { term, state, fields, peers, ..Self::new(subject, title) }
+    }
+
+    /// A card whose rows show its state, so that all are open.
+    fn of_menu(subject: Subject, menu: MenuView) -> Self {
+        let rows = menu.sections.into_iter().flat_map(|section| section.rows).collect();
+        Self { rows, ..Self::new(subject, menu.title) }
+    }
+
+    fn of_server(store: &Store, server: &Server, subject: Subject) -> Self {
+        let language = store.language;
+        let disk = language.part("choice", server.disk().state().id(), 0);
+        let clock = say_amount(Amount::Share(server.clock().rate_ppm()));
+        let mut sections = Vec::new();
+        for (section, state) in [(CardSection::Disk, disk), (CardSection::Clock, &clock)] {
+            sections
+                .push((section, format!("{}{}{state}", name(section, language), colon(language))));
+        }
+
+        // User servers have no membership changes.
+        if store.code().is_none() {
+            sections.push((CardSection::Members, name(CardSection::Members, language).to_owned()));
+        }
+        sections.push((CardSection::More, name(CardSection::More, language).to_owned()));
+
+        let actions = Offer { store }.main_server_actions(server);
+        Self { actions, sections, ..Self::of_state(subject, inspector::server(store, server)) }
+    }
+
+    fn of_message(store: &Store, flight: &InFlight, state: &Inspector) -> Self {
+        let language = store.language;
+        let world = store.timeline().world();
+        let mut kind =
+            language.part("message", MessageKind::from(&flight.message.body).id(), 1).to_owned();
+        if flight.fate == Fate::Arrives && !store.play.is_manual() {
+            let left = span(flight.arrives_at.since(world.now()));
+            kind = format!("{kind} · {}", say!(language, "card-arrives", span = left));
+        }
+
+        Self {
+            title: format!("{} → {}", flight.id.from, flight.id.to),
+            state: kind,
+            actions: Offer { store }.main_message_actions(flight.id),
+            entries: carried(world, &flight.message),
+            sections: vec![(CardSection::More, name(CardSection::More, language).to_owned())],
+            ..Self::of_state(Subject::Message, state.clone())
+        }
+    }
+
+    fn of_link(store: &Store, one: NodeId, other: NodeId) -> Self {
+        let offer = Offer { store };
+        let groups = store.timeline().world().groups();
+        let is_partitioned =
+            groups.iter().any(|group| group.contains(one) != group.contains(other));
+        let state = if is_partitioned {
+            say!(store.language, "cut-off").to_owned()
+        } else {
+            crate::frame::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
+        };
+        let actions = offer.main_link_actions(one, other);
+        Self { state, actions, ..Self::of_menu(Subject::Link, offer.link(one, other)) }
+    }
+
+    /// Shows the rows of one section, apart from those that are main actions.
+    fn open(&mut self, section: CardSection, menu: &MenuView, language: Language) {
+        self.open = Some(section);
+        for part in &menu.sections {
+            let mut sections = self.sections.iter().map(|(section, _)| *section);
+            if sections.find(|it| name(*it, language) == part.name).unwrap_or_default() != section {
+                continue;
+            }
+            for row in &part.rows {
+                let is_main = row
+                    .items
+                    .iter()
+                    .all(|item| self.actions.iter().any(|it| it.message == item.message));
+                if !is_main {
+                    self.rows.push(row.clone());
+                }
+            }
+        }
+    }
+}
+
+/// The name of a section, which is also that of its part of the menu.
+fn name(section: CardSection, language: Language) -> &'static str {
+    match section {
+        CardSection::Disk => say!(language, "menu.disk"),
+        CardSection::Clock => say!(language, "menu.clock"),
+        CardSection::Members => say!(language, "menu.members"),
+        CardSection::More => say!(language, "more"),
+    }
+}

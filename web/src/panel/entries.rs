@@ -1,0 +1,14 @@
+//! The entries of a message, drawn like the cells of a log.
+
+use super::term_class;
+use view::internal::CarriedEntry;
+use yew::prelude::*;
+
+pub(crate) fn entries(entries: &[CarriedEntry]) -> Html {
+    let cells = entries.iter().map(|CarriedEntry { index, term, label }| {
+        html! {
+            <span class={term_class(*term)}>{ format!("{index}: {label}") }<sup>{ term.0 }</sup></span>
+        }
+    });
+    html! { if !entries.is_empty() { <p class="carried" translate="no">{ for cells }</p> } }
+}

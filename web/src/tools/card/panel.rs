@@ -1,0 +1,108 @@
+//! The card of a server, a message, a link or the cluster.
+
+use super::actions::{action, row, walk};
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, on_click, sign_button};
+use crate::panel::drawing::Drawing;
+use crate::panel::entries::entries;
+use crate::panel::word::word;
+use crate::panel::{MENU, term_class};
+use scenario::{Word, say};
+use std::rc::Rc;
+use view::intent::Intent;
+use view::internal::{CardSection, CardView, Subject};
+use view::msg::Msg;
+use view::words::Language;
+use yew::prelude::*;
+
+/// A field with more letters than this takes a whole line.
+const MAX_SHORT: usize = 18;
+
+#[derive(PartialEq)]
+pub(super) struct CardPanel {
+    pub(super) card: Rc<CardView>,
+    pub(super) language: Language,
+    pub(super) dispatch: Dispatch,
+}
+
+impl Drawing for CardPanel {
+    fn draw(&self) -> Html {
+        let Self { card, language, dispatch } = self;
+        let is_selected = card.subject != Subject::Leader;
+        let has_rows = !card.rows.is_empty();
+        html! {
+            <section
+                data-name={has_rows.then_some(MENU)}
+                class={classes!("lab-card", is_selected.then_some("is-selected"))}
+                role="group"
+                aria-label={card.title.clone()}
+                tabindex="-1"
+                onkeydown={walk}
+            >
+                <header>
+                    <h3 key={card.title.clone()} class={term_class(card.term)}>{ &card.title }</h3>
+                    <span key={card.state.clone()} class="state">{ &card.state }</span>
+                    if is_selected {
+                        { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
+                    }
+                </header>
+                if !card.actions.is_empty() {
+                    <div class="doings" role="group" aria-label={say!(language, "doings")}>
+                        { for card.actions.iter().map(|it| action(it, "", dispatch)) }
+                    </div>
+                }
+                if has_rows {
+                    <ul class="card-rows">{ for card.rows.iter().map(|it| row(it, dispatch)) }</ul>
+                } else {
+                    <div class="card-state" tabindex="0" translate="no">
+                        <dl>
+                            { for card.fields.iter().map(|(name, value)| self.field(name, value)) }
+                            if !card.peers.is_empty() { { self.peers() } }
+                        </dl>
+                        { entries(&card.entries) }
+                    </div>
+                }
+                <div class="card-sections">
+                    if card.subject == Subject::Message {
+                        { button("plain", say!(language, "pin"), Intent::PinSelected, dispatch) }
+                    }
+                    { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
+                </div>
+            </section>
+        }
+    }
+}
+
+impl CardPanel {
+    fn field(&self, name: &'static str, value: &str) -> Html {
+        let is_long = name.chars().count() + value.chars().count() > MAX_SHORT;
+        let name =
+            Word::of_field(name).map_or_else(|| name.into(), |it| word(it, name, self.language));
+        html! { <div class={is_long.then_some("is-long")}><dt>{ name }</dt><dd>{ value }</dd></div> }
+    }
+
+    /// A leader's knowledge of the others.
+    fn peers(&self) -> Html {
+        let peers = self.card.peers.iter();
+        let next: Vec<_> = peers.clone().map(|it| format!("{}:{}", it.id, it.next_index)).collect();
+        let matched: Vec<_> = peers.map(|it| format!("{}:{}", it.id, it.match_index)).collect();
+        html! {
+            <>
+                <div class="peers"><dt>{ "nextIndex" }</dt><dd>{ next.join(" ") }</dd></div>
+                <div class="peers"><dt>{ "matchIndex" }</dt><dd>{ matched.join(" ") }</dd></div>
+            </>
+        }
+    }
+
+    fn section(&self, section: CardSection, label: &str) -> Html {
+        html! {
+            <button
+                class="plain"
+                aria-expanded={(self.card.open == Some(section)).to_string()}
+                onclick={on_click(&self.dispatch, Intent::CardSection(section))}
+            >
+                <span key={label.to_owned()}>{ label }</span>
+            </button>
+        }
+    }
+}

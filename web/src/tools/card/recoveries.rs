@@ -1,0 +1,52 @@
+//! The list of forced recoveries, with the cost of each.
+
+use super::actions::{action, walk};
+use crate::dispatch::Dispatch;
+use crate::panel::MENU;
+use crate::panel::button::sign_button;
+use scenario::say;
+use view::choice::MenuOf;
+use view::frame::{MenuSection, MenuView};
+use view::msg::Msg;
+use view::words::Language;
+use yew::prelude::*;
+
+pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatch) -> Html {
+    let styles = menu
+        .fields
+        .iter()
+        .map(|(name, means)| html! { <div><dt>{ *name }</dt><dd>{ means }</dd></div> });
+    html! {
+        <section
+            data-name={MENU}
+            class="menu"
+            role="dialog"
+            aria-label={menu.title.clone()}
+            tabindex="-1"
+            onkeydown={walk}
+        >
+            <header>
+                <h3>{ &menu.title }</h3>
+                { sign_button("plain icon", say!(language, "close"), "×", Msg::Menu(MenuOf::Nothing), dispatch) }
+            </header>
+            <p class="hint">{ &menu.state }</p>
+            <dl>{ for styles }</dl>
+            { for menu.sections.iter().map(|it| survivor(it, dispatch)) }
+        </section>
+    }
+}
+
+fn survivor(section: &MenuSection, dispatch: &Dispatch) -> Html {
+    let rows = section.rows.iter().filter_map(|row| {
+        let item = row.items.first()?;
+        let cost = item.refusal.as_ref().unwrap_or(&row.hint);
+        Some(html! { <li>{ action(item, "", dispatch) }<span key={cost.clone()}>{ cost }</span></li> })
+    });
+    let name = &section.name;
+    html! {
+        <div class="menu-section" key={name.clone()} role="group" aria-label={name.clone()}>
+            <h4>{ name }</h4>
+            <ul>{ for rows }</ul>
+        </div>
+    }
+}
