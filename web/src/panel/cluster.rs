@@ -15,7 +15,7 @@ use super::drawing::{Drawing, drawn};
 use super::pair::{label, switch, whose};
 use super::part::Part;
 use dock::dock;
-use message::message_of;
+use message::{message_of, nearest};
 use raft::NodeId;
 use scenario::say;
 use server::Server;
@@ -128,6 +128,8 @@ impl Drawing for Cluster {
                         <g
                             data-name={MESSAGES}
                             onpointerdown={pick(dispatch)}
+                            onpointermove={dispatch.reform(|it: PointerEvent| Intent::Hold(it.pointer_type() != "touch"))}
+                            onpointerout={dispatch.reform(|_| Intent::Hold(false))}
                             onkeydown={press(dispatch)}
                         />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
@@ -266,7 +268,7 @@ fn pick_link(dispatch: &Dispatch) -> Callback<MouseEvent> {
 fn pick(dispatch: &Dispatch) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
-        if let Some(id) = event.target_dyn_into::<Element>().as_ref().and_then(message_of) {
+        if let Some(id) = nearest(&event) {
             dispatch.emit(Msg::SelectMessage(id));
         }
     })

@@ -2,18 +2,20 @@
 
 use super::button::{button, choice, on_click};
 use super::drawing::Drawing;
+use super::entries::entries;
 use super::term_class;
 use crate::dispatch::Dispatch;
 use raft::{NodeId, Timer};
 use scenario::{Pin, say};
 use sim::internal::set_manual;
-use sim::{MessageAct, ServerAct, Several};
+use sim::{MessageAct, ServerAct};
 use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::{Pending, PendingMessage};
 use view::msg::Msg;
 use view::shapes::shape_id;
 use view::words::Language;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The switch between automatic and manual mode.
@@ -42,7 +44,6 @@ pub(crate) struct PendingList {
 impl Drawing for PendingList {
     fn draw(&self) -> Html {
         let Self { pending, language, dispatch, .. } = self;
-        let all = Msg::Act(MessageAct::DeliverAll(Several::All).into());
         let hint = if pending.messages.is_empty() {
             say!(language, "pending-none")
         } else {
@@ -51,9 +52,13 @@ impl Drawing for PendingList {
         html! {
             <section class="panel pending" aria-label={say!(language, "pending-title")}>
                 <div class="panel-head">
-                    <h2>{ say!(language, "pending-title") }</h2>
-                    if pending.messages.iter().any(|it| it.is_deliverable) {
-                        { button("plain small", say!(language, "pending-deliver-all"), all, dispatch) }
+                    <h2>{ say!(language, "pending-tab") }</h2>
+                    { self.filter() }
+                    if !pending.deliver_all.is_empty() {
+                        { button("plain small", say!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
+                    }
+                    if !pending.drop_all.is_empty() {
+                        { button("plain small", language.part("act", "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
                     }
                 </div>
                 <div
@@ -89,6 +94,24 @@ impl Drawing for PendingList {
 }
 
 impl PendingList {
+    fn filter(&self) -> Html {
+        let Pending { servers, filter, .. } = *self.pending;
+        let onchange = self.dispatch.reform(|event: Event| {
+            let number = event.target_unchecked_into::<HtmlSelectElement>().value();
+            Intent::FilterPending(number.parse().ok().and_then(NodeId::new))
+        });
+        let options = servers.iter().map(|id| {
+            let value = id.number().to_string();
+            html! { <option {value} selected={filter == Some(id)}>{ id.to_string() }</option> }
+        });
+        html! {
+            <select aria-label={say!(self.language, "pending-filter")} {onchange}>
+                <option selected={filter.is_none()}>{ say!(self.language, "pending-all") }</option>
+                { for options }
+            </select>
+        }
+    }
+
     fn message(&self, message: &PendingMessage) -> Html {
         let language = self.language;
         let dispatch = &self.dispatch;
@@ -114,6 +137,7 @@ impl PendingList {
                     { act("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
+                { entries(&message.entries) }
                 if let Some(text) = preview {
                     <p class="preview" role="status">
                         <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }

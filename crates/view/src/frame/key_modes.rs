@@ -3,7 +3,7 @@
 //! Each function belongs to one row of the table in `keys.rs`, and gets only that row's keys.
 
 use super::LessonView;
-use super::pending::{Pending, oldest_first};
+use super::pending::{Pending, filtered, oldest_first};
 use crate::state::choice::Opening;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
@@ -33,6 +33,18 @@ pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Opti
     set_manual(!store.play.is_manual()).map(perform)
 }
 
+/// Selects the next message in flight, and after the last one the first.
+pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+    let selected = store.selected.message();
+    let messages = oldest_first(store.timeline().world());
+    let next =
+        messages.iter().skip_while(|it| Some(it.id) != selected).nth(1).or(messages.first())?;
+    if Some(next.id) == selected || store.screen() != Screen::Lab {
+        return None;
+    }
+    Some(Msg::SelectMessage(next.id).into())
+}
+
 /// Selects, delivers or duplicates a pending message.
 pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent> {
     let selected = store.selected.message();
@@ -48,7 +60,7 @@ pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
     if key == " " {
         return Pending::of(store).next.map(perform);
     }
-    let messages = oldest_first(store.timeline().world());
+    let messages = filtered(store);
     let position = match messages.iter().position(|message| Some(message.id) == selected) {
         Some(position) if key == "ArrowUp" => position.checked_sub(1)?,
         Some(position) => position + 1,

@@ -153,6 +153,12 @@ pub const TABLE: &[Row] = &[
         }),
     },
     Row {
+        shown: ";",
+        means: line("key-next-message"),
+        keys: &[";"],
+        meaning: InMode(key_modes::next_message),
+    },
+    Row {
         shown: "x",
         means: line("key-drop"),
         keys: &["x"],

@@ -1,18 +1,29 @@
 //! The events that wait for a choice in manual mode.
 
+use super::entries::{CarriedEntry, carried};
 use super::why::step_why;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
-use raft::{NodeId, Term, Timer};
-use sim::{Act, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct, World};
+use raft::{NodeId, NodeSet, Term, Timer};
+use sim::{
+    Act, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct, Several, World,
+};
 
 /// The list of pending events.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pending {
-    /// The oldest messages, the oldest first.
+    /// The newest messages that pass the filter, the oldest first.
     pub messages: Vec<PendingMessage>,
-    /// The number of messages that are not listed.
+    /// The number of older ones, which are not listed.
     pub more: usize,
+    /// The servers, to filter by.
+    pub servers: NodeSet,
+    /// The server whose messages are listed; none for all.
+    pub filter: Option<NodeId>,
+    /// The actions that deliver all messages that pass the filter.
+    pub deliver_all: Vec<Act>,
+    /// The actions that drop them.
+    pub drop_all: Vec<Act>,
     /// The timers that can fire.
     pub timers: Vec<(NodeId, Timer)>,
     /// The selected message, and the effect of delivering it.
@@ -34,6 +45,8 @@ pub struct PendingMessage {
     pub term: Term,
     /// The fields: `term=2 voteGranted=true`.
     pub fields: String,
+    /// The entries that it carries.
+    pub entries: Vec<CarriedEntry>,
     /// True if it can be delivered. One that a frozen server has queued cannot.
     pub is_deliverable: bool,
 }
@@ -46,6 +59,15 @@ pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
     let mut all: Vec<&InFlight> = world.messages().collect();
     sim::ascend(&mut all, |it| (it.sent_at, it.id));
     all
+}
+
+/// Those of them that pass the list's filter.
+pub(super) fn filtered(store: &Store) -> Vec<&InFlight> {
+    let mut messages = oldest_first(store.timeline().world());
+    if let Some(server) = store.layout.pending_filter {
+        messages.retain(|it| it.id.from == server || it.id.to == server);
+    }
+    messages
 }
 
 /// The fields of a message in one line.
@@ -75,14 +97,17 @@ pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
 impl Pending {
     pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
-        let all = oldest_first(world);
+        let all = filtered(store);
+        let filter = store.layout.pending_filter;
         let message = |it: &&InFlight| PendingMessage {
             id: it.id,
             kind: MessageKind::from(&it.message.body),
             term: it.message.term,
             fields: fields(&it.message),
+            entries: carried(world, &it.message),
             is_deliverable: it.fate != Fate::Waits,
         };
+
         let timers =
             world.all().iter().flat_map(|id| [(id, Timer::Election), (id, Timer::Heartbeat)]);
         let is_allowed = |act: &Act| world.allows(act).is_ok();
@@ -93,9 +118,23 @@ impl Pending {
         });
         let is_at_end = store.play.last_moment() <= world.now();
         let choices = store.selected.message().into_iter().chain(all.iter().map(|it| it.id));
+
+        let for_all = |one: fn(MessageId) -> MessageAct, several: fn(Several) -> MessageAct| {
+            let mut acts: Vec<Act> = match filter {
+                Some(_) => all.iter().map(|it| one(it.id).into()).collect(),
+                None => vec![several(Several::All).into()],
+            };
+            acts.retain(is_allowed);
+            acts
+        };
+        let more = all.len().saturating_sub(MAX);
         Self {
-            messages: all.iter().take(MAX).map(message).collect(),
-            more: all.len().saturating_sub(MAX),
+            messages: all[more..].iter().map(message).collect(),
+            more,
+            servers: world.all(),
+            filter,
+            deliver_all: for_all(MessageAct::Deliver, MessageAct::DeliverAll),
+            drop_all: for_all(MessageAct::Drop, MessageAct::DropAll),
             timers: timers
                 .filter(|it| is_allowed(&ServerAct::timeout(it.0, it.1).into()))
                 .collect(),

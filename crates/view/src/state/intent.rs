@@ -51,6 +51,12 @@ pub enum Intent {
     /// Select a pending message, without hiding the list on a small screen.
     #[doc(hidden)]
     Preview(MessageId),
+    /// List only the pending messages from or to this server.
+    #[doc(hidden)]
+    FilterPending(Option<NodeId>),
+    /// True while the pointer is on a message. The run then waits, so that a click can hit it.
+    #[doc(hidden)]
+    Hold(bool),
     /// Open the field for a note at this moment, with the note that is there.
     #[doc(hidden)]
     BeginNote,

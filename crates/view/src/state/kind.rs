@@ -92,7 +92,11 @@ impl Intent {
             Self::CanFollow(_) | Self::Follow(_) | Self::ShrinkLogs(_) | Self::ShowCluster(_) => {
                 VIEW
             }
-            Self::Explain(_) | Self::LogWidth(_) | Self::ShowLosses(_) => VIEW.background(),
+            Self::Explain(_)
+            | Self::LogWidth(_)
+            | Self::ShowLosses(_)
+            | Self::FilterPending(_)
+            | Self::Hold(_) => VIEW.background(),
             Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
             Self::Load(_) => VIEW.lab_only().background(),
             Self::ShareFromStart(_)

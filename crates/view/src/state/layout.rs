@@ -1,7 +1,7 @@
 //! The part of the page that is shown where there is no room for all of it.
 
 use crate::state::choice::Tab;
-use raft::Index;
+use raft::{Index, NodeId};
 
 /// The part of the page that is shown where there is no room for all of it.
 #[derive(Clone, Copy, Debug)]
@@ -16,6 +16,8 @@ pub(crate) struct Layout {
     pub(crate) log_width: Option<u32>,
     /// True if entries shrink to their terms when they do not fit.
     pub(crate) shrinks_logs: bool,
+    /// The server whose pending messages are listed; none for all.
+    pub(crate) pending_filter: Option<NodeId>,
     /// True if Why lists lost messages.
     pub(crate) shows_losses: bool,
     /// True if the timeline is scaled for the steps of manual mode.
@@ -32,6 +34,7 @@ impl Default for Layout {
             columns: 7,
             log_width: None,
             shrinks_logs: true,
+            pending_filter: None,
             shows_losses: false,
             shows_steps: false,
             is_stretched: false,
@@ -42,6 +45,6 @@ impl Default for Layout {
 impl Layout {
     /// The same for another run, whose logs are shown from their end.
     pub(crate) fn for_another_run(self) -> Self {
-        Self { tab: Tab::Why, logs_from: None, shows_steps: false, ..self }
+        Self { tab: Tab::Why, logs_from: None, pending_filter: None, shows_steps: false, ..self }
     }
 }

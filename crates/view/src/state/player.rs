@@ -17,13 +17,22 @@ pub(crate) struct Player {
     owed: f64,
     /// True if it was playing before an interruption, and continues after it.
     is_interrupted: bool,
+    /// True while the pointer is on a message, so that no time passes.
+    pub(crate) is_held: bool,
     /// The moment at which it stops.
     until: Option<Time>,
 }
 
 impl Default for Player {
     fn default() -> Self {
-        Self { is_playing: true, speed: 17, owed: 0.0, is_interrupted: false, until: None }
+        Self {
+            is_playing: true,
+            speed: 17,
+            owed: 0.0,
+            is_interrupted: false,
+            is_held: false,
+            until: None,
+        }
     }
 }
 

@@ -112,7 +112,8 @@ impl Store {
         let elapsed = if let Intent::Msg(Msg::Tick(ms)) = intent { ms } else { 0.0 };
 
         let mut requests = Vec::new();
-        // Whatever the user asks for cancels a long seek.
+        // Whatever the user asks for ends a hold, and cancels a long seek.
+        self.player.is_held &= is_background;
         let cancelled_seek = if is_background { false } else { self.play.stop() };
         if cancelled_seek && intent == Msg::PlayOrPause.into() {
             // Play/Pause during a long seek only cancels the seek.
@@ -215,6 +216,8 @@ impl Store {
                 }
             }
             Intent::Preview(id) => self.preview(id),
+            Intent::FilterPending(server) => self.layout.pending_filter = server,
+            Intent::Hold(is_held) => self.player.is_held = is_held,
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),

@@ -31,6 +31,10 @@ impl Store {
         }
         // An action that was impossible before may be possible by now.
         self.notices.tick(ms);
+        if self.player.is_held {
+            return;
+        }
+
         let passage = self.play.passage().map(|passage| self.paced(passage));
         // A step of manual mode is short, and would pass too quickly to be seen.
         let ms = if self.play.is_manual() { ms / MANUAL_SLOWER } else { ms };

@@ -6,11 +6,13 @@ use crate::ports;
 use raft::NodeId;
 use sim::MessageId;
 use view::frame::Moving;
-use view::geometry::Round;
+use view::geometry::{Point, Round};
 use view::internal::drawing::MessageDrawing;
 use view::shapes::shape_id;
 use view::words::Language;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, PointerEvent};
+use yew::TargetCast;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
@@ -76,6 +78,25 @@ pub(crate) fn message_of(element: &Element) -> Option<MessageId> {
     let mut server = || NodeId::new(parts.next()?.parse().ok()?);
     let (from, to) = (server()?, server()?);
     Some(MessageId { from, to, number: parts.next()?.parse().ok()? })
+}
+
+/// The message whose centre is nearest to a pointer on the layer of messages. Their targets overlap.
+pub(crate) fn nearest(event: &PointerEvent) -> Option<MessageId> {
+    let pointer = Point::new(f64::from(event.client_x()), f64::from(event.client_y()));
+    let message = event.target_dyn_into::<Element>()?.closest("[data-message]").ok()??;
+    let targets = message.parent_element()?.query_selector_all(".hit").ok()?;
+
+    let mut nearest = (f64::INFINITY, message);
+    for target in
+        (0..targets.length()).filter_map(|it| targets.item(it)?.dyn_into::<Element>().ok())
+    {
+        let area = target.get_bounding_client_rect();
+        let centre = Point::new(area.x() + area.width() / 2.0, area.y() + area.height() / 2.0);
+        if centre.distance(pointer) < nearest.0 {
+            nearest = (centre.distance(pointer), target);
+        }
+    }
+    message_of(&nearest.1)
 }
 
 fn child(parent: &Element, name: &str) -> Element {
