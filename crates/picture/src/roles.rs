@@ -9,7 +9,6 @@ use view::internal::drawing::{Colour, Font, RolesDrawing, Shape};
 
 /// The height of the diagram, as in an embedded playground.
 const HEIGHT: f64 = 200.0;
-const TALL_HEIGHT: f64 = 340.0;
 const HEAD_HEIGHT: f64 = 20.0;
 
 pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &Facts, width: f64) {
@@ -19,12 +18,9 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &Facts, width: f64) {
     pen.shape(&Shape::text(&facts.majority, corner, font, Colour::Muted));
     pen.down(HEAD_HEIGHT);
 
-    let mut size = Size { width: width - 2.0 * Picture::MARGIN, height: HEIGHT };
-    let RolesDrawing { view_box, is_tall, transitions, boxes } =
+    let size = Size { width: width - 2.0 * Picture::MARGIN, height: HEIGHT };
+    let RolesDrawing { view_box, transitions, boxes } =
         RolesDrawing::of(&frame.roles, facts, size, frame.language);
-    if is_tall {
-        size.height = TALL_HEIGHT;
-    }
 
     pen.part("roles");
     pen.open_panel("roles", Picture::MARGIN, size);

@@ -8,6 +8,8 @@ use view::frame::Frame;
 use view::msg::Msg;
 use yew::prelude::*;
 
+const ORDER: [Tab; 5] = [Tab::Logs, Tab::Roles, Tab::Why, Tab::Client, Tab::Lesson];
+
 /// The row of names. Where there is room for all panels, it is not drawn. `why` names the panel that
 /// replaces Why.
 pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
@@ -30,7 +32,7 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
             </button>
         }
     };
-    let there = Tab::ALL.iter().filter(|tab| match tab {
+    let there = ORDER.iter().filter(|tab| match tab {
         Tab::Lesson => frame.lesson.is_some(),
         Tab::Client => !frame.is_log,
         Tab::Why | Tab::Logs | Tab::Roles => true,

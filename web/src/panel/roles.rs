@@ -35,7 +35,7 @@ pub(crate) struct Roles {
 impl Drawing for Roles {
     fn draw(&self) -> Html {
         let Self { roles, facts, selected, room, language, dispatch } = self;
-        let RolesDrawing { view_box, is_tall: _, transitions, boxes } =
+        let RolesDrawing { view_box, transitions, boxes } =
             RolesDrawing::of(roles, facts, *room, *language);
         let majority = &facts.majority;
         html! {

@@ -35,7 +35,7 @@ pub struct EdgeLine {
 }
 
 impl Diagram {
-    /// The diagram for an area of this size: side by side as in the paper, or one below the other.
+    /// The diagram for an area of this size.
     #[must_use]
     pub fn of(room: Size, occurs: Occurs) -> Self {
         let layout = layout(room, occurs);

@@ -24,8 +24,6 @@ const MIN_CHIPS_WIDTH: f64 = 38.0;
 pub struct RolesDrawing {
     /// The value of SVG's `viewBox` attribute.
     pub view_box: String,
-    /// True if the boxes stand one below the other.
-    pub is_tall: bool,
     /// The arrows.
     pub transitions: Vec<Transition>,
     /// The boxes, which lie over them.
@@ -81,7 +79,6 @@ impl RolesDrawing {
         let Rect { x, y, width, height } = view_box(layout.size, room);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),
-            is_tall: layout.size.height > layout.size.width,
             transitions,
             boxes: boxes.collect(),
         }

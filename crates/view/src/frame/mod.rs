@@ -164,7 +164,7 @@ impl Frame {
             inspector,
             menu: tools.menu.take(),
             lesson: store.play.lesson().and_then(|_| LessonView::of(store)),
-            tab: match store.layout.tab {
+            tab: match store.tab() {
                 Tab::Client | Tab::Lesson if is_log => Tab::Why,
                 tab @ (Tab::Why | Tab::Logs | Tab::Roles | Tab::Client | Tab::Lesson) => tab,
             },

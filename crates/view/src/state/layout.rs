@@ -6,8 +6,8 @@ use raft::{Index, NodeId};
 /// The part of the page that is shown where there is no room for all of it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Layout {
-    /// The panel that is shown where there is room for one, unless the selection is.
-    pub(crate) tab: Tab,
+    /// The panel that is shown where there is room for one; none until one is chosen.
+    pub(crate) tab: Option<Tab>,
     /// The first column of the logs; none follows their end.
     pub(crate) logs_from: Option<Index>,
     /// The number of indexes for which the logs have room.
@@ -29,7 +29,7 @@ pub(crate) struct Layout {
 impl Default for Layout {
     fn default() -> Self {
         Self {
-            tab: Tab::Why,
+            tab: None,
             logs_from: None,
             columns: 7,
             log_width: None,
@@ -45,6 +45,6 @@ impl Default for Layout {
 impl Layout {
     /// The same for another run, whose logs are shown from their end.
     pub(crate) fn for_another_run(self) -> Self {
-        Self { tab: Tab::Why, logs_from: None, pending_filter: None, shows_steps: false, ..self }
+        Self { tab: None, logs_from: None, pending_filter: None, shows_steps: false, ..self }
     }
 }

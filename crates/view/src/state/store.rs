@@ -349,8 +349,18 @@ impl Store {
 
     /// Shows this panel in the place of the selection.
     pub(crate) fn show_panel(&mut self, tab: Tab) {
-        self.layout.tab = tab;
+        self.layout.tab = Some(tab);
         self.selected.is_looking = false;
+    }
+
+    /// The panel that is shown where there is room for one.
+    pub(crate) fn tab(&self) -> Tab {
+        self.layout.tab.unwrap_or_else(|| self.first_tab())
+    }
+
+    /// That panel until the user chooses one. The pending messages of manual mode have Why's tab.
+    pub(crate) fn first_tab(&self) -> Tab {
+        if self.play.is_manual() || self.play.log().is_some() { Tab::Why } else { Tab::Logs }
     }
 }
 

@@ -99,9 +99,9 @@ impl Store {
             }
             None => None,
         };
-        let first = if self.play.lesson().is_some() { Tab::Lesson } else { Tab::Why };
-        let tab = (self.layout.tab != first && !(self.play.is_manual() && self.play.is_at_note()))
-            .then(|| self.layout.tab.id().to_owned());
+        let first = if self.play.lesson().is_some() { Tab::Lesson } else { self.first_tab() };
+        let tab = (self.tab() != first && !(self.play.is_manual() && self.play.is_at_note()))
+            .then(|| self.tab().id().to_owned());
         // The text of a lesson has its answers.
         let shows_lesson = |tool: &Tool| *tool == Tool::Text && self.play.lesson().is_some();
         // The words of a question open its tool.

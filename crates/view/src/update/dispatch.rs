@@ -174,7 +174,7 @@ impl Store {
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
     fn follow_run(&mut self, is_same_run: bool) {
         if self.play.unshelve_notes() {
-            self.layout.tab = Tab::Why;
+            self.layout.tab = None;
             self.show_notes();
         }
         if self.play.pair().is_some() {

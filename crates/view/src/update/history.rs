@@ -277,7 +277,7 @@ impl Store {
             tool: self.drawer.tool.map(|it| it.id().into()),
             is_wide: self.drawer.is_wide,
             dialog: DIALOGS.iter().find(|it| Some(it.0) == self.dialogs.open).map(|it| it.1.into()),
-            tab: self.layout.tab.id().into(),
+            tab: self.tab().id().into(),
             asks_what_if: false,
             selection,
             speed: self.player.speed(),
@@ -357,8 +357,10 @@ impl Store {
         }
         self.window_shows_now();
         let Some(view) = &visit.view else { return };
-        self.layout.tab =
-            Tab::ALL.iter().copied().find(|it| it.id() == view.tab).unwrap_or(self.layout.tab);
+        if self.tab().id() != view.tab {
+            self.layout.tab =
+                Tab::ALL.iter().copied().find(|it| it.id() == view.tab).or(self.layout.tab);
+        }
         self.player.set_speed(view.speed);
         self.window = Window { from: Time(view.window.0), length: Span(view.window.1.max(1)) };
         self.console.type_in(view.input.clone());

@@ -17,7 +17,7 @@ impl Store {
             return;
         }
         self.dialogs.open = None;
-        self.layout.tab = Tab::Lesson;
+        self.layout.tab = Some(Tab::Lesson);
         self.player.pause();
         let remark = self.play.reopen_lesson();
         self.notices.remark(remark);
@@ -51,8 +51,8 @@ impl Store {
         if self.play.close_lesson() {
             self.player.play();
         }
-        if self.layout.tab == Tab::Lesson {
-            self.layout.tab = Tab::Why;
+        if self.layout.tab == Some(Tab::Lesson) {
+            self.layout.tab = None;
         }
     }
 

@@ -113,7 +113,7 @@ impl Store {
     pub(crate) fn show_notes(&mut self) {
         self.plan_stage();
         if self.play.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
-            self.layout.tab = Tab::Lesson;
+            self.layout.tab = Some(Tab::Lesson);
         }
     }
 

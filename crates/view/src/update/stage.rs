@@ -63,7 +63,7 @@ impl Store {
         if self.staging.screen != Screen::Lab {
             self.drawer.tool = None;
             self.composing = None;
-            self.layout.tab = Tab::Lesson;
+            self.layout.tab = Some(Tab::Lesson);
             self.selected.clear();
         }
     }
@@ -75,7 +75,7 @@ impl Store {
             || self.note.is_some()
             || self.editor.is_some()
             || self.selected.what.is_some()
-            || self.layout.tab != Tab::Lesson;
+            || self.tab() != Tab::Lesson;
         if self.staging.screen != Screen::Lab && (needs_lab || !self.fits_stage()) {
             self.staging.screen = Screen::Lab;
         }

@@ -1,7 +1,7 @@
 //! The role diagram (Figure 4): the places of its boxes and arrows.
 
+mod narrow;
 mod parts;
-mod tall;
 mod wide;
 
 pub(crate) use parts::{Arrow, RoleLayout};
@@ -9,15 +9,15 @@ pub use parts::{LINE, Occurs, Stand};
 
 use super::{Rect, Size};
 
-/// The width below which the boxes are stacked, because the labels would be too small side by side.
-const NARROW: f64 = 400.0;
+/// The width below which the wide diagram's labels would be too small.
+const NARROW: f64 = 440.0;
 /// The largest scale of the diagram, so that its text does not become too large.
 const MAX_SCALE: f64 = 1.2;
 
-/// The diagram for an area of this size: side by side as in the paper, or one below the other.
+/// The diagram for an area of this size.
 pub(crate) fn layout(room: Size, occurs: Occurs) -> RoleLayout {
     if room.width < NARROW {
-        return tall::layout(occurs);
+        return narrow::layout(occurs);
     }
     let scale = (room.width / wide::WIDTH).min(MAX_SCALE);
     wide::layout(room.height / scale, occurs)
