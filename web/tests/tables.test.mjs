@@ -23,7 +23,7 @@ async function deliver(page, times) {
 
 /** Starts the table's run, in which S1 wins an election. */
 async function elect(page) {
-  await click(page, 'Run from here');
+  await click(page, 'New run with these logs');
   await click(page, 'S1 election');
   await deliver(page, 2);
 }

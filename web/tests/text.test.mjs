@@ -9,8 +9,8 @@ import { VIEWS, visit } from './support/views.mjs';
 
 /** The faults that are older than this test, by view. One that no longer occurs fails the test. Never add one. */
 const KNOWN = {
-  settings: ['ellipsis .column .why-line', 'ellipsis .drawer .hint'],
-  scenario: ['ellipsis .column .why-line', 'ellipsis .drawer .hint'],
+  settings: ['ellipsis .column .why-line'],
+  scenario: ['ellipsis .column .why-line'],
   status: ['ellipsis .column .why-line'],
   search: ['ellipsis .column .why-line'],
 };

@@ -186,7 +186,7 @@ impl OtherRun {
 /// where they have scrolled to, or a click on the overview could remove it.
 fn has_overview(store: &Store) -> bool {
     let can_scroll =
-        Time::ZERO < store.window.from || store.window.length.0 / 2 < store.play.known_end().0;
+        store.window.from > Time::ZERO || store.play.known_end().0 > store.window.length.0 / 10 * 9;
     let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
     can_scroll || has_notes || 1 < store.timeline().branches().len() || store.play.log().is_some()
 }

@@ -178,6 +178,7 @@ fn menu(props: &Props) -> Html {
                 { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
                 { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
+                <li><a class="choice" href="#own">{ say!(language, "write-own") }</a></li>
                 <li>
                     <a class="choice" href="#start">{ say!(language, "new-here") }</a>
                 </li>

@@ -66,6 +66,9 @@ impl Drawing for Header {
                     </button>
                 } else {
                     { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    if header.title.is_empty() {
+                        <a class="write-own" href="#own">{ say!(language, "write-own") }</a>
+                    }
                 }
                 if *is_log {
                     <button

@@ -85,6 +85,7 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
         html! {
             <button
                 role="tab"
+                title={language.part("panel", tool.id(), 1)}
                 class={button_class}
                 aria-selected={(*tool == open).to_string()}
                 {onclick}
@@ -151,7 +152,8 @@ impl Drawer {
                     <h2 data-name={HEADING} tabindex="-1">
                         { language.part("panel", tool.id(), 0) }
                     </h2>
-                    <p class="hint">{ language.part("panel", tool.id(), 1) }</p>
+                    { siblings(tool, self.offered, *language, dispatch) }
+                    <span class="filler" />
                     <button
                         class="plain icon widen"
                         aria-pressed={is_wide.to_string()}
@@ -163,7 +165,6 @@ impl Drawer {
                     </button>
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", close, dispatch) }
                 </header>
-                { siblings(tool, self.offered, *language, dispatch) }
                 { content(*is_readonly && tool != Tool::Status, self.tools.view(slot, *language, dispatch)) }
             </section>
         }

@@ -93,6 +93,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let panel_class = classes!(
         "panel",
         "timeline",
+        (timeline.branches.len() > 1).then_some("has-branches"),
         is_short.then_some("is-short"),
         timeline.is_stretched.then_some("is-stretched"),
         timeline.beside.as_ref().map(|_| "has-pair")
@@ -120,10 +121,10 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                     language={*language}
                     dispatch={dispatch.clone()}
                 />
-                if !timeline.branches.is_empty() {
+                if timeline.branches.len() > 1 {
                     <button class="small branches" onclick={send(Msg::Open(Opening::Branches))}>
                         <span key={timeline.branches.len()}>
-                            { count(*language, timeline.branches.len()) }
+                            { say!(language, "branches-of", count = timeline.branches.len()) }
                         </span>
                     </button>
                 }
@@ -176,13 +177,6 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
         }
     };
     html! { <div class="runs-beside">{ name(0) }{ name(1) }</div> }
-}
-
-fn count(language: Language, count: usize) -> String {
-    match count {
-        1 => say!(language, "branches-of.one").to_owned(),
-        _ => say!(language, "branches-of", count = count),
-    }
 }
 
 /// On a phone: pulled up or clicked, it shows the whole timeline.
