@@ -65,10 +65,10 @@ fn intent(repair: Repair) -> Option<Intent> {
     match repair {
         Repair::Show(record) | Repair::Rewind(record) => Some(Msg::SeekRecord(record).into()),
         Repair::Recover(id) => Some(Intent::Recoveries(id)),
-        Repair::Restart(_)
-        | Repair::Unfreeze(_)
-        | Repair::Heal
-        | Repair::Disk(_)
-        | Repair::Deliver(_) => repair.act().map(|act| Msg::Act(act).into()),
+        // The list of pending messages has that button.
+        Repair::Deliver(_) => None,
+        Repair::Restart(_) | Repair::Unfreeze(_) | Repair::Heal | Repair::Disk(_) => {
+            repair.act().map(|act| Msg::Act(act).into())
+        }
     }
 }

@@ -1,16 +1,16 @@
-//! A server's full status, to be read and copied.
+//! A server's health and counters, to be read and copied.
 
 use super::metrics::metrics;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::term_class;
-use scenario::say;
+use scenario::{Word, say};
 use view::frame::StatusView;
 use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
-/// A chip for each server; below, all that there is to know of the one that is chosen.
+/// A chip for each server; below, the status of the chosen one.
 pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch) -> Html {
     let chip = |(id, _, term): &(_, _, _)| {
         let id: raft::NodeId = *id;
@@ -28,16 +28,18 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
             </button>
         }
     };
+
+    // The card has the variables of Figure 2.
+    let facts = view.facts.iter().filter(|(name, _)| Word::of_field(name).is_none());
     let fact = |(name, value): &(&'static str, String)| {
         html! { <div key={format!("{name} {value}")}><dt>{ *name }</dt><dd>{ value }</dd></div> }
     };
     let copy = on_click(dispatch, Msg::Drawer(DrawerMsg::Copy(Copied::Status)));
+
     let messages = view.messages.iter().map(|(name, sent, received)| {
         [(*name).to_owned(), sent.to_string(), received.to_string()].to_vec()
     });
-    let peers = view.peers.iter().map(|(id, next, matching, heard)| {
-        [id.to_string(), next.to_string(), matching.to_string(), heard.clone()].to_vec()
-    });
+    let peers = view.peers.iter().map(|(id, _, _, heard)| [id.to_string(), heard.clone()].to_vec());
     let entries = view.entries.iter().map(|(index, term, what, at)| {
         [index.to_string(), term.to_string(), what.clone(), at.clone()].to_vec()
     });
@@ -45,9 +47,9 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
         [(*id).to_owned(), (*section).to_owned(), count.to_string()].to_vec()
     });
     let costs = view.costs.iter().map(|(name, each)| [(*name).to_owned(), each.clone()].to_vec());
+
     let facts_class = classes!("facts", (!view.is_healthy).then_some("is-ill"));
-    let peer_columns =
-        [say!(language, "status-peer"), "nextIndex", "matchIndex", say!(language, "status-last")];
+    let peer_columns = [say!(language, "status-peer"), say!(language, "status-last")];
     let message_columns = [
         say!(language, "status-kind"),
         say!(language, "status-sent"),
@@ -72,7 +74,7 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
                 <span class="spring" />
                 <button onclick={copy}>{ say!(language, "copy") }</button>
             </div>
-            <dl class={facts_class} translate="no">{ for view.facts.iter().map(fact) }</dl>
+            <dl class={facts_class} translate="no">{ for facts.map(fact) }</dl>
             { table(&peer_columns, peers.collect()) }
             { table(&message_columns, messages.collect()) }
             { table(&entry_columns, entries.collect()) }
