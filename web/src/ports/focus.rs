@@ -36,7 +36,7 @@ impl KeyboardFocus {
         if !control.matches(":focus-visible").ok()? {
             return None;
         }
-        let panel = control.closest(".panel, .health").ok()?;
+        let panel = control.closest(".panel, .health, .column").ok()?;
         Some(Self { control, panel })
     }
 
@@ -46,11 +46,14 @@ impl KeyboardFocus {
         (is_disabled || !self.control.is_connected()) && !focus_is_within(":focus:not(:disabled)")
     }
 
-    /// Focuses the first button of the control's panel, or else the panel.
+    /// Focuses another message or the first button of the control's panel, or else the panel.
     pub(crate) fn move_to_neighbour(&self) {
         let Some(panel) = &self.panel else { return };
-        let button = panel.query_selector("button:not(:disabled, details *)").ok().flatten();
-        focus(button.as_ref().unwrap_or(panel));
+        let selectors = ["[data-message][tabindex='0']", "button:not(:disabled, details *)"];
+        let was_message = self.control.has_attribute("data-message");
+        let mut candidates = selectors.iter().skip(usize::from(!was_message));
+        let neighbour = candidates.find_map(|selector| panel.query_selector(selector).ok()?);
+        focus(neighbour.as_ref().unwrap_or(panel));
     }
 }
 
