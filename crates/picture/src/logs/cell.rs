@@ -13,7 +13,7 @@ const FONT: Font = Font::new(COMMAND_SIZE).code();
 pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
     let Rect { x, y, width, height } = rect;
     let line = Colour::Term(cell.term);
-    let ink = if is_pale { Colour::Muted } else { Colour::Ink };
+    let mut ink = if is_pale { Colour::Muted } else { Colour::Ink };
     let middle = Point::new(x + width / 2.0, y + 17.0);
     let term = cell.term.0.to_string();
     let plain = Shape::rect(rect, 4.0);
@@ -45,9 +45,9 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 );
             }
             CellMark::Conflicting => {
-                body = body.stroke(Colour::Danger, 1.2);
-                shapes
-                    .insert(0, inset(rect, 0.6).fill(Colour::DangerTint).marked(Mark::Conflicting));
+                body = body.fill(Colour::Panel).stroke(Colour::Danger, 1.2);
+                shapes.push(inset(rect, 1.6).stroke(Colour::Danger, 1.0).marked(Mark::Conflicting));
+                ink = Colour::Danger;
             }
             CellMark::Corrupt => {
                 body = body.fill(Colour::Panel).stroke(Colour::Danger, 2.0);

@@ -134,6 +134,20 @@ impl LogsDrawing<'_> {
         leaders.map(|row| row.term).max().unwrap_or_default()
     }
 
+    /// The number of columns up to the last index that a server knows to be committed. Separate
+    /// clusters have no such index in common.
+    #[must_use]
+    pub fn committed_columns(&self) -> usize {
+        if !self.facts.clusters.is_empty() {
+            return 0;
+        }
+
+        let states = self.logs.rows.iter().filter_map(|row| row.volatile.as_ref());
+        let commit_index = states.map(|state| state.commit.0).max().unwrap_or_default();
+        let columns = commit_index.saturating_add(1).saturating_sub(self.logs.first.0);
+        columns.min(self.table.widths.len() as u64) as usize
+    }
+
     /// The rows.
     #[must_use]
     pub fn rows(&self) -> Vec<RowDrawing> {

@@ -17,6 +17,7 @@ pub(super) fn draw(
     drawing: &LogsDrawing,
     selected: Option<NodeId>,
     asked: Option<(NodeId, usize)>,
+    has_legend: bool,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let LogsDrawing { table, facts, language, .. } = *drawing;
@@ -45,7 +46,25 @@ pub(super) fn draw(
                 </tr>
             </thead>
             <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, selected, asked)) }</tbody>
+            if !has_legend { { bracket(drawing) } }
         </table>
+    }
+}
+
+/// The bracket below the committed indexes. Embeds and pictures have a legend instead.
+fn bracket(drawing: &LogsDrawing) -> Html {
+    let columns = drawing.committed_columns();
+    html! {
+        <tfoot aria-hidden="true">
+            <tr>
+                <td />
+                if columns > 0 {
+                    <td class="committed-bracket" colspan={columns.to_string()}>
+                        <span>{ say!(drawing.language, "committed") }</span>
+                    </td>
+                }
+            </tr>
+        </tfoot>
     }
 }
 
