@@ -7,7 +7,7 @@ use sim::MessageKind;
 use view::frame::{Frame, Motion};
 use view::geometry::{Ring, Size};
 use view::internal::Facts;
-use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
+use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons, receivers};
 
 /// The height of the ring, as in an embedded playground.
 const HEIGHT: f64 = 268.0;
@@ -32,6 +32,9 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &Facts, motion: &Motion,
 
     pen.part(TIMERS);
     pen.part(FLIGHTS);
+    if !motion.messages.is_empty() {
+        pen.shape(&receivers(&motion.messages, &frame.cluster, facts, &ring, frame.language));
+    }
     for drawing in motion.messages.iter().filter_map(|it| MessageDrawing::of(it, &ring)) {
         pen.shape(&message(drawing));
     }

@@ -25,7 +25,7 @@ use view::choice::{Composed, MenuOf};
 use view::frame;
 use view::geometry::{Ring, Round, Size, path};
 use view::intent::Intent;
-use view::internal::drawing::RingDrawing;
+use view::internal::drawing::{RingDrawing, receivers};
 use view::internal::{CardView, Facts};
 use view::msg::Msg;
 use view::words::Language;
@@ -79,6 +79,8 @@ impl Drawing for Cluster {
                 Server { server: server.clone(), drawing, radius: ring.radius, dispatch },
             )
         });
+        let receivers =
+            receivers(&self.facts.paused_messages, cluster, &self.facts, ring, *language);
         let targets = LinkTargets {
             ring: Rc::clone(ring),
             selected: cluster.selected,
@@ -123,6 +125,7 @@ impl Drawing for Cluster {
                         aria-label={say!(language, "panel.cluster")}
                     >
                         { drawn("network", network) }
+                        { drawn("receivers", receivers) }
                         { drawn("links", targets) }
                         <g class="servers">{ for servers }</g>
                         <g

@@ -63,6 +63,8 @@ marks! {
     ClusterBorder = "cluster-border",
     /// A message in flight.
     Message = "message",
+    /// The receiver of a paused message.
+    Receiver = "receiver",
     /// The cross over a lost message.
     Lost = "lost",
 

@@ -13,6 +13,7 @@ mod logs;
 mod mark;
 mod message;
 mod paint;
+mod receivers;
 mod ring;
 mod roles;
 mod server;
@@ -24,6 +25,7 @@ pub use logs::{CellDrawing, CellMark, LogsDrawing, Pointer, RowDrawing, SideValu
 pub use mark::Mark;
 pub use message::{CROSSED_FROM, MessageDrawing};
 pub use paint::{Colour, Font, Paint};
+pub use receivers::receivers;
 pub use ring::RingDrawing;
 pub use roles::{RoleBox, RolesDrawing, Transition};
 pub use server::ServerDrawing;

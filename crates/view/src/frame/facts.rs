@@ -2,6 +2,7 @@
 
 use super::annex::has_left;
 use super::marks::{Mark, isolated, network_faults};
+use super::motion::{Motion, Moving};
 use crate::state::store::Store;
 use playback::internal::{Gaps, clusters, deciding_configuration};
 use playback::messages::is_usual;
@@ -31,6 +32,8 @@ pub struct Facts {
     pub majority: String,
     /// True if all servers that stand where learners do were removed.
     pub has_left: bool,
+    /// The messages in flight, unless they are moving.
+    pub paused_messages: Vec<Moving>,
     /// The recent console output of user servers, within the timeline's window.
     pub console: Vec<Stamped<Note>>,
 }
@@ -39,11 +42,14 @@ impl Facts {
     /// The facts at the moment that the store shows.
     #[must_use]
     pub fn of(store: &Store) -> Self {
+        let paused_messages =
+            if store.is_moving() { Vec::new() } else { Motion::of(store).messages };
         if let Some(trace) = store.open_trace() {
             let names = trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
             return Self {
                 gaps: Gaps::of(&store.play),
                 names: names.cloned().collect(),
+                paused_messages,
                 ..Self::default()
             };
         }
@@ -59,6 +65,7 @@ impl Facts {
             isolated: isolated(world),
             network: network_faults(world.settings(), store.language),
             has_left: has_left(world),
+            paused_messages,
             console: console(store),
             ..Self::default()
         }

@@ -101,6 +101,13 @@ impl Ring {
         self.places.iter().find(|(id, _)| *id == server).map(|(_, point)| *point)
     }
 
+    /// True if the point is well inside the ring, where no server has its labels.
+    pub(crate) fn surrounds(&self, point: Point) -> bool {
+        let across = (point.x - self.center.x) / self.axes.0;
+        let down = (point.y - self.center.y) / self.axes.1;
+        across.hypot(down) < 0.8
+    }
+
     /// True if there is room for more than the servers' names.
     #[must_use]
     pub fn has_labels(&self) -> bool {
