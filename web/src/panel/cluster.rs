@@ -182,7 +182,7 @@ fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &
                 { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
             if let (Some(id), true) = (cluster.next, can_add) {
-                { button("small add-server", say!(language, "add-server"), Msg::Act(MemberAct::Add(id).into()), dispatch) }
+                { button("small add-server", say!(language, "cluster-add-server"), Msg::Act(MemberAct::Add(id).into()), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}

@@ -12,8 +12,8 @@ use scenario::{Language, say};
 const FONT: Font = Font::new(11.0);
 /// Half the height of a label, with a margin.
 const HALF_HEIGHT: f64 = 8.0;
-/// The radius of a message's icon, with a margin.
-const ICON: f64 = 11.0;
+/// The radius of a message's icon, with the ring of a selection.
+const ICON: f64 = 14.0;
 /// The room around a server for its rings and badges.
 const BADGES: f64 = 7.0;
 

@@ -231,7 +231,12 @@ impl ServerLayout<'_> {
     /// Adds the role outside the ring, and the faults beyond it.
     fn add_labels(&self, shapes: &mut Vec<Shape>, place: Point) {
         let server = self.server;
-        let (at, anchor) = self.ring.label(place);
+        let (mut at, anchor) = self.ring.label(place);
+        if self.cut_off_with.is_some() {
+            // The red ring needs this room.
+            at.y += 3.0_f64.copysign(at.y);
+        }
+
         let font = Font::new(12.0).anchored(anchor);
         let colour = if self.cut_off_with.is_some() { Colour::Danger } else { Colour::Muted };
         let role = self.label(&self.role_words(), place, at, font, colour);

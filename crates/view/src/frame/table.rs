@@ -34,6 +34,8 @@ const TERM_CELL: f64 = 19.0;
 const DIGIT: f64 = 7.7;
 /// The width of the table until the page has measured it.
 const DEFAULT_WIDTH: u32 = 568;
+/// Below this width, the table has no room for the store beside commands.
+const NARROW: f64 = 450.0;
 const MAX_COLUMNS: usize = 64;
 const MIN_COLUMNS: usize = 3;
 
@@ -100,7 +102,7 @@ impl Table {
     /// The number of indexes in a table of this width, while its commands are short.
     #[must_use]
     pub fn usual_columns(width: f64) -> usize {
-        if width < 450.0 {
+        if width < NARROW {
             (((width - NAME - 2.0 * NUMBER) / CELL) as usize).max(4)
         } else {
             (((width - NAME - 2.0 * NUMBER - STORE) / CELL) as usize).clamp(6, 24)
@@ -180,8 +182,14 @@ impl<'a> Space<'a> {
 
         let room = width - name_width - total(&required);
         let is_measured = layout.log_width.is_some();
-        let columns =
-            if has_pins && is_measured { fitting(room, CELL) } else { layout.columns.max(2) };
+        let columns = if has_pins && is_measured {
+            fitting(room, CELL)
+        } else if width < NARROW && needed <= fitting(room, CELL) {
+            // A phone gives up `lastApplied` before the commands.
+            layout.columns.max(needed).max(2)
+        } else {
+            layout.columns.max(2)
+        };
 
         // Initial entries have no commands to show.
         let has_initial_logs = !store.timeline().world().settings().start.is_empty();
