@@ -50,11 +50,11 @@ pub(crate) fn transport(
     } else {
         (FORWARD, say!(language, "play"))
     };
-    // After the last manual step there is nothing to play, so the button delivers a message.
-    let (label, play) = match pending.filter(|it| it.is_at_end) {
-        Some(pending) => (say!(language, "pending-deliver"), pending.next.clone().map(Msg::Act)),
-        None => (label, Some(Msg::PlayOrPause)),
-    };
+
+    // After the last manual step there is nothing to play, and a step forward delivers a message.
+    let is_at_end = pending.is_some_and(|it| it.is_at_end);
+    let forward = pending.and_then(|it| it.next.clone()).map_or(Msg::StepForward, Msg::Act);
+
     let jump = |which: Jump, counts: (usize, usize), words: [&'static str; 3]| {
         jump(which, counts, words, language, dispatch)
     };
@@ -75,11 +75,11 @@ pub(crate) fn transport(
             <div class="drive">
                 { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
                 { step("", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary play" disabled={play.is_none()} onclick={play.map(send)}>
+                <button class="primary play" disabled={is_at_end} onclick={send(Msg::PlayOrPause)}>
                     { icon(playing) }
                     <span key={label}>{ label }</span>
                 </button>
-                { step("", FORWARD, say!(language, "step-forward"), Msg::StepForward) }
+                { step("", FORWARD, say!(language, "step-forward"), forward) }
             </div>
             <div class="pace">
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
