@@ -1,6 +1,7 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
 mod annotations;
+mod card;
 mod drafts;
 mod find;
 mod health;

@@ -1,0 +1,66 @@
+//! The card offers every action of the released menus.
+
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use raft::NodeId;
+use scenario::Language;
+use sim::Time;
+use view::choice::{MenuOf, Theme};
+use view::frame::Frame;
+use view::intent::Intent;
+use view::internal::Page;
+use view::msg::Msg;
+use view::store::Store;
+
+/// A leader, a follower, a crashed, a frozen and a learning server, and messages in flight.
+fn open(language: Language) -> Store {
+    let fragment = "scenario/raft-scenario 1\nservers 5\nat 0us timeout S1\nat 100ms add S6 learner\n\
+        at 400ms crash S3\nat 400ms pause S4\nat 400ms cut S1->S5\nat 500ms put stock 15\n";
+    let mut store = Store::open("", fragment, language, Theme::Light);
+    store.dispatch(Msg::Seek(Time::ms(503)));
+    while store.is_on_its_way() {
+        store.dispatch(Msg::Tick(0.0));
+    }
+    store
+}
+
+/// The messages of all buttons of the card, with each of its sections opened in turn.
+fn offered(store: &mut Store) -> Vec<Msg> {
+    let card = Page::of(store, false).card.unwrap();
+    assert_eq!(card.actions.len(), 4, "{}", card.title);
+
+    let mut rows = card.rows.clone();
+    for (section, label) in &card.sections {
+        store.dispatch(Intent::CardSection(*section));
+        let opened = Page::of(store, false).card.unwrap();
+        assert!(!opened.rows.is_empty(), "{label} of {} is empty", card.title);
+        rows.extend(opened.rows.clone());
+    }
+
+    let items = card.actions.iter().chain(rows.iter().flat_map(|row| &row.items));
+    items.map(|item| item.message.clone()).collect()
+}
+
+#[test]
+fn each_action_of_a_menu_is_in_the_card() {
+    for &language in Language::ALL {
+        let store = open(language);
+        let world = store.timeline().world();
+        let mut selections: Vec<Msg> = world.all().iter().map(Msg::Select).collect();
+        selections.push(Msg::SelectMessage(world.messages().next().unwrap().id));
+        selections.push(Msg::Menu(MenuOf::Link(NodeId::new(1).unwrap(), NodeId::new(5).unwrap())));
+        assert_eq!(selections.len(), 8);
+
+        for selection in selections {
+            let mut store = open(language);
+            store.dispatch(selection);
+            let offered = offered(&mut store);
+
+            let menu = Frame::of(&store).menu.unwrap();
+            let rows = menu.sections.iter().flat_map(|section| &section.rows);
+            for item in rows.flat_map(|row| &row.items) {
+                assert!(offered.contains(&item.message), "{}: {}", menu.title, item.label);
+            }
+        }
+    }
+}
