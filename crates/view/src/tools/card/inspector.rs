@@ -112,6 +112,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
     let node = server.node();
     let id = node.id();
     let is_down = server.standing() == RoleKind::Down;
+
     // Memory is lost in a crash: what a server that is down still knows is on its disk.
     let volatile = |value: String| if is_down { NONE.to_owned() } else { value };
     let disk = server.disk();
@@ -123,6 +124,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         ("lastLogIndex", node.log().last_index().to_string()),
         (say!(language, "field-on-disk"), on_disk(node.durable_index(), disk.waiting())),
     ];
+
     let mut peers = Vec::new();
     match node.role() {
         _ if is_down => {}
@@ -141,6 +143,8 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
             match_index: peer.match_index,
         })),
     }
+
+    let keys: &[&str] = if is_down { &["r"] } else { &["c", "z", "I"] };
     Inspector {
         title: id.to_string(),
         server: Some(id),
@@ -148,7 +152,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         state: role(store.timeline().world(), server, language).to_owned(),
         fields,
         peers,
-        doings: doings(Offer { store }.main_server_actions(server)),
+        doings: doings(&Offer { store }.main_server_actions(server), keys),
     }
 }
 
@@ -167,7 +171,7 @@ fn message(store: &Store, flight: &InFlight) -> Inspector {
         state: String::new(),
         fields,
         peers: Vec::new(),
-        doings: doings(Offer { store }.main_message_actions(flight.id)),
+        doings: doings(&Offer { store }.main_message_actions(flight.id), &["x", "G"]),
     }
 }
 
@@ -216,9 +220,10 @@ fn list(ids: impl IntoIterator<Item = NodeId>) -> String {
     if names.is_empty() { NONE.to_owned() } else { names.join(" ") }
 }
 
-/// The main actions that are possible now, in their released form.
-fn doings(actions: Vec<Item>) -> Vec<Doing> {
-    let possible = actions.into_iter().filter(|action| action.refusal.is_none());
+/// The released form of the main actions: those with these shortcuts, if they are possible now.
+fn doings(actions: &[Item], keys: &[&str]) -> Vec<Doing> {
+    let chosen = keys.iter().filter_map(|key| actions.iter().find(|action| action.key == *key));
+    let possible = chosen.filter(|action| action.refusal.is_none()).cloned();
     possible.map(|Item { label, message, is_harm, .. }| Doing { label, message, is_harm }).collect()
 }
 
