@@ -10,7 +10,7 @@ const SIZE: Size = Size { width: 346.0, height: 166.0 };
 /// The bottom of the upper boxes, and the top and the bottom of the others.
 const UPPER: f64 = 29.0;
 const TOP: f64 = 70.0;
-const BOTTOM: f64 = 122.0;
+const BOTTOM: f64 = 127.0;
 /// The distance between the end of an arrow's line and its box.
 const TIP: f64 = 4.0;
 
@@ -59,7 +59,7 @@ fn as_in_the_paper() -> (Vec<Stand>, Vec<Arrow>) {
 
 fn with_pre_vote() -> (Vec<Stand>, Vec<Arrow>) {
     let boxes = vec![
-        role(RoleKind::Follower, 1.0, 81.0),
+        role(RoleKind::Follower, 1.0, 83.0),
         role(RoleKind::PreCandidate, 97.0, 191.0),
         role(RoleKind::Candidate, 207.0, 277.0),
         role(RoleKind::Leader, 293.0, 345.0),
@@ -69,7 +69,7 @@ fn with_pre_vote() -> (Vec<Stand>, Vec<Arrow>) {
     let skips = Curve::through(&[(40.0, TOP), (40.0, 52.0), (230.0, 52.0), (230.0, TOP - TIP)]);
     let arrows = vec![
         Arrow::new(Edge::StartsElection, skips, (160.0, 53.0), Middle).short().once_taken(),
-        forward(Edge::StartsPreVote, 81.0, 97.0),
+        forward(Edge::StartsPreVote, 83.0, 97.0),
         Arrow { anchor: End, ..forward(Edge::WinsPreVote, 191.0, 207.0) },
         again(238.0),
         Arrow { anchor: Start, ..forward(Edge::WinsElection, 277.0, 293.0) },
@@ -108,7 +108,7 @@ fn again(x: f64) -> Arrow {
 
 /// An arrow below the boxes, from `x` back to the followers. The leader's passes below the others.
 fn back(edge: Edge, x: f64, label_x: f64) -> Arrow {
-    let (y, end) = if edge == Edge::LeaderStepsDown { (157.0, 14.0) } else { (139.0, 34.0) };
+    let (y, end) = if edge == Edge::LeaderStepsDown { (158.0, 14.0) } else { (142.0, 34.0) };
     let curve = Curve::through(&[(x, BOTTOM), (x, y), (end, y), (end, BOTTOM + TIP)]);
     Arrow::new(edge, curve, (label_x, y + 4.0), Middle)
 }
