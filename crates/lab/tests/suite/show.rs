@@ -53,8 +53,11 @@ fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() 
         runs_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut runs);
     }
     runs.sort();
+
+    // Each folder is sampled by itself, so that a new file does not change the samples of the others.
+    let folders = runs.chunk_by(|one, other| one.parent() == other.parent());
     let mut broken = 0;
-    for run in scale::sample(runs) {
+    for run in folders.flat_map(scale::sample) {
         let run = run.to_str().unwrap();
         let (_, trace, errors) = lab(&["trace", "--json", run], "");
         assert_eq!(errors, "", "{run}");

@@ -44,6 +44,8 @@ fn is_gone(node: Node<'_, '_>) -> bool {
 fn texts(svg: &str, at: f64) -> Vec<String> {
     let document = Document::parse(svg).unwrap_or_else(|why| panic!("{why}\n{svg}"));
     let nodes = document.descendants().filter(|node| node.tag_name().name() == "text");
+    // Only paused messages name their receivers.
+    let nodes = nodes.filter(|node| node.attribute("data-mark") != Some("receiver"));
     let seen = nodes.filter(|node| is_visible(*node, at)).skip(2);
     let mut texts: Vec<String> = seen.map(|node| node.text().unwrap_or_default().into()).collect();
     texts.sort();

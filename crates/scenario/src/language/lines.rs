@@ -265,7 +265,6 @@ mod tests {
         others.dedup();
         let direct = [
             "watching",
-            "branches-of",
             "not-leader",
             "console",
             "ill",

@@ -523,6 +523,9 @@ fn the_example_of_the_format_is_a_scenario_that_comes_out_as_it_says() {
                 | "nextIndex" | "matchIndex" | "store" | "S2->S1" | "reply" | "none" => {
                     format!("note Look.\npin {text}")
                 }
+                "index" | "candidates" | "majority" | "index-answers" => {
+                    format!("note Look.\nmark {text}")
+                }
                 "ask" => format!("{text}\nright yes\nwrong no"),
                 "right" => format!("ask Why?\n{text}\nwrong no"),
                 "wrong" => format!("ask Why?\n{text}\nright no"),

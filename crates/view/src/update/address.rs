@@ -270,9 +270,9 @@ mod tests {
             "servers=3&seed=7",
             "scenario/raft-scenario%201%0Atitle%20a;b",
         ] {
-            let store = open(&format!("{run};S1-S3;logs;network"));
+            let store = open(&format!("{run};S1-S3;roles;network"));
             assert!(store.notices.shown.is_none(), "{run}: {:?}", store.notices.shown);
-            assert_eq!(store.shown(), ["S1-S3", "logs", "network"], "{run}");
+            assert_eq!(store.shown(), ["S1-S3", "roles", "network"], "{run}");
         }
     }
 

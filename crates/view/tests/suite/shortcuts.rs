@@ -57,7 +57,7 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
     let menu = Frame::of(&store).menu.expect("the menu");
     let mut items = menu.sections.iter().flat_map(|it| &it.rows).flat_map(|it| &it.items);
     store.dispatch(
-        items.find(|it| it.label.starts_with("S4")).expect("a new server").message.clone(),
+        items.find(|it| it.label.starts_with("Add S4")).expect("a new server").message.clone(),
     );
     assert_eq!(Frame::of(&store).header.servers, 4);
     store.dispatch(
