@@ -53,7 +53,8 @@ impl std::error::Error for MermaidError {}
 enum Phase {
     Action,
     Message,
-    Outcome,
+    Election,
+    Violation,
 }
 
 /// A line of the diagram.
@@ -122,6 +123,9 @@ fn arrow(message: &Sent, language: Language) -> Line {
     let flight = message.flight;
     let kind = language.part("message", flight.kind.id(), 0);
     let mut label = format!("{kind}, {}", say!(language, "term", term = flight.term));
+    if flight.id.as_copy().is_some() {
+        label = say!(language, "mermaid-duplicate", message = label);
+    }
     if message.has_sender_crashed {
         label = say!(language, "mermaid-before-crash", message = label);
     }
@@ -144,11 +148,11 @@ fn note(marker: &Marker, servers: NodeSet, language: Language) -> Option<Line> {
         Mark::Act(act) | Mark::Trouble(act) => (Phase::Action, all, scenario::mark(act, language)),
         Mark::Election(server, term) => {
             let sentence = say!(language, "leads", server = server, term = term);
-            (Phase::Outcome, server.to_string(), sentence)
+            (Phase::Election, server.to_string(), sentence)
         }
         Mark::Violation(property) => {
             let property = language.part("property", property.id(), 0);
-            (Phase::Outcome, all, say!(language, "stage-violated", property = property))
+            (Phase::Violation, all, say!(language, "stage-violated", property = property))
         }
         Mark::Commit(_) => return None,
     };

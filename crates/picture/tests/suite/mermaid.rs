@@ -85,6 +85,26 @@ fn a_frozen_server_receives_its_messages_when_it_resumes() {
 }
 
 #[test]
+fn a_violation_follows_the_election_that_causes_it() {
+    let run = "servers 3\nseed 72\nat 500ms crash S3\nat 550ms put stock 15\nat 700ms force-recovery S3 etcd\n";
+    let text = diagram(run, 690, 1_400, false).unwrap();
+    assert!(
+        text.find("S3 is leader").unwrap() < text.find("Leader Completeness").unwrap(),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_copy_of_a_message_is_called_a_duplicate() {
+    let text = diagram("servers 3\nnetwork twice 100%\nat 0us timeout S1\n", 0, 60, false).unwrap();
+    let requests: Vec<_> = text.lines().filter(|it| it.contains("S1->>S2: RequestVote")).collect();
+    assert_eq!(
+        requests.iter().map(|it| it.ends_with("(duplicate)")).collect::<Vec<_>>(),
+        [false, true]
+    );
+}
+
+#[test]
 fn no_diagram_of_a_run_with_random_faults_has_a_false_line() {
     let settings =
         ["", "raft pre-vote on", "raft snapshot-every 2", "network twice 20%", "network loss 20%"];
