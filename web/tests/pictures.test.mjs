@@ -87,6 +87,15 @@ test('the runs together have every mark', () => {
   assert.deepEqual(marks.filter((name) => !pictures.includes(`data-mark="${name}"`)), []);
 });
 
+test('a picture without tooltips still has the whole of each shortened value', () => {
+  const link = `#scenario/${encodeURIComponent('raft-scenario 1\nat 400ms put user:42 alice@example.org\n')}`;
+  for (const panels of ['stage', 'logs']) {
+    const svg = lab('picture', link, '--at', '1s', '--panels', panels, '--width', '320');
+    const printed = svg.replace(/<(title|desc)>.*?<\/\1>/g, '');
+    assert.match(printed, /…<.*user:42=alice@example.org/s, panels);
+  }
+});
+
 for (const [side, other, selectors] of [
   ['page', 'picture', ['.is-snapshot', '.crown']],
   ['picture', 'page', ['g:has(> [data-mark=is-snapshot])', '[data-mark=crown]']],

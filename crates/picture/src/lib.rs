@@ -222,6 +222,13 @@ impl Picture {
         if !pinned.pins.is_empty() {
             pins::draw(&mut pen, &pinned, width);
         }
+
+        let footnotes = pen.take_footnotes();
+        if !footnotes.is_empty() {
+            pen.part("footnotes");
+            pen.down(6.0);
+            logs::small_print(&mut pen, &footnotes, width - 2.0 * Self::MARGIN);
+        }
         pen
     }
 }

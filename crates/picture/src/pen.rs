@@ -12,6 +12,8 @@ pub(crate) struct Pen {
     text: String,
     /// The names of the parts, and where each begins.
     parts: Vec<(String, usize)>,
+    /// The whole texts of the values that were drawn shortened.
+    footnotes: Vec<String>,
     height: f64,
     palette: Palette,
     language: Language,
@@ -19,7 +21,14 @@ pub(crate) struct Pen {
 
 impl Pen {
     pub(crate) const fn new(palette: Palette, language: Language) -> Self {
-        Self { text: String::new(), parts: Vec::new(), height: 0.0, palette, language }
+        Self {
+            text: String::new(),
+            parts: Vec::new(),
+            footnotes: Vec::new(),
+            height: 0.0,
+            palette,
+            language,
+        }
     }
 
     pub(crate) const fn palette(&self) -> Palette {
@@ -58,8 +67,20 @@ impl Pen {
         self.raw(&format!("<text {attributes}>{}", escaped(&shown)));
         if shown != text {
             self.element("title", "", text);
+            self.add_footnote(text);
         }
         self.raw("</text>");
+    }
+
+    /// Keeps the whole text of a shortened value, because PNG and paper have no tooltips.
+    pub(crate) fn add_footnote(&mut self, text: &str) {
+        if !self.footnotes.iter().any(|it| it == text) {
+            self.footnotes.push(text.to_owned());
+        }
+    }
+
+    pub(crate) fn take_footnotes(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.footnotes)
     }
 
     /// Begins the part of the drawing with this name. What moves is drawn part by part.

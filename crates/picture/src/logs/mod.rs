@@ -63,15 +63,24 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
 
         pen.part(format!("values of {id}"));
         for (value, &edges) in values.iter().zip(side_edges.array_windows()) {
-            pen.shape(&side_value(value, edges, y + 17.0));
+            let shape = side_value(value, edges, y + 17.0);
+            if !shape.title.is_empty() {
+                pen.add_footnote(&shape.title);
+            }
+            pen.shape(&shape);
         }
     }
     pen.part("logs end");
     pen.close_panel(HEAD + ROW * rows.len() as f64 + 6.0);
 
     pen.part("logs legend");
+    small_print(pen, &legend(drawing, &rows), width);
+}
+
+/// Writes short notes as one paragraph of this width.
+pub(crate) fn small_print(pen: &mut Pen, notes: &[String], width: f64) {
     let font = Font::new(11.0).anchored(Anchor::Start);
-    for line in lines(&legend(drawing, &rows).join(" · "), width, font.size) {
+    for line in lines(&notes.join(" · "), width, font.size) {
         let at = Point::new(Picture::MARGIN, pen.height() + 7.0);
         pen.shape(&Shape::text(line, at, font, Colour::Muted));
         pen.down(14.0);

@@ -25,9 +25,14 @@ impl Log {
         Self { pen, room, left, next_row: 0, is_dimmed: actor.lane == Lane::Down }
     }
 
-    pub(super) fn into_text(self) -> String {
+    /// Adds the finished log to a drawing.
+    pub(super) fn finish(mut self, pen: &mut Pen) {
+        for note in self.pen.take_footnotes() {
+            pen.add_footnote(&note);
+        }
+
         let text = self.pen.into_text();
-        if self.is_dimmed { format!("<g opacity=\".72\">{text}</g>") } else { text }
+        pen.raw(&if self.is_dimmed { format!("<g opacity=\".72\">{text}</g>") } else { text });
     }
 
     /// Draws a box over so many rows from the next one, larger by `outset` on each side.
@@ -122,7 +127,7 @@ impl Log {
         let padding = 0.05 * width;
         let colour = if self.is_dimmed { palette.ink } else { palette.muted };
         let small = Label::new(colour, SMALLEST.max(0.85 * size)).anchored(Anchor::End);
-        let rest = width - 2.0 * padding - small.width(term);
+        let rest = width - 2.0 * padding - small.width(term) - 2.0;
         label.write_within(&mut self.pen, Point::new(self.left + padding, y), command, rest);
         small.write(&mut self.pen, Point::new(self.left + width - padding, y), term);
     }

@@ -88,7 +88,7 @@ pub(super) fn column(
         labels.into_text()
     ));
     pen.part(format!("log {}", actor.id));
-    pen.raw(&log.into_text());
+    log.finish(pen);
 }
 
 /// Draws the dotted line from a server to its log.

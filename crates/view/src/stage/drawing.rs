@@ -263,7 +263,14 @@ fn server<'a>(scene: &Scene, annotations: &Annotations, actor: &'a Actor) -> Vec
         Lane::Leader => {
             all.push(ServerMark::Crown);
             all.push(ServerMark::Name);
-            all.push(ServerMark::Term(scene.term(actor.term)));
+
+            // The word and three digits are wider than the server.
+            let term = actor.term;
+            all.push(ServerMark::Term(if term.0 < 100 {
+                scene.term(term)
+            } else {
+                term.0.to_string()
+            }));
         }
         Lane::Candidate => {
             let boxes = if scene.hides_majority { actor.votes } else { stage.needed };
