@@ -18,6 +18,7 @@ export const SIZES = [[1440, 900], [1280, 585], [390, 844]];
 
 const RUN = '#servers=5&seed=7&at=1s';
 const PARTITION = '#lesson/cut-off-leader';
+const RECOVERY = 'raft-scenario 1\nservers 3\nseed 72\nat 500ms crash S3\nat 550ms put stock 15\nat 700ms force-recovery S3 etcd\nat 1.4s\nnote Two clusters.\n';
 const LOG = '12:00:01 vault-b2 became follower in term 5\n12:00:02 vault-a1 became leader in term 5\n';
 
 /** @param {string[]} keys */
@@ -87,6 +88,7 @@ export const VIEWS = {
       act: (page) => page.locator('.logs .panel-head > .is-on').click(),
     },
     { name: 'snapshots', address: written(5, 'raft snapshot-every 4\n'), ready: '.logs .is-snapshot', tab: 'logs' },
+    { name: 'violations and conflicts', address: `#scenario/${encodeURIComponent(RECOVERY)};lab`, ready: '.entry.is-conflict', tab: 'logs' },
     { name: 'pinned values', address: written(2, 'pin matchIndex, store\n'), ready: '.logs .is-pinned', tab: 'logs' },
     { name: 'imported names', address: `${RUN};log`, act: importLog, ready: '.logs .has-names', tab: 'logs' },
   ],

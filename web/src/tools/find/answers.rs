@@ -54,6 +54,9 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
                     </div>
                 </div>
             }
+            if let Some(command) = &answers.command {
+                <p translate="no"><code>{ command }</code></p>
+            }
             { answer(&answers.fate, Claim::Lost) }
             if answers.is_open && answers.searches.is_empty() {
                 <p>

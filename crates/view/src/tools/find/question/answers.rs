@@ -4,6 +4,7 @@ use crate::state::store::Store;
 use crate::tools::find::question::view::SearchView;
 use explore::internal::{Fate, Goal, Question, Unsupported, is_safely_committed};
 use playback::internal::{search, table};
+use playback::messages::entry;
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, say};
 use sim::Timeline;
@@ -15,6 +16,8 @@ pub struct Answers {
     pub fate: Option<(String, bool)>,
     /// In a run: that question, and `Yes.` or `No.` if the logs decide it.
     pub heading: Option<(String, &'static str)>,
+    /// The whole command of the entry, which its cell may shorten.
+    pub command: Option<String>,
     /// True if the logs do not decide whether the entry can be lost.
     pub is_open: bool,
     /// True if they show that it can be lost, or is.
@@ -31,6 +34,13 @@ pub struct Answers {
     pub searches: Vec<SearchView>,
 }
 
+fn selected_command(store: &Store) -> Option<String> {
+    let (id, index) = store.entry?;
+    let index = Index(index as u64);
+    let node = store.timeline().world().server(id)?.node();
+    Some(entry::label(node, index, &node.log().entry(index)?.payload, ToString::to_string))
+}
+
 impl Answers {
     /// The answers about the moment of a run, and about the entry that was selected in it.
     pub(crate) fn of(store: &Store) -> Self {
@@ -41,10 +51,11 @@ impl Answers {
                 ..Self::default()
             };
         }
+
         let about = |entry| Self::in_run(store.timeline(), entry, store.language);
         let (answers, goals) = store.entry.map(about).unwrap_or_default();
         let searches = goals.into_iter().chain([SAFETY]).map(|it| SearchView::of(store, it));
-        Self { searches: searches.collect(), ..answers }
+        Self { searches: searches.collect(), command: selected_command(store), ..answers }
     }
 
     /// The answers from the logs of a run, and the questions that they leave open.
