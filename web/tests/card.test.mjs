@@ -169,6 +169,16 @@ test('a key selects each message in turn, and dropping one keeps the focus on th
   assert.equal(await page.locator('.message:focus').count(), 1);
 });
 
+test('keys alone select a link and cut one of its directions', async (t) => {
+  const page = await openLab(t, here, START);
+  for (const key of ['3', ':', ':']) await page.keyboard.press(key);
+  await drawn(page);
+  assert.equal(await title(page), 'S1 – S4');
+  await page.keyboard.press('(');
+  await drawn(page);
+  assert.equal(await page.locator('.stage .one-way-cut').count(), 1);
+});
+
 test('manual mode shows the newest message with its entries, and drops those of one server together', async (t) => {
   const page = await openLab(t, here, START);
   await click(page, 'Manual');

@@ -4,9 +4,10 @@
 
 use super::LessonView;
 use super::pending::{Pending, filtered, oldest_first};
-use crate::state::choice::Opening;
+use crate::state::choice::{MenuOf, Opening};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
+use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::state::SearchMsg;
@@ -43,6 +44,27 @@ pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Int
         return None;
     }
     Some(Msg::SelectMessage(next.id).into())
+}
+
+/// Selects the next link, or the first one of the selected server.
+pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+    if store.screen() != Screen::Lab || store.play.log().is_some() {
+        return None;
+    }
+
+    let servers = store.timeline().world().all();
+    let mut links = Vec::new();
+    for one in servers.iter() {
+        links.extend(servers.iter().filter(|other| *other > one).map(|other| (one, other)));
+    }
+
+    let next = match store.selected.what {
+        Some(Selection::Link(one, other)) => links.iter().find(|link| **link > (one, other)),
+        Some(Selection::Server(id)) => links.iter().find(|(one, other)| *one == id || *other == id),
+        Some(Selection::Message(_)) | None => None,
+    };
+    let &(one, other) = next.or(links.first())?;
+    Some(Msg::Menu(MenuOf::Link(one, other)).into())
 }
 
 /// Selects, delivers or duplicates a pending message.

@@ -159,6 +159,12 @@ pub const TABLE: &[Row] = &[
         meaning: InMode(key_modes::next_message),
     },
     Row {
+        shown: ":",
+        means: line("key-next-link"),
+        keys: &[":"],
+        meaning: InMode(key_modes::next_link),
+    },
+    Row {
         shown: "x",
         means: line("key-drop"),
         keys: &["x"],
