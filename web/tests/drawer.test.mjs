@@ -82,9 +82,11 @@ test('a tool opens the drawer, takes the focus, and gives it back', async (t) =>
   await drawer.waitFor();
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'drawer-heading');
   assert.equal(await tool(page, 'Settings').getAttribute('aria-pressed'), 'true');
-  // The client keeps its field and its newest requests.
-  assert.ok(await page.locator('.panel.client input').isVisible());
   assert.ok(await page.locator('.why-line').isVisible());
+  // The client gives its room to the tool, unless the window is high enough for both.
+  assert.ok(await page.locator('.panel.client input').isHidden());
+  await page.setViewportSize({ width: 1366, height: 800 });
+  assert.ok(await page.locator('.panel.client input').isVisible());
   await page.keyboard.press('Escape');
   await drawer.waitFor({ state: 'detached' });
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'tool-settings');
@@ -431,7 +433,7 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await page.keyboard.press('2');
-  await page.locator('.panel.cluster').getByRole('button', { name: 'Freeze', exact: true }).click();
+  await page.locator('.lab-card').getByRole('button', { name: 'Freeze', exact: true }).click();
   const said = () => page.locator('[data-name=server-S2]').getAttribute('aria-label');
   await becomes(said, (said) => /^S2, Follower, term 1, frozen/.test(said));
   assert.match(await page.locator('.why .headline').textContent(), /S2 is frozen: incoming messages are queued\./);

@@ -146,7 +146,8 @@ test('everything that the mouse can do has its place in the order of Tab', async
   await leader();
   await pause();
   const seen = new Set();
-  for (let step = 0; step < 80; step += 1) {
+  const inCard = await page.locator('.lab-card :is(button, [tabindex])').count();
+  for (let step = 0; step < 80 + inCard; step += 1) {
     await page.keyboard.press('Tab');
     seen.add(await page.evaluate(() => document.activeElement?.dataset.name || document.activeElement?.textContent?.trim()));
   }
@@ -233,7 +234,7 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   await page.waitForFunction(() => 1 < Number(document.querySelector('.clock').textContent.split(':').pop()));
   await pause();
   const late = await clock();
-  assert.match(await page.locator('.reach').textContent(), /1 branch/);
+  assert.doesNotMatch(await page.locator('.reach').textContent(), /branch/);
   await button('To the beginning').click();
   assert.equal(await clock(), 0);
   assert.equal(await page.locator(LEADER).count(), 0);
@@ -283,7 +284,7 @@ test('a message on its way is clicked, inspected and dropped', async (t) => {
   await leader();
   await pause();
   await (await inFlight(page)).click({ force: true });
-  await page.getByRole('complementary').getByText(/Request|Response/).first().waitFor();
+  await page.locator('.lab-card').getByText(/Request|Response/).first().waitFor();
   const before = await page.locator('[data-name=messages] > *').count();
   await button('Drop').click();
   assert.equal(await page.locator('[data-name=messages] > *').count(), before - 1);

@@ -145,7 +145,10 @@ impl CardView {
             kind = format!("{kind} · {}", say!(language, "card-arrives", span = left));
         }
 
+        let mut fields = vec![("RPC", flight.message.body.name().to_owned())];
+        fields.extend(state.fields.iter().cloned());
         Self {
+            fields,
             title: format!("{} → {}", flight.id.from, flight.id.to),
             state: kind,
             actions: Offer { store }.main_message_actions(flight.id),
