@@ -360,7 +360,12 @@ impl Store {
 
     /// That panel until the user chooses one. The pending messages of manual mode have Why's tab.
     pub(crate) fn first_tab(&self) -> Tab {
-        if self.play.is_manual() || self.play.log().is_some() { Tab::Why } else { Tab::Logs }
+        let shows_violation = self.play.account().is_some();
+        if shows_violation || self.play.is_manual() || self.play.log().is_some() {
+            Tab::Why
+        } else {
+            Tab::Logs
+        }
     }
 }
 
