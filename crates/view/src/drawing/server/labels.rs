@@ -1,0 +1,146 @@
+//! The words beside a server, and its description for screen readers.
+
+use super::ServerLayout;
+use crate::drawing::mark::Mark;
+use crate::drawing::paint::{Colour, Font};
+use crate::drawing::shape::Shape;
+use crate::geometry::{Anchor, LINE, Point};
+use crate::state::choice::Composed;
+use scenario::say;
+use sim::RoleKind;
+
+impl ServerLayout<'_> {
+    /// Adds the role outside the ring, and the faults beyond it.
+    pub(super) fn add_labels(&self, shapes: &mut Vec<Shape>, place: Point) {
+        let server = self.server;
+        let (mut at, anchor) = self.ring.label(place);
+        if self.cut_off_with.is_some() {
+            // The red ring needs this room.
+            at.y += 3.0_f64.copysign(at.y);
+        }
+
+        let font = Font::new(12.0).anchored(anchor);
+        let colour = if self.cut_off_with.is_some() { Colour::Danger } else { Colour::Muted };
+        let role = self.label(&self.role_words(), place, at, font, colour);
+        if !self.ring.has_labels() {
+            shapes.push(role);
+            return;
+        }
+
+        let mut notes = server.goes_on(self.language);
+        let has_news = !notes.is_empty();
+        notes.extend(self.facts.short_name(server.id));
+        let (font, colour) = if server.troubles.is_empty() {
+            (font, Colour::Muted)
+        } else if server.refuses {
+            (font.bold(), Colour::Danger)
+        } else {
+            (font.bold(), Colour::Warning)
+        };
+
+        // At the edge of the area a fault takes the place of the role, which the shape shows too.
+        let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
+        let has_room = (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
+        if has_news && !has_room && self.composed.is_none() {
+            shapes.push(self.label(&notes, place, at, font, colour));
+            return;
+        }
+        shapes.push(role);
+        if !notes.is_empty() {
+            shapes.push(self.label(&notes, place, beyond, font, colour));
+        }
+    }
+
+    /// A line of words at a point relative to the server's place. One that would leave the area moves
+    /// along its edge, or to the server's inner side.
+    fn label(
+        &self,
+        words: &[String],
+        place: Point,
+        at: Point,
+        font: Font,
+        colour: Colour,
+    ) -> Shape {
+        let text = words.join(" · ");
+        let width = font.width(&text);
+        let x = place.x + at.x;
+        let inner = Point::new(-at.x, 8.0 - at.y);
+        let (at, anchor) = match font.anchor {
+            Anchor::Middle => {
+                (Point::new(self.ring.inside(x, width) - place.x, at.y), Anchor::Middle)
+            }
+            Anchor::Start if x + width > self.ring.size().width => (inner, Anchor::End),
+            Anchor::End if x < width => (inner, Anchor::Start),
+            Anchor::Start | Anchor::End => (at, font.anchor),
+        };
+        Shape::text(text, at, font.anchored(anchor), colour).marked(Mark::Label)
+    }
+
+    fn role_words(&self) -> Vec<String> {
+        let mut words = self.additions();
+        if let Some(letter) = self.group.and_then(|group| ('A'..='Z').nth(group)) {
+            words.push(letter.to_string());
+        }
+
+        // While members or groups are composed, the label says what a server will be.
+        let shows_future =
+            matches!(self.composed, Some((Composed::Members | Composed::Partition, _)));
+        let is_follower = self.server.standing == RoleKind::Follower;
+        if is_follower && !self.ring.has_labels() {
+            return words;
+        }
+        if let Some(cut_off) = self.cut_off_words()
+            && !self.server.cut_off
+            && !shows_future
+            && self.ring.has_labels()
+        {
+            words.insert(0, cut_off);
+        } else if self.is_unknown() {
+            words.insert(0, self.language.part("standing", "unknown", 0).to_owned());
+        } else if !shows_future || words.is_empty() {
+            words.insert(0, self.server.role(self.language).to_owned());
+        }
+        words
+    }
+
+    /// `cut off, with S5`.
+    fn cut_off_words(&self) -> Option<String> {
+        let others = self.cut_off_with?;
+        if others.is_empty() {
+            return Some(say!(self.language, "cut-off").to_owned());
+        }
+        Some(say!(self.language, "cut-off-with", servers = others))
+    }
+
+    /// The additions to the role.
+    fn additions(&self) -> Vec<String> {
+        let language = self.language;
+        let mut words = self.server.besides(language);
+        let part = match self.composed {
+            None | Some((Composed::Partition | Composed::Several, 0)) => return words,
+            Some((Composed::Several, _)) => say!(language, "chosen"),
+            Some((Composed::Partition, _)) => say!(language, "other-side"),
+            Some((Composed::Members, 0)) => say!(language, "votes"),
+            Some((Composed::Members, 1)) => say!(language, "listens"),
+            Some((Composed::Members, _)) => say!(language, "no-member"),
+        };
+        words.push(part.to_owned());
+        words
+    }
+
+    pub(super) fn description(&self) -> String {
+        let Self { server, facts, language, .. } = *self;
+        let role = if self.is_unknown() { "unknown" } else { server.standing.id() };
+        let mut words = vec![server.id.to_string(), language.part("standing", role, 0).to_owned()];
+        if !facts.gaps.term.contains(server.id) {
+            words.push(say!(language, "term", term = server.term.0));
+        }
+        words.extend(facts.name(server.id).map(str::to_owned));
+        words.extend(self.additions());
+        if !server.cut_off {
+            words.extend(self.cut_off_words());
+        }
+        words.extend(server.goes_on(language));
+        words.join(", ")
+    }
+}
