@@ -22,15 +22,6 @@ pub(crate) fn route() -> Route {
     })
 }
 
-/// True if an input method takes this key. Safari ends a composition before the key that confirms or cancels it, and
-/// marks that key only by its code. Outside a text field nothing is composed, so shortcuts work there.
-pub(crate) fn is_for_ime(event: &KeyboardEvent) -> bool {
-    const PROCESS_KEY: u32 = 229;
-    event.is_composing()
-        || event.key_code() == PROCESS_KEY
-            && ports::focus_is_within("input, textarea, [contenteditable]")
-}
-
 /// A screen's connection to the browser. It ends when it is dropped.
 pub(crate) struct Shell {
     on_frame: Closure<dyn FnMut(f64)>,
@@ -46,7 +37,7 @@ impl Shell {
     pub(crate) fn new(on_frame: Callback<f64>, on_key: Callback<KeyboardEvent>) -> Self {
         symbols::define();
         let on_key = move |event: Event| {
-            if let Some(event) = event.dyn_into().ok().filter(|it| !is_for_ime(it)) {
+            if let Some(event) = event.dyn_into().ok().filter(|it| !ports::is_for_ime(it)) {
                 on_key.emit(event);
             }
         };

@@ -24,7 +24,7 @@ pub(crate) fn note_form(
     });
     let keys = dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Enter" && !crate::shell::is_for_ime(&event) {
+        if event.key() == "Enter" && !crate::ports::is_for_ime(&event) {
             event.prevent_default();
             keys.emit(Intent::SaveNote);
         }

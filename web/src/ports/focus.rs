@@ -118,3 +118,11 @@ pub(crate) fn release_focus(choosing: Choosing) {
         Err(element) => drop(element.dyn_into::<SvgElement>().map(|element| element.blur())),
     }
 }
+
+/// True if an input method takes this key. Safari ends a composition before the key that confirms or cancels it, and
+/// marks that key only by its code. Outside a text field nothing is composed, so shortcuts work there.
+pub(crate) fn is_for_ime(event: &web_sys::KeyboardEvent) -> bool {
+    const PROCESS_KEY: u32 = 229;
+    event.is_composing()
+        || event.key_code() == PROCESS_KEY && focus_is_within("input, textarea, [contenteditable]")
+}
