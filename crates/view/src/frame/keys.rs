@@ -381,11 +381,14 @@ impl Keystroke<'_> {
 
     fn intent_in_mode(self) -> Option<Intent> {
         let Self { key, store, .. } = self;
+
         // A dialog, a menu and a selection of several servers have keys of their own.
-        if store.dialogs.open.is_some() || store.selected.is_menu_open || store.composing.is_some()
-        {
+        let selects_next = matches!(key, ";" | ":");
+        let is_for_menu = store.selected.is_menu_open && !selects_next;
+        if store.dialogs.open.is_some() || is_for_menu || store.composing.is_some() {
             return None;
         }
+
         if let Some(editor) = &store.editor {
             return key_modes::in_log_editor(key, editor);
         }
