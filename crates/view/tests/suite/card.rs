@@ -15,7 +15,7 @@ use view::store::Store;
 /// A leader, a follower, a crashed, a frozen and a learning server, and messages in flight.
 fn open(language: Language) -> Store {
     let fragment = "scenario/raft-scenario 1\nservers 5\nat 0us timeout S1\nat 100ms add S6 learner\n\
-        at 400ms crash S3\nat 400ms pause S4\nat 400ms cut S1->S5\nat 500ms put stock 15\n";
+        at 400ms crash S3\nat 400ms pause S4\nat 400ms cut S1<->S5\nat 500ms put stock 15\n";
     let mut store = Store::open("", fragment, language, Theme::Light);
     store.dispatch(Msg::Seek(Time::ms(503)));
     while store.is_on_its_way() {
@@ -58,7 +58,9 @@ fn each_action_of_a_menu_is_in_the_card() {
 
             let menu = Frame::of(&store).menu.unwrap();
             let rows = menu.sections.iter().flat_map(|section| &section.rows);
-            for item in rows.flat_map(|row| &row.items) {
+            for item in
+                rows.flat_map(|row| &row.items).filter(|item| item.refusal.is_none() && !item.is_on)
+            {
                 assert!(offered.contains(&item.message), "{}: {}", menu.title, item.label);
             }
         }

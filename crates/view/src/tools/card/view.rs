@@ -5,12 +5,14 @@ use super::menu::Offer;
 use crate::frame::clock::span;
 use crate::frame::entries::{CarriedEntry, carried};
 use crate::frame::menu_items::{Item, MenuView, Row};
+use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use raft::{NodeId, Term};
 use scenario::internal::typography::colon;
 use scenario::{Language, say, say_amount};
-use sim::{Amount, Fate, InFlight, MessageKind, Server};
+use sim::internal::ActKind;
+use sim::{Amount, Fate, InFlight, LinkAct, MessageKind, Server};
 
 /// The subject of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,8 +170,14 @@ impl CardView {
         } else {
             crate::frame::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
         };
+
         let actions = offer.main_link_actions(one, other);
-        Self { state, actions, ..Self::of_menu(Subject::Link, offer.link(one, other)) }
+        let mut card =
+            Self { state, actions, ..Self::of_menu(Subject::Link, offer.link(one, other)) };
+
+        // The main actions cut and restore each direction.
+        card.rows.retain(|row| !row.items.iter().any(is_cut));
+        card
     }
 
     /// Shows the rows of one section, apart from those that are main actions.
@@ -201,4 +209,9 @@ fn name(section: CardSection, language: Language) -> &'static str {
         CardSection::Members => say!(language, "menu.members"),
         CardSection::More => say!(language, "more"),
     }
+}
+
+fn is_cut(item: &Item) -> bool {
+    let Msg::Act(act) = &item.message else { return false };
+    matches!(ActKind::of(act), ActKind::Link(LinkAct::Cut(_)))
 }
