@@ -10,5 +10,5 @@ pub(crate) fn entries(entries: &[CarriedEntry]) -> Html {
             <span class={term_class(*term)}>{ format!("{index}: {label}") }<sup>{ term.0 }</sup></span>
         }
     });
-    html! { if !entries.is_empty() { <p class="carried" translate="no">{ for cells }</p> } }
+    html! { if !entries.is_empty() { <span class="carried" translate="no">{ for cells }</span> } }
 }

@@ -129,7 +129,10 @@ impl PendingList {
                         <use href={format!("#{}", shape_id(message.kind))} />
                     </svg>
                     <b translate="no">{ id.to_string().replace("->", " → ") }</b>
-                    <span>{ language.part("message", message.kind.id(), 1) }</span>
+                    <span>
+                        { language.part("message", message.kind.id(), 1) }
+                        { entries(&message.entries) }
+                    </span>
                 </button>
                 <span class="acts">
                     if message.is_deliverable { { act("small", say!(language, "pending-deliver"), MessageAct::Deliver(id)) } }
@@ -137,7 +140,6 @@ impl PendingList {
                     { act("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
-                { entries(&message.entries) }
                 if let Some(text) = preview {
                     <p class="preview" role="status">
                         <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
