@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, passes, resize, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, passes, resize, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
 
 const here = together();
@@ -114,6 +114,36 @@ for (const height of [844, 664]) {
   });
 }
 
+test('a phone keeps its tabs in place, and its logs above the card', async (t) => {
+  const page = await openLab(t, here, START, { ...PHONE, height: 664 });
+  for (const target of ['[data-name=server-S1] .track', '[data-link="1-2"]', '[data-name=cluster-menu]']) {
+    await clickAt(page, target);
+    assert.deepEqual(await hidden(page, ['logs']), [], await title(page));
+    await click(page, 'Close');
+  }
+
+  await page.keyboard.press('k');
+  await drawn(page);
+  const place = await centre(page.locator('.tabs'));
+  for (const tab of await page.locator('.tab').all()) {
+    await tab.tap();
+    await drawn(page);
+    assert.deepEqual(await centre(page.locator('.tabs')), place);
+  }
+});
+
+test('an embed of 600 pixels injects faults from the cards', async (t) => {
+  const address = `${here.dist.url}?embed&panels=cluster,logs#${START}`;
+  const watched = await openPage(here.browser, address, { width: 600, height: 700, ready: '.stage .server' });
+  t.after(() => watched.close());
+  const { page } = watched;
+  for (const [target, action, mark] of [['[data-name=server-S3] .track', 'Freeze', '.bars'], ['[data-link="1-2"]', 'Cut → S2', '.one-way-cut']]) {
+    await clickAt(page, target);
+    await click(page, action);
+    assert.equal(await page.locator(`.stage ${mark}`).count(), 1);
+  }
+});
+
 test('of overlapping messages, a tap selects the one with the nearest centre', async (t) => {
   const page = await openLab(t, here, START, PHONE);
   await page.locator('.tab.of-client').tap();
@@ -174,7 +204,7 @@ test('keys alone select a link and cut one of its directions', async (t) => {
   for (const key of ['3', ':', ':']) await page.keyboard.press(key);
   await drawn(page);
   assert.equal(await title(page), 'S1 – S4');
-  await page.keyboard.press('(');
+  await page.keyboard.press('Shift+Digit9');
   await drawn(page);
   assert.equal(await page.locator('.stage .one-way-cut').count(), 1);
 });
