@@ -367,8 +367,11 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     if it.covers > 0 {
         class.push(format!("covers {}", at(it.covers)));
     }
+
+    // A tap focuses a long command, which unfolds it.
+    let tabindex = title.as_ref().map(|_| "-1");
     html! {
-        <li {class} {title}>
+        <li {class} {title} {tabindex}>
             <span class="command">{ text }</span>
             if let Some(term) = term {
                 <small data-term={it.term.0.to_string()}><span>{ term }</span></small>
