@@ -1,5 +1,7 @@
 //! Mermaid diagrams, judged from their text alone.
 
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
 use picture::{MermaidError, mermaid, open};
 use sim::Time;
 use std::collections::BTreeSet;
