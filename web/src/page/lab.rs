@@ -123,7 +123,6 @@ impl App {
             frame.drawer.is_some().then_some("has-drawer"),
             has_wide_drawer.then_some("is-wide"),
             tabs::class(frame.tab),
-            frame.is_looking.then_some("is-looking"),
             (frame.is_looking || frame.menu.is_some()).then_some("has-sheet"),
             (frame.cluster.servers.len() > 9).then_some("has-many-servers"),
             frame.pair.is_some().then_some("is-comparing"),
