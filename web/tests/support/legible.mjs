@@ -18,6 +18,8 @@
 export function illegibleText() {
   /** The pixels of a glyph that may be lost, because ink is measured only to about one pixel. */
   const SLACK = 1.5;
+  /** The most pixels by which a stroke reaches beyond the box of its shape. */
+  const STROKE = 6;
   /** Terms, indexes and times: a part of one reads as another. */
   const EXACT = '.entry, .number, .value, .term, .of-term, .clock, dd, thead th, .indexes, .log small';
   /** The commands and the stored values within those. */
@@ -107,11 +109,26 @@ export function illegibleText() {
     return isSolid && (!isShape || style.fillOpacity === '1') && element.checkVisibility({ opacityProperty: true }) && style.opacity === '1';
   }
 
+  /** The area in which a probe can hit an element, with its stroke and its pseudo-elements. @param {Element} element @returns {Box} */
+  function reachOf(element) {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    const canEscape = ['::before', '::after'].some((it) => window.getComputedStyle(element, it).position !== 'static');
+    const margin = canEscape ? Infinity : STROKE;
+    return { left: left - margin, top: top - margin, right: right + margin, bottom: bottom + margin };
+  }
+
+  const opaque = [...document.body.querySelectorAll('*')].filter(isOpaque).map((it) => ({ cover: it, ...reachOf(it) }));
+
   /** The opaque elements over a line, probed along its middle. @param {Box} line @param {Element} element */
   function coversOf(line, element) {
+    const y = (line.top + line.bottom) / 2;
+    const near = opaque.filter((it) => y >= it.top && y <= it.bottom && !it.cover.contains(element));
+
     const covers = [];
     for (let x = line.left + 2 * SLACK; x < line.right - SLACK; x += 6) {
-      const stack = document.elementsFromPoint(x, (line.top + line.bottom) / 2);
+      // Probes take most of the check's time, and find nothing where no opaque element is.
+      if (!near.some((it) => x >= it.left && x <= it.right)) continue;
+      const stack = document.elementsFromPoint(x, y);
       const place = stack.findIndex((it) => it.contains(element));
       covers.push(...stack.slice(0, Math.max(0, place)).filter(isOpaque));
     }
