@@ -109,11 +109,21 @@ export function illegibleText() {
     return isSolid && (!isShape || style.fillOpacity === '1') && element.checkVisibility({ opacityProperty: true }) && style.opacity === '1';
   }
 
+  /** The pixels by which a pseudo-element may reach beyond its element. @param {Element} element @param {string} name */
+  function overhangOf(element, name) {
+    const { position, top, right, bottom, left, width, height } = window.getComputedStyle(element, name);
+    if (position === 'static') return 0;
+    if (position === 'fixed' || styleOf(element).position === 'static') return Infinity;
+
+    // Its own size allows for a transform.
+    const pixels = (/** @type {string} */ length) => parseFloat(length) || 0;
+    return Math.max(pixels(width), pixels(height)) - Math.min(0, ...[top, right, bottom, left].map(pixels));
+  }
+
   /** The area in which a probe can hit an element, with its stroke and its pseudo-elements. @param {Element} element @returns {Box} */
   function reachOf(element) {
     const { left, top, right, bottom } = element.getBoundingClientRect();
-    const canEscape = ['::before', '::after'].some((it) => window.getComputedStyle(element, it).position !== 'static');
-    const margin = canEscape ? Infinity : STROKE;
+    const margin = STROKE + Math.max(...['::before', '::after'].map((it) => overhangOf(element, it)));
     return { left: left - margin, top: top - margin, right: right + margin, bottom: bottom + margin };
   }
 
