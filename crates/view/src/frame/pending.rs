@@ -61,10 +61,15 @@ pub(crate) fn oldest_first(world: &World) -> Vec<&InFlight> {
     all
 }
 
-/// Those of them that pass the list's filter.
+/// The server whose messages are listed. Before it has joined, all are.
+fn filter(store: &Store) -> Option<NodeId> {
+    store.layout.pending_filter.filter(|id| store.timeline().world().all().contains(*id))
+}
+
+/// The messages that pass the list's filter, the oldest first.
 pub(super) fn filtered(store: &Store) -> Vec<&InFlight> {
     let mut messages = oldest_first(store.timeline().world());
-    if let Some(server) = store.layout.pending_filter {
+    if let Some(server) = filter(store) {
         messages.retain(|it| it.id.from == server || it.id.to == server);
     }
     messages
@@ -98,7 +103,7 @@ impl Pending {
     pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let all = filtered(store);
-        let filter = store.layout.pending_filter;
+        let filter = filter(store);
         let message = |it: &&InFlight| PendingMessage {
             id: it.id,
             kind: MessageKind::from(&it.message.body),

@@ -222,3 +222,13 @@ fn an_entry_on_a_majority_of_the_voters_stays_committed_when_they_crash() {
     let committed: Vec<bool> = cells.iter().flatten().map(|it| it.is_committed).collect();
     assert_eq!(committed, [true; 4]);
 }
+
+#[test]
+fn a_filter_for_a_server_that_has_not_joined_hides_no_message() {
+    let mut store = open("servers=3&manual=on");
+    act(&mut store, ServerAct::ElectionTimeout(server(1)));
+    for (number, count) in [(2, 1), (4, 2)] {
+        store.dispatch(Intent::FilterPending(Some(server(number))));
+        assert_eq!(pending(&mut store).messages.len(), count);
+    }
+}
