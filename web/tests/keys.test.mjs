@@ -128,7 +128,7 @@ test('a menu opens by the right button, by a second press and on a link, and its
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await menu.waitFor();
   await page.keyboard.press('Shift+Digit9');
-  await page.locator('.card-rows .is-on.danger').waitFor();
+  await page.getByRole('button', { name: 'Restore → S4' }).waitFor();
   await watched.assertClean();
 });
 
