@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawn, stands, together } from './support/browser.mjs';
+import { drawn, openPage, stands, together } from './support/browser.mjs';
 import { openLab } from './support/lab.mjs';
 
 const VALUE = 'postgres://payments.example.org:5432/ledger';
@@ -42,4 +42,14 @@ test('in the log table, the focus unfolds a command, and a tap names it beside i
   await command.tap();
   await drawn(page);
   assert.equal(await page.locator('.answers-of-logs code').textContent(), `put db ${VALUE}`);
+});
+
+test('in an embed, a tap on the log table unfolds its commands', async (t) => {
+  const address = `${here.dist.url}?embed&panels=logs&start=1s#${RUN}`;
+  const watched = await openPage(here.browser, address, { ...PHONE, ready: '.logs .command' });
+  t.after(() => watched.close());
+  const command = watched.page.locator('.logs .command', { hasText: 'db=' }).first();
+  assert.ok(!await isWhole(command));
+  await command.tap();
+  assert.ok(await isWhole(command));
 });

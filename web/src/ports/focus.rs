@@ -108,9 +108,17 @@ pub(crate) fn release_focus(choosing: Choosing) {
         Choosing::Ended => "input:not([type=range]), textarea, .scenario-field, dialog",
         Choosing::Left => "dialog",
     };
-    if focus_is_within(keeps) {
+
+    // A long command stays unfolded while it has the focus.
+    let unfolded = if super::document::media_matches("(hover: none)") {
+        ".log .is-long, .log-scroll"
+    } else {
+        ".log .is-long"
+    };
+    if focus_is_within(keeps) || focus_is_within(unfolded) {
         return;
     }
+
     let Some(element) = document().active_element() else { return };
     // An element that lost the focus already loses nothing.
     match element.dyn_into::<HtmlElement>() {
