@@ -55,6 +55,7 @@ fn write_languages(
     for code in codes {
         let entries = entries(code)?;
         tables::check_keys(code, &entries, &english)?;
+        tables::check_parts(&entries, &english)?;
         let Some(name) = entries.iter().find(|entry| entry.key == NAME) else {
             return Err(format!("{LANGUAGES}/{code}/scene.txt: expected a line `{NAME}: …`").into());
         };

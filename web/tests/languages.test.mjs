@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { CODES } from './support/languages.mjs';
 
 const here = together();
@@ -76,3 +76,17 @@ test('a composition in the request field survives a playing run, and is sent onl
     await becomes(() => requests.allTextContents(), (all) => all.some((it) => it.includes(word)));
   }
 });
+
+for (const locale of CODES) {
+  test(`the help describes every key, in ${locale}`, async (t) => {
+    const watched = await openPage(here.browser, here.dist.url + ELECTED, { ready: '.stage .server', locale });
+    t.after(() => watched.close());
+    await watched.page.keyboard.press('?');
+    await watched.page.locator('table.keys').waitFor();
+
+    const meanings = await watched.page.locator('table.keys td').allTextContents();
+    assert.ok(meanings.length > 30);
+    assert.deepEqual(meanings.filter((it) => !it.trim()), []);
+    await watched.assertClean();
+  });
+}

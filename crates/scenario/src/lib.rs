@@ -96,7 +96,7 @@ pub mod internal {
         LineWarning, all_warnings, line_warnings, static_warnings,
     };
     pub use crate::judge::warnings::{Warning, warnings};
-    pub use crate::language::{exercise_text, typography};
+    pub use crate::language::{exercise_text, missing_text, row_text, typography};
     #[cfg(feature = "fetched-texts")]
     pub use crate::language::{install_language, is_installed};
     #[cfg(feature = "fetched-texts")]

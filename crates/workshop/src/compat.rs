@@ -11,7 +11,7 @@ use scenario::Language;
 /// The text with this key.
 #[must_use]
 pub fn text(language: Language, key: &str) -> String {
-    crate::texts::row(language, key)
+    scenario::internal::exercise_text(language, key).unwrap_or(key).to_owned()
 }
 
 /// The first three exercises, and the whole server. The length is part of the released type, so it does not grow.

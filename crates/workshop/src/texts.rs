@@ -1,9 +1,10 @@
 //! The texts that belong to a row of the exercise tables, such as an exercise or a step.
 
 use scenario::Language;
+use scenario::internal::{exercise_text, missing_text};
 
-/// The text `exercise.ID`; the id itself if there is none.
+/// The text `exercise.ID`.
 #[must_use]
 pub fn row(language: Language, id: &str) -> String {
-    scenario::internal::exercise_text(language, id).unwrap_or(id).to_owned()
+    exercise_text(language, id).unwrap_or_else(|| missing_text("exercise", id)).to_owned()
 }

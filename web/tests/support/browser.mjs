@@ -148,6 +148,14 @@ export async function openPage(browser, url, options = {}) {
   return watch;
 }
 
+/** The markup before each placeholder for a missing text, in all frames of a page. */
+export async function missingTextsIn(page) {
+  const find = () => document.documentElement.innerHTML.split('[missing text]').slice(0, -1).map((before) => before.slice(-80));
+  // A frame without an address has not loaded, and one that has gone shows nothing.
+  const frames = page.frames().filter((frame) => frame.url());
+  return (await Promise.all(frames.map((frame) => frame.evaluate(find).catch(() => [])))).flat();
+}
+
 /** How long the network must be silent for the page to count as loaded. */
 const SILENCE_MS = 500;
 /** How long a page may go on asking before it counts as one that never is loaded. */
@@ -237,7 +245,8 @@ class Watch {
   async assertClean() {
     await this.#settled();
     const { consoleErrors, pageErrors, violations, failures, lateRequests } = this;
-    const seen = { consoleErrors, pageErrors, violations, failures, lateRequests };
+    const missingTexts = await missingTextsIn(this.page);
+    const seen = { consoleErrors, pageErrors, violations, failures, lateRequests, missingTexts };
     const found = Object.entries(seen).filter(([, list]) => 0 < list.length);
     assert.deepEqual(Object.fromEntries(found), {}, 'the page did what it must never do');
   }

@@ -1,6 +1,6 @@
 // The views of the page that `text.test.mjs` checks and `review.mjs` captures. Each stands still.
 
-import { openPage, resize, stands } from './browser.mjs';
+import { missingTextsIn, openPage, resize, stands } from './browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -127,6 +127,8 @@ export async function visit(here, views, locale, look) {
         await act(page);
       }
       await page.locator(ready).first().waitFor();
+      const missing = await missingTextsIn(page);
+      if (missing.length > 0) throw new Error(`${name} lacks a text after: ${missing.join('; ')}`);
       await page.mouse.move(0, 0);
       for (const [width, height] of SIZES) {
         await resize(page, width, height);

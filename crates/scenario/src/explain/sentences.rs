@@ -4,7 +4,7 @@ use super::edit::why_not_edit;
 use super::rules::{did_in, one};
 use super::values::Values;
 use crate::language::typography::{comma, join};
-use crate::language::{Language, fill, nth};
+use crate::language::{Language, fill, nth, row_text};
 use crate::link::{LINK_VERSION, LinkError};
 use crate::syntax::setting::AmountText;
 use alloc::format;
@@ -264,8 +264,8 @@ fn describe_act(act: &Act, language: Language, part: usize, message: Option<&Mes
     if let Some(message) = message {
         values.add("message", named(message, language));
     }
-    let line = language.find("act", &id, one(is_one));
-    line.map_or(String::new(), |line| values.fill(nth(line, part)))
+    let line = row_text(language, "act", &id, one(is_one));
+    values.fill(nth(line, part))
 }
 
 /// Links in a sentence: `S1 → S3`, `S1 ↔ S3`, `S1 → all`.
@@ -412,7 +412,7 @@ pub fn explain_named(
     let form = other.map_or("none", |other| if other == server { "same" } else { "" });
     let other = other.unwrap_or_else(|| language.part("property", "other", 0));
     let values = Values::default().with("server", server).with("other", other);
-    let line = language.find("property", property.id(), form).map_or("", |line| nth(line, 2));
+    let line = nth(row_text(language, "property", property.id(), form), 2);
     values.with("term", term).with("index", index).fill(line)
 }
 

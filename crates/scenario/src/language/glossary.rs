@@ -1,7 +1,7 @@
 //! The words that the page explains, each in one sentence. `docs/glossary.md` lists them.
 
+use crate::language::Language;
 use crate::language::typography::is_unspaced;
-use crate::language::{Language, nth};
 use core::ops::Range;
 
 /// A word of Raft. Its line `word.id` in the language files has its forms, then the sentence.
@@ -89,7 +89,7 @@ impl Word {
     }
 
     fn line(self, language: Language, part: usize) -> &'static str {
-        language.find("word", self.0, "").map_or("", |line| nth(line, part))
+        language.part("word", self.0, part)
     }
 
     /// The words that a lesson says here for the first time, after these texts.

@@ -3,9 +3,8 @@
 //! The program keeps the texts in the order of the English keys, with the start of every [`STRIDE`]-th. Of the
 //! keys it keeps only the ids of rows, which are looked up at run time.
 //!
-//! In the page, the English table has only the rows, without those of the exercises.
-//! Every other text is a constant of the code that names it, so it
-//! goes into the download of that code.
+//! In the page, the English table has only the rows, without those of the exercises. [`line`] attaches every other
+//! text to its [`Line`], so it goes into the download of the code that names it.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -34,20 +33,6 @@ impl Line {
     /// The line's own copy of its English text. Empty if the table has it.
     pub(super) const fn english(self) -> &'static str {
         self.0.english
-    }
-
-    /// The English text that the table omits, for `key!` to copy. Empty if the table has it.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn omitted(self) -> &'static [u8] {
-        OMITTED[self.place()].as_bytes()
-    }
-
-    /// The line with its own copy of that text.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn with_english(self, english: &'static &'static str) -> Self {
-        Self(Source { english, ..self.0 })
     }
 }
 
@@ -168,7 +153,7 @@ pub const fn line(key: &str) -> Line {
     let mut at = slot(key.as_bytes());
     while let Some(place) = (TABLE[at] as usize).checked_sub(1) {
         if is_same(KEYS[place].as_bytes(), key.as_bytes()) {
-            return Line::at(place);
+            return Line(Source { place, english: OMITTED[place] });
         }
         at = (at + 1) % SLOTS;
     }

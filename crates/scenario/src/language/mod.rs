@@ -24,6 +24,9 @@ use alloc::string::String;
 use core::fmt::Display;
 use lines::Lines;
 
+/// The placeholder for each part of a row that does not exist.
+const MISSING: &str = "[missing text]";
+
 /// A language of titles, notes, explanations and the page.
 #[derive(Clone, Copy, Debug)]
 pub struct Language(&'static Sheet);
@@ -141,14 +144,32 @@ impl Language {
     /// line for the form, the general one.
     #[must_use]
     pub fn find(self, kind: &str, id: &str, form: &str) -> Option<&'static str> {
-        lines::find(kind, id, form).map(|line| self.say(line))
+        let text = self.say(lines::find(kind, id, form)?);
+        // Only `exercise_text` has the rows that the page's table omits.
+        if text.is_empty() { None } else { Some(text) }
     }
 
-    /// The `part`-th part of a row's text, from 0. Parts are separated by ` | `.
+    /// The `part`-th part of a row's text, from 0. Parts are separated by ` | `. An unknown row gives a
+    /// visible placeholder; [`Self::find`] tells whether a row exists.
     #[must_use]
     pub fn part(self, kind: &str, id: &str, part: usize) -> &'static str {
-        self.find(kind, id, "").map_or("", |line| nth(line, part))
+        nth(row_text(self, kind, id, ""), part)
     }
+}
+
+/// The text of a row that must exist.
+#[must_use]
+pub fn row_text(language: Language, kind: &str, id: &str, form: &str) -> &'static str {
+    language.find(kind, id, form).unwrap_or_else(|| missing_text(kind, id))
+}
+
+/// Fails the native tests, and otherwise returns a placeholder that the browser tests look for.
+#[must_use]
+pub fn missing_text(kind: &str, id: &str) -> &'static str {
+    if cfg!(all(feature = "checked-texts", debug_assertions)) {
+        panic!("expected the key `{kind}.{id}` in crates/scenario/src/languages");
+    }
+    MISSING
 }
 
 /// True if the texts of a language are there. Until then it has the English ones.
@@ -185,16 +206,19 @@ pub(crate) fn fetched_translation(english: &str, language: Language) -> Option<&
 /// The text `exercise.ID`. The page's table omits the English ones, so that only the exercises download them.
 #[must_use]
 pub fn exercise_text(language: Language, id: &str) -> Option<&'static str> {
-    let text = language.find("exercise", id, "")?;
-    if !text.is_empty() {
+    if let Some(text) = language.find("exercise", id, "") {
         return Some(text);
     }
+
     let mut lines = include_str!("../languages/en/exercise.txt").lines();
     lines.find_map(|line| line.strip_prefix("exercise.")?.strip_prefix(id)?.strip_prefix(": "))
 }
 
 /// The `part`-th part of a line, from 0.
 pub(crate) fn nth(line: &'static str, part: usize) -> &'static str {
+    if line == MISSING {
+        return MISSING;
+    }
     line.split('|').nth(part).map_or("", str::trim)
 }
 
@@ -213,30 +237,12 @@ impl PartialEq for Language {
 impl Eq for Language {}
 
 /// The [`Line`] of a key, for tables and choices. The compiler looks up the key.
-#[cfg(not(feature = "fetched-texts"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! key {
     ($key:literal) => {{
         // An inline `const` block would be evaluated only in a full build, not by `cargo check`.
         const LINE: $crate::Line = $crate::line($key);
-        LINE
-    }};
-}
-
-/// The [`Line`] of a key, with a copy of its English text. A slice would keep the whole file in the program.
-#[cfg(feature = "fetched-texts")]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! key {
-    ($key:literal) => {{
-        const OMITTED: &[u8] = $crate::line($key).omitted();
-        const COPY: [u8; OMITTED.len()] = *OMITTED.first_chunk().unwrap();
-        const TEXT: &str = match core::str::from_utf8(&COPY) {
-            Ok(text) => text,
-            Err(_) => panic!("a text is cut within a character"),
-        };
-        const LINE: $crate::Line = $crate::line($key).with_english(&TEXT);
         LINE
     }};
 }

@@ -28,6 +28,12 @@ impl Entry {
     fn is_in_code(&self) -> bool {
         self.id().is_none() || self.key.starts_with("exercise.")
     }
+
+    /// The numbers, from 1, of the parts that have a text. Parts are separated by `|`.
+    fn filled_parts(&self) -> Vec<usize> {
+        let parts = (1..).zip(self.text.split('|'));
+        parts.filter(|(_, part)| !part.trim().is_empty()).map(|(number, _)| number).collect()
+    }
 }
 
 /// The entries of a file. A line that starts with # is a comment.
@@ -41,6 +47,9 @@ pub(crate) fn parse(file: &str, contents: &str) -> Result<Vec<Entry>, String> {
         let Some((key, text)) = line.split_once(": ") else {
             return Err(format!("{location}: expected `key: text`, or # before a comment"));
         };
+        if text.trim().is_empty() {
+            return Err(format!("{location}: expected a text after `{key}:`"));
+        }
         entries.push(Entry { location, key: key.into(), text: text.into() });
     }
     Ok(entries)
@@ -64,21 +73,39 @@ pub(crate) fn check_keys(code: &str, entries: &[Entry], english: &[Entry]) -> Re
     }
 }
 
+/// Fails unless each text of a translation has the same parts as the English one.
+pub(crate) fn check_parts(entries: &[Entry], english: &[Entry]) -> Result<(), String> {
+    for (entry, original) in entries.iter().zip(english) {
+        let found = entry.filled_parts();
+        let wanted = original.filled_parts();
+        if found != wanted {
+            return Err(format!(
+                "{}: expected the parts {wanted:?} of {}, found {found:?}; separate them with |",
+                entry.location, original.location
+            ));
+        }
+    }
+    Ok(())
+}
+
 /// The items that `lines.rs` includes.
 pub(crate) fn keys(english: &[Entry], is_fetched: bool) -> String {
     let count = english.len();
     let keys: Vec<&str> = english.iter().map(|entry| entry.key.as_str()).collect();
-    let omitted: Vec<&str> = english
-        .iter()
-        .map(|entry| if is_fetched && entry.is_in_code() { entry.text.as_str() } else { "" })
-        .collect();
+
+    // Each text is an allocation of its own, so that a constant that refers to one does not keep the others.
+    let mut omitted = String::new();
+    for entry in english {
+        let text = if is_fetched && entry.is_in_code() { entry.text.as_str() } else { "" };
+        omitted += &format!("&{text:?}, ");
+    }
     let ids = lines(english.iter().map(|entry| entry.id().unwrap_or_default()));
 
     format!(
         "const STRIDE: usize = {STRIDE};
          const COUNT: usize = {count};
          static KEYS: [&str; COUNT] = {keys:?};
-         static OMITTED: [&str; COUNT] = {omitted:?};
+         const OMITTED: &[&&str; COUNT] = &[{omitted}];
          static IDS: Lines = {ids};"
     )
 }
@@ -132,12 +159,24 @@ mod tests {
     }
 
     #[test]
+    fn a_translation_that_lacks_a_part_is_refused_with_the_line() {
+        let english = parse("en.txt", "act.crash: Crash | | Stops it").unwrap();
+        let check = |korean| check_parts(&parse("ko.txt", korean)?, &english);
+        assert_eq!(check("act.crash: 중단||멈춤"), Ok(()));
+        for korean in
+            ["act.crash: 중단", "act.crash:  | | 멈춤", "act.crash: 중단 | 멈춤", "act.crash:  "]
+        {
+            assert!(check(korean).unwrap_err().starts_with("ko.txt:1: expected"), "{korean}");
+        }
+    }
+
+    #[test]
     fn the_table_of_the_page_has_only_the_english_rows() {
         let english = parse("en.txt", ENGLISH).unwrap();
         let rows = r#"Some(Lines { text: "\nSays \"yes\": once\n", starts: &[0] })"#;
         assert_eq!(texts("en", &english, true), rows);
         assert_eq!(texts("ko", &english, true), "None");
-        assert!(keys(&english, true).contains(r#"["Leader", ""]"#));
+        assert!(keys(&english, true).contains(r#"[&"Leader", &"", ]"#));
         assert!(texts("ko", &english, false).contains("Leader"));
     }
 }

@@ -57,8 +57,9 @@ impl NoticeView {
             Notice::LogRefused(limit) => (true, playback::internal::refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
                 let way = if *forward { "later" } else { "before" };
-                let sentence = language.find("nothing-found", jump.id(), way);
-                (false, sentence.unwrap_or_default().to_owned())
+                let sentence =
+                    scenario::internal::row_text(language, "nothing-found", jump.id(), way);
+                (false, sentence.to_owned())
             }
             Notice::Refused(why) => (true, say!(language, "not-done", why = why)),
             Notice::Overwrite(text) => (false, text.clone()),
