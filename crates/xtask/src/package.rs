@@ -40,8 +40,13 @@ pub(crate) fn from_dist() -> Outcome {
     if !project::dist().join("index.html").is_file() {
         return Err("expected a page in dist/, found none: run `cargo xtask build` first".into());
     }
-    let mut build = run::cargo(&["build", "--release", "--lib", "--target", setup::wasm_target()?]);
-    run::succeed(build.args(["--package", "playground", "--package", "figure"]))?;
+
+    // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
+    for package in ["playground", "figure"] {
+        let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
+        run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
+    }
+
     // `wasm-opt` and the linking of `raft-lab` each use one processor for a minute.
     thread::scope(|scope| {
         let for_npm = scope.spawn(|| engine().and_then(|()| player()));
