@@ -23,7 +23,16 @@
 //!   (`figures.test.mjs`).
 //! - An embed communicates only with its parent page (`nobody but the page around it is heard`).
 
+#[cfg(target_arch = "wasm32")]
 fn main() {
-    #[cfg(target_arch = "wasm32")]
     web::run();
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn main() -> std::process::ExitCode {
+    eprintln!(
+        "Raft Playground is a web page. Run `cargo xtask serve`, and open the URL that it prints."
+    );
+    eprintln!("For the command-line tool, run `cargo run --bin raft-lab`.");
+    std::process::ExitCode::FAILURE
 }

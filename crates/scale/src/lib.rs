@@ -1,6 +1,6 @@
 //! The amount of work in heavy tests, as a percentage in `RAFT_PLAYGROUND_SCALE`.
 //!
-//! The default is 100. `cargo xtask test` sets less, and a longer run by hand sets more:
+//! The default is 20. `.ci/run` sets 100, and a longer run by hand sets more:
 //!
 //! ```sh
 //! RAFT_PLAYGROUND_SCALE=10000 cargo test --release -p sim --test suite storms
@@ -10,6 +10,8 @@
 pub const VARIABLE: &str = "RAFT_PLAYGROUND_SCALE";
 /// The percentage at which a test does all its work.
 pub const FULL: u64 = 100;
+/// The percentage without the variable.
+pub const QUICK: u64 = 20;
 
 /// Scales a number of seeds, rounds or expected cases. The result is at least 1.
 pub fn count(full: u64) -> u64 {
@@ -39,7 +41,7 @@ pub fn parse(text: &str) -> Result<u64, String> {
 fn percent() -> u64 {
     match std::env::var(VARIABLE) {
         Ok(text) => parse(&text).unwrap_or_else(|why| panic!("{why}")),
-        Err(_) => FULL,
+        Err(_) => QUICK,
     }
 }
 

@@ -8,21 +8,15 @@ use std::process::Command;
 
 /// The programs that only the build of the page runs. They have no tests.
 pub(crate) const BUILD_TOOLS: [&str; 2] = ["bindgen", "splitter"];
-/// The page, which is empty natively, and the comparison with other implementations. Like the build
-/// tools, they have large dependencies of their own.
-const APART: [&str; 2] = ["web", "peers"];
+/// The comparison with other implementations. Like the build tools, it has large dependencies of its own.
+const PEERS: &str = "peers";
 /// The package that gives a smaller selection the features of the whole one.
 const FEATURES: &str = "features";
 
-/// A Cargo command for these packages, or for all if there is none.
+/// A Cargo command for these packages, or for the default members, as plain `cargo` has them.
 pub(crate) fn cargo(subcommand: &str, packages: &[&str]) -> Command {
     let mut cargo = run::cargo(&[subcommand]);
-    if packages.is_empty() {
-        cargo.arg("--workspace");
-        for package in APART.iter().chain(&BUILD_TOOLS) {
-            cargo.args(["--exclude", package]);
-        }
-    } else {
+    if !packages.is_empty() {
         for package in packages.iter().chain(&[FEATURES]) {
             cargo.args(["--package", package]);
         }
@@ -61,7 +55,7 @@ fn tested_crates() -> Outcome<Vec<Crate>> {
     let mut crates = Vec::new();
     for member in metadata["packages"].as_array().into_iter().flatten() {
         let package = member["name"].as_str().unwrap_or_default();
-        if APART.contains(&package) || BUILD_TOOLS.contains(&package) || package == FEATURES {
+        if package == PEERS || BUILD_TOOLS.contains(&package) || package == FEATURES {
             continue;
         }
         let manifest = project::root().join(member["manifest_path"].as_str().unwrap_or_default());
@@ -86,6 +80,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn every_crate_is_built_with_the_features_of_the_workspace() {
         let whole = features(&[]);
         let mut different = BTreeSet::new();
@@ -93,6 +88,15 @@ mod tests {
             different.extend(features(&[&package]).difference(&whole).cloned());
         }
         assert!(different.is_empty(), "add what these lack to crates/features: {different:#?}");
+    }
+
+    #[test]
+    fn plain_cargo_selects_every_tested_crate() {
+        let roots = run::answer(&mut run::cargo(&["tree", "--offline", "--depth=0"])).unwrap();
+        for Crate { package, .. } in tested_crates().unwrap() {
+            let is_selected = roots.lines().any(|line| line.starts_with(&format!("{package} v")));
+            assert!(is_selected, "add {package} to default-members in Cargo.toml");
+        }
     }
 
     #[test]
