@@ -34,6 +34,7 @@ fn passes(released: &Path, current: &Path, updates: bool) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn breaking_edits_fail_and_harmless_ones_pass() {
     let released = documented("released", RELEASED);
     for (is_harmless, from, to) in scale::sample([
@@ -66,6 +67,7 @@ fn breaking_edits_fail_and_harmless_ones_pass() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_unlisted_addition_fails_and_so_does_a_missing_baseline() {
     let (released, current) = (documented("before", RELEASED), documented("after", RELEASED));
     assert!(passes(&released, &current, true) && passes(&released, &current, false));
@@ -75,6 +77,7 @@ fn an_unlisted_addition_fails_and_so_does_a_missing_baseline() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_type_may_be_renamed_only_with_a_re_export_under_its_old_name() {
     let code =
         format!("{RELEASED} impl Colour {{ pub fn mix(self) {{}} }} pub fn paint(it: Colour) {{}}");

@@ -64,6 +64,7 @@ fn found(report: Report) -> Example {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_modelled_rule_has_a_short_counterexample_that_is_harmless_with_the_rule() {
     for (rule, steps) in [
         ("keeps-vote", 5),
@@ -159,6 +160,7 @@ fn cumulative(sound: Reductions) -> [Reductions; 6] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_reduction_reaches_the_logs_and_commit_indexes_of_the_unreduced_search() {
     let two = Settings { servers: 2, ..without("") };
     for (timeline, within, first) in [
@@ -269,6 +271,7 @@ fn walks(timeline: &Timeline, within: Bounds, count: usize, dice: &mut u64) -> B
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_walks_in_the_simulator_reach_nothing_that_the_search_misses() {
     let mut dice = 1;
     for (timeline, within) in [
@@ -314,6 +317,7 @@ fn unusual_moment(dice: &mut u64) -> Timeline {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_walks_from_unusual_moments_stay_within_what_the_search_reaches() {
     let mut compared = 0;
     // In the last two, a leader with stickiness steps down only through a request from an earlier term.

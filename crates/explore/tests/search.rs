@@ -27,6 +27,7 @@ fn shortest(wanted: Wanted, slices: u64, records: u64) -> Option<Found> {
 
 /// Five rules of different kinds, each with the most actions that its run may have.
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_is_off_breaks_what_it_is_there_for() {
     for (id, most) in [
         ("commits", 1),
@@ -53,6 +54,7 @@ fn a_rule_that_is_off_breaks_what_it_is_there_for() {
 /// Each rule without which the algorithm goes on without a word. It is counted all the same, and so
 /// a search can go on from such a moment.
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_is_passed_over_in_silence_is_counted() {
     for id in [
         "entries-on-disk",
@@ -77,6 +79,7 @@ fn a_rule_that_is_passed_over_in_silence_is_counted() {
 
 /// A cluster that hangs because its servers are down or cut off says nothing about a rule.
 #[test]
+#[ignore = "slow"]
 fn without_the_found_fault_the_servers_of_a_cluster_that_hangs_agree() {
     for id in ["steps-back", "refusal-keeps-timer", "removed-leader-steps-down"] {
         let found = shortest(without(id), 10, 50_000).unwrap_or_else(|| panic!("{id}: nothing"));
@@ -100,6 +103,7 @@ fn without_the_found_fault_the_servers_of_a_cluster_that_hangs_agree() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_same_start_finds_the_same_run_however_it_is_sliced() {
     let all_at_once = shortest(without("up-to-date-log"), 1, 600_000);
     assert!(all_at_once.is_some());
@@ -174,6 +178,7 @@ fn nothing_goes_on_from_a_moment_after_a_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_what_may_go_wrong_does() {
     let mut wanted = without("up-to-date-log");
     let breaks = |wanted: Wanted| shortest(wanted, 20, 50_000).expect("a run that breaks");

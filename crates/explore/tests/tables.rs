@@ -153,6 +153,7 @@ fn small_tables_occur_exactly_if_brute_force_reaches_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
     let sizes = [(2, 2, 3), (3, 3, 3), (3, 2, 4), (4, 2, 3)].map(|it| (it, 0));
     // Each number has a bit for every server that stays down.
@@ -273,6 +274,7 @@ fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
     let mut counts = [0; 3];
     for (servers, longest, highest) in scale::sample([(3, 2, 4), (4, 2, 3)]) {
@@ -338,6 +340,7 @@ fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
     let (mut asked, mut lost) = (0, 0);
     for seed in 0..scale::count(150) {
@@ -401,6 +404,7 @@ fn nothing_uncommitted_is_called_safe_while_a_leader_may_exist() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
     let (dice, mut counts) = (&mut Dice(7), [0; 3]);
     for (servers, longest, highest, rounds) in [(3, 2, 4, 60), (4, 2, 3, 20), (5, 1, 4, 20)] {

@@ -46,6 +46,7 @@ fn blamed<'a>(code: &'a str, judgement: &Judgement) -> (&'static str, &'a str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_pass_every_test_without_blame() {
     let (servers, runs) = (files("servers"), files("runs"));
     assert_eq!((servers.len(), runs.len()), (35, 5));
@@ -58,6 +59,7 @@ fn correct_servers_pass_every_test_without_blame() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_accuses_no_correct_server() {
     // A small scale takes fewer servers, because a shorter search would try too few clusters.
     let records = scale::count(10_000).max(10_000);
@@ -73,6 +75,7 @@ fn the_search_accuses_no_correct_server() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_template_fails_all_its_tests_and_its_solution_passes_them() {
     for task in &COURSE[..3] {
         let solution =
@@ -319,6 +322,7 @@ fn long_run(more: &str) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_replace_a_conflicting_end_of_a_long_log() {
     let stale: String = (0..10).map(|it| format!("at 1.6s put y {it} to S1\n")).collect();
     let more = format!(

@@ -22,6 +22,7 @@ fn the_runs_have_the_digests_that_they_always_had() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_runs_reach_every_action_every_setting_and_both_targets() {
     let (mut reached, mut between) = (BTreeSet::new(), 0);
     let (mut unusual, mut set) = (BTreeSet::new(), BTreeSet::new());

@@ -106,6 +106,7 @@ fn with_line(line: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_vote_fails_in_three_ways_each_at_its_line() {
     let mut page = Page::open("own", None);
     page.says(Msg::Run, "Two leaders! S3 cannot say no. Your line 5 let S3 vote twice in term 1: first for S1, then for S2");
@@ -137,6 +138,7 @@ fn the_vote_fails_in_three_ways_each_at_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_log_fails_by_a_late_message_and_without_the_consistency_check() {
     let mut page = Page::open("own/2", None);
     page.says(Msg::Run, "S3 truncated a correct log.");
@@ -152,6 +154,7 @@ fn the_log_fails_by_a_late_message_and_without_the_consistency_check() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counting_copies_fails_as_in_figure_8() {
     let mut page = Page::open("own/3", None);
     let servers = page.sheet().scene.unwrap().stage.servers;
@@ -167,6 +170,7 @@ fn counting_copies_fails_as_in_figure_8() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_whole_server_holds_and_an_edit_ends_what_the_search_said() {
     let mut page = Page::open("own/all", None);
     page.says(Msg::Run, "S2 leads");
@@ -361,6 +365,7 @@ fn the_given_functions_leave_out_the_solution() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_main_button_puts_the_caret_where_the_correction_belongs() {
     let at_caret = |page: &mut Page| {
         page.tell(page.sheet().buttons[0].1.clone());
@@ -385,6 +390,7 @@ fn the_main_button_puts_the_caret_where_the_correction_belongs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stopped_search_goes_on_with_other_clusters() {
     let mut page = Page::open("own/all", None);
     page.clusters = 20;

@@ -99,15 +99,18 @@ cargo xtask serve            builds and serves the page, rebuilding on changes
       --release              the published page; an edit then takes minutes
 cargo xtask test             runs the quick tier
 cargo xtask test release     runs the release tier; .ci/run runs both
-cargo xtask test all         runs both, with heavy tests at full scale
+cargo xtask test all         runs both, with slow tests and at full scale
 cargo xtask test STEP…       runs the named steps
-      native CRATE…          only the tests of these crates
+      native CRATE…          only these crates, with their slow tests
       browser FILE…          only these files of web/tests
-      --strict               fails if a step or a test cannot run
+      --strict               adds the strict tier to release and all, and
+                             fails if a step or a test cannot run
 cargo xtask measure [PART…]  runs all benchmarks, or the named parts
 ",
     );
-    for (tier, steps) in [("quick", Step::QUICK), ("release", Step::RELEASE)] {
+    for (tier, steps) in
+        [("quick", Step::QUICK), ("release", Step::RELEASE), ("strict", Step::STRICT)]
+    {
         text += &format!("\nSteps of the {tier} tier, in the order in which they run:\n");
         for step in steps {
             text += &format!("  {:<12} {}\n", step.name(), step.about());

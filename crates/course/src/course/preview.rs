@@ -56,6 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_preview_has_the_size_that_chats_expect_and_draws_its_text() {
         let lesson = Lesson::built_in("split-votes").unwrap();
         let image = of_lesson(&lesson, "4 / 31").unwrap();

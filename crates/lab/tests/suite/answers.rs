@@ -15,6 +15,7 @@ fn the_random_search_leaves_manual_mode() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_random_search_expects_no_convergence_that_raft_does_not_promise() {
     let live = ["--at", "1s", "--property", "agreement-in-time"];
     for lines in [

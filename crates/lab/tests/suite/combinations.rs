@@ -235,6 +235,7 @@ fn row(modes: &[&Mode], file: &str) -> (String, Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_command_answers_rightly_or_names_the_mode_that_it_refuses() {
     let singles = MODES.iter().map(|it| vec![it]);
     let pairs =

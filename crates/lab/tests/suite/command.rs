@@ -308,6 +308,7 @@ fn the_page_and_a_run_are_written_into_one_file() {
 /// The longer search is `raft-lab find` by itself. What it finds is a fault of our Raft: here are the
 /// run and its link.
 #[test]
+#[ignore = "slow"]
 fn with_all_rules_on_nothing_is_found() {
     let (code, run, told) = lab(&["find", "--records", "1000000", "--jobs", "2"], "");
     if code != 0 {
@@ -329,6 +330,7 @@ fn a_search_prints_a_scenario_that_breaks_as_it_says() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_goes_on_from_a_moment_and_only_what_may_go_wrong_does() {
     let run = "raft-scenario 1\nservers 5\nseed 5\nat 300ms put x 1\nat 900ms crash S1\n";
     let asked = ["find", "-", "--at", "500ms", "--off", "up-to-date-log", "--records", "1000000"];
@@ -349,6 +351,7 @@ fn a_search_goes_on_from_a_moment_and_only_what_may_go_wrong_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_parts_of_a_search_are_merged() {
     let folder = folder("merge");
     let part = |shard: &str, name: &str| {

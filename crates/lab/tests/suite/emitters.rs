@@ -101,6 +101,7 @@ say(1, role="leader", term=2, log=[{"term": 2, "command": "x=1"}])
 }
 
 #[test]
+#[ignore = "slow"]
 fn java_writes_a_log() {
     let calls = r#"
     public static void main(String[] arguments) {

@@ -54,6 +54,7 @@ fn an_exercise_is_begun_broken_found_and_solved() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_that_reaches_a_limit_gets_no_verdict() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("limits");
     drop(fs::remove_dir_all(&folder));
@@ -165,6 +166,7 @@ fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_page_and_the_terminal_blame_the_same_line_and_rule_for_each_planted_bug() {
     for bugs::Bug { name, code, blame } in scale::sample(bugs::all()) {
         let Some((rule, text)) = blame else { continue };

@@ -153,6 +153,7 @@ fn printed(log: &Trace, print: Print) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_is_judged_alike_in_the_words_of_any_program() {
     let mut runs = Vec::new();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenario");

@@ -47,6 +47,7 @@ const OTHERS: [&str; 6] = [
 
 /// The engine checks a run from the inside; a log of it shows the same faults, and no others.
 #[test]
+#[ignore = "slow"]
 fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() {
     let mut runs = Vec::new();
     for folder in ["../scenario/lessons", "../scenario/corpus"] {
@@ -333,6 +334,7 @@ fn many_leaders_and_groups_are_summarized() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn limits_are_refused_and_control_characters_are_replaced() {
     let servers: String = (1..=64).map(|it| wins(1, &format!("S{it}"), it)).collect();
     let (code, _, errors) = lab(&["show", "-"], &servers);

@@ -107,6 +107,7 @@ fn a_copy_of_a_message_is_called_a_duplicate() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_diagram_of_a_run_with_random_faults_has_a_false_line() {
     let settings =
         ["", "raft pre-vote on", "raft snapshot-every 2", "network twice 20%", "network loss 20%"];

@@ -53,6 +53,7 @@ fn texts(svg: &str, at: f64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_every_moment_it_shows_what_the_page_shows_then() {
     for (run, from, until) in [
         ("lesson/cut-off-leader", 860, 1_200),
@@ -100,6 +101,7 @@ fn its_captions_are_the_notes_or_what_happened() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_it_cannot_show_it_says() {
     let store = open("servers=25&seed=1", Some(Time::ms(9_000)), Language::ENGLISH).unwrap();
     let why = picture().play(&store, passage(0, 9_000)).unwrap_err();

@@ -29,6 +29,7 @@ fn texts(svg: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_width() {
     for lesson in scenario::lessons::ALL {
         let notes = scenario::parse(lesson.text).unwrap().notes;
@@ -154,6 +155,7 @@ fn the_title_and_the_time_share_a_line_only_if_both_fit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_fault_has_its_mark_with_any_number_of_servers() {
     let faults: [(&str, &[&str]); 16] = [
         ("partition S1 S2", &["border"]),

@@ -304,6 +304,7 @@ fn a_number_or_word_without_a_known_meaning_needs_a_confirmation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_panics() {
     let parts = [
         "S1",

@@ -204,6 +204,7 @@ fn links_that_are_damaged_and_whole_by_their_checksum() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_texts() {
     let texts = texts();
     let letters = b" \t\n#0123456789abcxyzS.,-<>|%=\xe2\x82\xac\xff\0";

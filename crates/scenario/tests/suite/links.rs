@@ -168,6 +168,7 @@ impl Seen {
 }
 
 #[test]
+#[ignore = "slow"]
 fn hostile_texts_give_links_or_errors() {
     let mut chance = Chance(7);
     let mut seen = Seen::default();

@@ -37,6 +37,7 @@ fn check(fired: &Fired, language: Language) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_rule_of_the_paper_fires_somewhere_and_every_rule_is_explained_in_every_language() {
     let mut seen: BTreeMap<Rule, u64> = BTreeMap::new();
     records(|record| {
@@ -140,6 +141,7 @@ fn a_third_language_is_a_file() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_record_has_a_headline_in_every_language() {
     records(|record| {
         for language in Language::ALL.iter().copied() {

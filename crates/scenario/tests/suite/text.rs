@@ -73,6 +73,7 @@ fn used(scenario: &Scenario) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_printed_reads_as_it_was_whatever_it_says() {
     let mut seen: BTreeMap<String, u32> = BTreeMap::new();
     for seed in 0..3_000 {
@@ -433,6 +434,7 @@ fn every_limit_is_an_error_that_names_it() {
 
 /// Any text gives a scenario or an error; a scenario that was read can be printed and read again.
 #[test]
+#[ignore = "slow"]
 fn no_text_makes_the_parser_panic() {
     let mut chance = Chance(11);
     let (mut read, mut wrong) = (0, 0);

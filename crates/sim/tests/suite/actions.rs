@@ -266,6 +266,7 @@ fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothing() {
     let (mut refusals, mut done) = (BTreeMap::new(), 0);
     for seed in 1..=scale::count(50) {

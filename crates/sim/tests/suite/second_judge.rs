@@ -128,6 +128,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
     let seeds = scale::count(1_500);
     let mut runs: BTreeMap<Option<Property>, u64> = BTreeMap::new();
@@ -149,6 +150,7 @@ fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn edits_among_all_other_faults_are_judged_alike() {
     let mut fields: BTreeMap<&str, u64> = BTreeMap::new();
     for seed in 0..scale::count(500).max(400) {

@@ -141,6 +141,7 @@ fn random_run(seed: u64) -> Timeline {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_story_has_exactly_the_elections_commits_and_overwrites_that_the_states_show() {
     let mut unused: BTreeSet<_> = Act::verbs().map(|verb| verb.number).collect();
     let mut counts = [0; 3];

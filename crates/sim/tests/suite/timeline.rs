@@ -66,6 +66,7 @@ impl Reference {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeking_a_time_shows_what_playing_to_it_shows() {
     for settings in settings() {
         for seed in 1..=3 {
@@ -85,6 +86,7 @@ fn seeking_a_time_shows_what_playing_to_it_shows() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeking_a_record_shows_what_playing_to_it_shows() {
     for settings in settings() {
         for seed in 1..=3 {

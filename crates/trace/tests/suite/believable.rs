@@ -223,6 +223,7 @@ fn is_heading(line: &str) -> bool {
 /// A healthy cluster stays healthy whichever lines are missing, however its servers are called, and whenever
 /// it ran.
 #[test]
+#[ignore = "slow"]
 fn no_part_of_a_healthy_log_is_accused() {
     let mut seed = 5_u64;
     let mut random = |below: u64| {
@@ -248,6 +249,7 @@ fn no_part_of_a_healthy_log_is_accused() {
 
 /// Lines of many programs, cut and joined anywhere.
 #[test]
+#[ignore = "slow"]
 fn no_print_makes_it_panic() {
     let texts = HEALTHY.iter().map(|(text, _)| *text).chain(LEADERS.iter().map(|(text, _)| *text));
     let texts: Vec<Vec<char>> = texts.map(|text| text.chars().collect()).collect();

@@ -100,6 +100,7 @@ proptest! {
     #![proptest_config(config(24))]
 
     #[test]
+    #[ignore = "slow"]
     fn a_log_that_grows_ends_as_the_one_that_is_read_at_once(
         steps in prop::collection::vec((0..3_usize, any::<bool>()), 100..160),
         batch in 1..40_usize,
@@ -128,6 +129,7 @@ proptest! {
     #![proptest_config(config(1_500))]
 
     #[test]
+    #[ignore = "slow"]
     fn damaged_logs_and_patterns_never_panic(text in damaged(), pattern in damaged()) {
         let patterns: Vec<Pattern> = pattern.lines().filter_map(|line| Pattern::read(line).ok()).collect();
         for trace in Trace::read_all("a.log", text, &patterns, None) {

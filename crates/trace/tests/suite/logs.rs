@@ -386,6 +386,7 @@ fn a_file_that_tells_of_no_server_says_why() {
 
 /// Each line of any text is read or left out.
 #[test]
+#[ignore = "slow"]
 fn no_text_makes_it_panic() {
     let mut seed = 7_u64;
     let mut random = |below: usize| {

@@ -187,6 +187,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn what_lies_beyond_all_patience_is_not_gone_to() {
         let mut store = open(BUSY);
         store.dispatch(Msg::Seek(Time::ms(86_400_000)));
@@ -209,6 +210,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_link_that_lies_far_off_is_compared_when_it_is_reached() {
         let mut store = open(BUSY);
         store.dispatch(Msg::Seek(Time::ms(2_500)));

@@ -72,6 +72,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
 /// One rule for each kind of actions that a search begins with. The page and the terminal read what a
 /// thread says; what they cannot read is lost.
 #[test]
+#[ignore = "slow"]
 fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
     for rule in ["confirms-leadership", "lease-ends-with-transfer", "has-entries", "steps-back"] {
         let mut store = open();

@@ -79,6 +79,7 @@ fn after_first_button(store: &mut Store) -> Option<Truth> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_odd_cluster_misleads_and_the_first_button_repairs_most() {
     let mut unrepaired = Vec::new();
     for [name, expected, lines] in clusters().filter(|it| !it[2].contains("manual on")) {
@@ -140,6 +141,7 @@ fn random_cluster(seed: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn clusters_that_are_called_healthy_work_and_those_that_work_are_called_healthy() {
     // By truth: the numbers of clusters that were called healthy, and of the others.
     let mut healthy = [0; 3];

@@ -423,6 +423,7 @@ fn a_pending_request_says_where_its_entry_is() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn while_a_run_plays_a_sentence_stays_until_it_has_been_read() {
     const FRAME_MS: f64 = 100.0;
     let mut changes = 0;

@@ -120,6 +120,7 @@ proptest! {
     #![proptest_config(Config { cases: scale::count(96) as u32, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
+    #[ignore = "slow"]
     fn undo_reverses_the_last_change_back_closes_the_last_view_and_reload_changes_nothing(
         chosen in prop::collection::vec(prop::sample::select(gestures()), 1..14),
     ) {

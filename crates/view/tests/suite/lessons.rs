@@ -43,6 +43,7 @@ fn next(store: &mut Store) {
 
 /// Every question of every lesson, answered with each of its answers.
 #[test]
+#[ignore = "slow"]
 fn the_run_shows_who_was_right_whatever_the_answer() {
     for lesson_of_all in scenario::lessons::ALL {
         let name = lesson_of_all.name;

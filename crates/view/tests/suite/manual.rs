@@ -118,6 +118,7 @@ fn deliver_all_delivers_only_the_listed_messages() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn timers_keep_their_remaining_time() {
     let mut store = open("servers=3&seed=7&at=1s");
     let timers = Motion::of(&store).timers;
@@ -141,6 +142,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, rng_seed: prop::test_runner::RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow"]
     fn any_steps_are_safe_and_reopen_from_link_text_and_visit(seed in 0..99_u64, choices in prop::collection::vec((0..14_u8, 0..9_usize), 1..80)) {
         let mut store = open(&format!("servers=3&seed={seed}&at={}ms", seed * 7));
         press(&mut store, "k");

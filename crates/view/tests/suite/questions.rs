@@ -62,6 +62,7 @@ fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     let mut store = open("raft-scenario 1\nservers 3\n");
     search(&mut store, SearchMsg::Start(ANY), 230.0);
@@ -149,6 +150,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_search_restarts_a_server_that_stays_down() {
     for setting in ["", "raft snapshot-every 50"] {
         let answer = |down: &str| {
@@ -227,6 +229,7 @@ fn the_search_answers_what_the_logs_leave_open() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let lesson = || Store::open("", "lesson/old-entry", Language::ENGLISH, Theme::default());
     let mut store = lesson();

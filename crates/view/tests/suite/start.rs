@@ -42,6 +42,7 @@ fn one_button_leads_from_the_first_crash_to_a_whole_cluster_again() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_first_press_at_any_moment_elects_a_leader_at_the_first_try() {
     for wait in 0..40 {
         let mut start = start();
@@ -112,6 +113,7 @@ fn named(text: &str) -> Option<NodeId> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_sentence_about_a_random_run_is_true() {
     let runs = scale::count(100);
     let (mut dice, mut sentences) = (7_u64, 0);

@@ -292,6 +292,7 @@ fn check(script: &Script, end: Time) -> [usize; 2] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_explanation_of_a_violation_agrees_with_the_run() {
     let mut counts = [0; 2];
     for rule in Rule::ALL.iter().copied().filter(|it| it.can_be_off()) {

@@ -37,7 +37,9 @@ use std::path::Path;
 /// Sets up everything.
 pub(crate) fn everything() -> Outcome {
     report::heading("setup");
-    for_tests().and(for_release())
+    let outcome = for_tests().and(for_release());
+    for_strict();
+    outcome
 }
 
 /// Sets up what the quick tier needs. A tool that cannot be installed does not stop the
@@ -72,6 +74,11 @@ pub(crate) fn for_release() -> Outcome {
     had("licences", licenses::folder().map(shown));
     had("bare target", bare_target().map(str::to_string));
     had("chromium", chromium().map(shown));
+    Ok(())
+}
+
+/// Sets up in advance what the strict steps would install when they run.
+fn for_strict() {
     had("firefox", firefox().map(shown));
     had("webkit", webkit().map(shown));
     had("mdbook", mdbook().map(shown));
@@ -80,7 +87,6 @@ pub(crate) fn for_release() -> Outcome {
         had(what, place.map(shown));
     }
     had("tables", tables().map(shown));
-    Ok(())
 }
 
 /// True if a tool is there. Where, or why not, is printed.

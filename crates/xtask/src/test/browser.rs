@@ -2,7 +2,7 @@
 
 use super::Counts;
 use crate::page::{self, Profile};
-use crate::{Outcome, package, project, run, setup, workspace};
+use crate::{Outcome, package, project, report, run, setup, workspace};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -15,6 +15,10 @@ const LIMIT: &str = "--test-timeout=900000";
 const SUFFIX: &str = ".test.mjs";
 /// The files about what only the release page has: the course, downloads, a service worker's list and a size.
 const OF_RELEASE_PAGE: [&str; 4] = ["course", "downloads", "offline", "size"];
+/// The files of `web/tests/release` that need a site generator.
+const OF_GENERATORS: [&str; 2] = ["book", "sites"];
+/// The file there that needs Firefox and WebKit.
+const OF_OTHER_BROWSERS: &str = "browsers";
 
 /// Runs these files in Chromium. The release page has been built by its own step.
 pub(super) fn page(files: &[PathBuf], profile: Profile, counts: &mut Counts) -> Outcome {
@@ -65,32 +69,62 @@ fn name_of(file: &Path) -> &str {
     name.trim_end_matches(SUFFIX)
 }
 
-/// Runs the tests of what is published besides the page, and of the page in other browsers.
+/// Runs the tests of what is published besides the page.
 pub(super) fn published(counts: &mut Counts) -> Outcome {
-    if !package::folder().join("package.json").is_file() {
-        let first = "run `cargo xtask package` first";
-        return Err(format!("expected a package in target/package/engine, found none: {first}"));
-    }
-    workspace::build_program("mdbook-raft")?;
-    let mut node = node(Profile::Release, setup::chromium()?)?;
-    node.args(test_files(&project::browser_tests().join("release"))?);
-    // Without these the tests that need them are skipped, and counted so.
-    if let Ok(folder) = setup::mdbook() {
-        node.env("MDBOOK", folder.join("mdbook"));
-    }
-    for (name, place) in [
-        ("FIREFOX", setup::firefox()),
-        ("WEBKIT", setup::webkit()),
-        ("SITE_TOOLS", setup::site_tools()),
-    ] {
-        if let Ok(place) = place {
-            node.env(name, place);
-        }
-    }
+    require_packages()?;
+    let mut node =
+        release_tests(|name| !OF_GENERATORS.contains(&name) && name != OF_OTHER_BROWSERS)?;
     run::read(&mut node, |line| counts.read_node(line))
 }
 
-/// Builds and opens all example sites. The release tests leave out Sphinx, Docusaurus, Starlight and Hugo.
+/// Installs the site generators, and tests the player in their sites.
+pub(super) fn generators(counts: &mut Counts) -> Outcome {
+    require_packages()?;
+    workspace::build_program("mdbook-raft")?;
+
+    let mut node = release_tests(|name| OF_GENERATORS.contains(&name))?;
+    pass_tool(&mut node, "MDBOOK", setup::mdbook().map(|folder| folder.join("mdbook")));
+    pass_tool(&mut node, "SITE_TOOLS", setup::site_tools());
+    run::read(&mut node, |line| counts.read_node(line))
+}
+
+/// Installs Firefox and WebKit, and tests the page in them.
+pub(super) fn other_browsers(counts: &mut Counts) -> Outcome {
+    let mut node = release_tests(|name| name == OF_OTHER_BROWSERS)?;
+    pass_tool(&mut node, "FIREFOX", setup::firefox());
+    pass_tool(&mut node, "WEBKIT", setup::webkit());
+    run::read(&mut node, |line| counts.read_node(line))
+}
+
+fn require_packages() -> Outcome {
+    if package::folder().join("package.json").is_file() {
+        return Ok(());
+    }
+    let first = "run `cargo xtask package` first";
+    Err(format!("expected a package in target/package/engine, found none: {first}"))
+}
+
+/// The command that runs the wanted files of `web/tests/release`.
+fn release_tests(is_wanted: fn(&str) -> bool) -> Outcome<Command> {
+    let mut files = test_files(&project::browser_tests().join("release"))?;
+    files.retain(|file| is_wanted(name_of(file)));
+
+    let mut node = node(Profile::Release, setup::chromium()?)?;
+    node.args(files);
+    Ok(node)
+}
+
+/// Tells the tests where a tool is. Without it, those that need it are skipped, and counted so.
+fn pass_tool(node: &mut Command, variable: &str, tool: Outcome<PathBuf>) {
+    match tool {
+        Ok(path) => {
+            node.env(variable, path);
+        }
+        Err(why) => report::note(&why),
+    }
+}
+
+/// Builds and opens all example sites. The step `sites` leaves out Sphinx, Docusaurus, Starlight and Hugo.
 pub(crate) fn sites() -> Outcome {
     package::build()?;
     setup::test_packages()?;

@@ -8,7 +8,10 @@ use std::ops::AddAssign;
 pub(crate) struct Counts {
     pub(crate) passed: u64,
     pub(crate) failed: u64,
+    /// The number of tests that could not run.
     pub(crate) skipped: u64,
+    /// The number of tests that are left to a later tier.
+    pub(crate) ignored: u64,
     /// The reasons of the tests that ended early because a program is missing.
     pub(crate) missing: Vec<String>,
     /// The number of those that the test runner has yet to count as passed.
@@ -31,7 +34,7 @@ impl Counts {
             match part.split_once(' ') {
                 Some((count, "passed")) => self.passed += count.parse().unwrap_or(0),
                 Some((count, "failed")) => self.failed += count.parse().unwrap_or(0),
-                Some((count, "ignored")) => self.skipped += count.parse().unwrap_or(0),
+                Some((count, "ignored")) => self.ignored += count.parse().unwrap_or(0),
                 Some(_) | None => {}
             }
         }
@@ -67,6 +70,7 @@ impl AddAssign for Counts {
         self.passed += more.passed;
         self.failed += more.failed;
         self.skipped += more.skipped;
+        self.ignored += more.ignored;
         self.missing.extend(more.missing);
     }
 }
@@ -95,7 +99,7 @@ mod tests {
         ] {
             counts.read_cargo(line);
         }
-        assert_eq!(counts, Counts { passed: 13, failed: 2, skipped: 1, ..Counts::default() });
+        assert_eq!(counts, Counts { passed: 13, failed: 2, ignored: 1, ..Counts::default() });
     }
 
     #[test]

@@ -67,8 +67,8 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
         reports.push(report);
     }
     summary(&reports);
-    for line in plan.left_out() {
-        report::note(&format!("left out: {line}"));
+    for line in plan.left_to_ci() {
+        report::note(&format!("left to CI: {line}"));
     }
     let total = total(&reports);
     let not_run = reports.iter().filter(|it| matches!(it.result, Ok(Verdict::NotRun(_))));
@@ -89,7 +89,7 @@ fn run(
         Step::Setup => setup::for_tests()?,
         Step::Format => build::format()?,
         Step::Cycles => cycles::check()?,
-        Step::Native => native::native(&plan.packages, plan.scale, counts)?,
+        Step::Native => native::native(plan, counts)?,
         Step::Lint => build::lint()?,
         Step::Clippy => build::clippy()?,
         Step::Smoke => smoke::run(counts)?,
@@ -106,13 +106,15 @@ fn run(
         Step::Browser => browser::page(&plan.files, plan.profile(), counts)?,
         Step::Package => package::from_dist()?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
-        Step::Browsers => browser::published(counts)?,
+        Step::Published => browser::published(counts)?,
+        Step::Sites => browser::generators(counts)?,
+        Step::Browsers => browser::other_browsers(counts)?,
     }
     Ok(Verdict::Passed)
 }
 
-/// Fails a step that did not run, or in which a test lacked a program. Ignored tests do not count: another step runs
-/// them, or they are benchmarks.
+/// Fails a step that did not run, or in which a test lacked a program. Ignored tests do not count: another step or a
+/// larger scale runs them.
 fn strictly(verdict: Verdict, counts: &Counts) -> Outcome<Verdict> {
     match verdict {
         Verdict::NotRun(why) => Err(format!("not run: {why}")),
@@ -125,6 +127,9 @@ impl Report {
     fn verdict(&self) -> String {
         match &self.result {
             Ok(Verdict::Passed) if self.counts.is_empty() => "passed".into(),
+            Ok(Verdict::Passed) if self.counts.ignored > 0 => {
+                format!("{}; {} left to CI", self.counts, self.counts.ignored)
+            }
             Ok(Verdict::Passed) => self.counts.to_string(),
             Ok(Verdict::NotRun(why)) => format!("not run: {why}"),
             Err(why) if self.counts.is_empty() => format!("FAILED: {why}"),
@@ -141,7 +146,7 @@ fn summary(reports: &[Report]) {
         let took = report::duration(report.took);
         report::note(&format!("{name:<12} {took:>12}  {}", report.verdict()));
         for why in &report.counts.missing {
-            report::note(&format!("{:<26} skipped: {why}", ""));
+            report::note(&format!("{:<26} could not run: {why}", ""));
         }
     }
 }
@@ -189,6 +194,14 @@ mod tests {
             "﹣ it runs in WebKit (0.2ms) # WebKit is not installed"
         ));
         assert!(strictly(Verdict::NotRun("no release".into()), &Counts::default()).is_err());
+    }
+
+    #[test]
+    fn the_summary_tells_tests_left_to_ci_from_those_that_could_not_run() {
+        let mut native = report(Step::Native, Ok(Verdict::Passed), 0, 0);
+        native.counts.read_cargo("SKIPPED: go is not installed");
+        native.counts.read_cargo("test result: ok. 4 passed; 0 failed; 7 ignored");
+        assert_eq!(native.verdict(), "3 passed, 0 failed, 1 skipped; 7 left to CI");
     }
 
     #[test]

@@ -1,14 +1,31 @@
 //! The tests that need no browser.
 
 use super::Counts;
+use super::plan::Plan;
 use crate::run::cargo;
 use crate::{Outcome, page, run, setup, workspace};
 
-/// Runs the tests that need nothing but the sources: of these packages, or of all.
-pub(super) fn native(packages: &[String], percent: u64, counts: &mut Counts) -> Outcome {
-    let packages: Vec<&str> = packages.iter().map(String::as_str).collect();
+/// The ignored tests that belong to the step `others`. The test runner cannot tell them from the slow ones.
+const OTHERS: [&str; 5] = [
+    "a_forced_recovery_of_etcd_loses_the_same_writes_as_the_simulation",
+    "etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum",
+    "nats_has_the_leaders_that_its_servers_announce",
+    "peers::quorums_are_those_of_the_peers_tables",
+    "peers::configurations_change_as_in_the_peers_tables",
+];
+
+/// Runs the tests that need nothing but the sources: of the plan's packages, or of all.
+pub(super) fn native(plan: &Plan, counts: &mut Counts) -> Outcome {
+    let packages: Vec<&str> = plan.packages.iter().map(String::as_str).collect();
     let mut test = workspace::cargo("test", &packages);
-    test.arg("--no-fail-fast").env(scale::VARIABLE, percent.to_string());
+    test.arg("--no-fail-fast").env(scale::VARIABLE, plan.scale.to_string());
+
+    if plan.has_slow_tests {
+        test.args(["--", "--include-ignored"]);
+        for name in OTHERS {
+            test.args(["--skip", name]);
+        }
+    }
     run::read(&mut test, |line| counts.read_cargo(line))
 }
 
@@ -40,6 +57,7 @@ pub(super) fn others(counts: &mut Counts) -> Outcome {
 
 pub(super) fn parity(counts: &mut Counts) -> Outcome {
     let mut release = cargo(&["test", "--release", "--package", "sim", "--test", "parity"]);
+    release.args(["--", "--include-ignored"]);
     run::read(&mut release, |line| counts.read_cargo(line))?;
     page::build_engine()
 }

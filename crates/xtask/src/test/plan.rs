@@ -14,6 +14,8 @@ pub(super) struct Plan {
     pub(super) files: Vec<PathBuf>,
     /// The percentage of their work that heavy tests do.
     pub(super) scale: u64,
+    /// True if the step `native` includes the tests that are marked as slow.
+    pub(super) has_slow_tests: bool,
     pub(super) is_strict: bool,
 }
 
@@ -23,45 +25,60 @@ impl Plan {
         for word in &request.crates {
             packages.push(workspace::package_named(word)?);
         }
+
         let files = browser::files_named(&request.files)?;
         let mut steps = request.steps;
         if steps.contains(&Step::Browser) && browser::need_release_page(&files) {
             steps.push(Step::Page);
         }
+
         let scale = match std::env::var(scale::VARIABLE) {
             Ok(text) => scale::parse(&text)?,
             Err(_) => request.default_scale,
         };
+        // Slow tests write generated files too.
+        let is_update = std::env::var_os("UPDATE").is_some();
+        let has_slow_tests = scale >= scale::FULL || is_update || !packages.is_empty();
+
         let steps = Step::in_order(&steps);
-        Ok(Plan { steps, packages, files, scale, is_strict: request.is_strict })
+        Ok(Plan { steps, packages, files, scale, has_slow_tests, is_strict: request.is_strict })
     }
 
     /// The build of the page for the step `browser`.
     pub(super) fn profile(&self) -> Profile {
-        if self.steps.contains(&Step::Page) { Profile::Release } else { Profile::Development }
+        if self.has(Step::Page) { Profile::Release } else { Profile::Development }
     }
 
-    /// Lines that say what this run did not check, and how to check it.
-    pub(super) fn left_out(&self) -> Vec<String> {
-        let has = |step| self.steps.contains(&step);
+    /// Lines that say what this run leaves to CI on purpose, and how to check it here.
+    pub(super) fn left_to_ci(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        if has(Step::Native) && self.scale < scale::FULL {
+        if self.has(Step::Native) && !self.has_slow_tests {
+            lines.push("the slow tests; `cargo xtask test native CRATE` includes them".into());
+        }
+        if self.has(Step::Native) && self.scale < scale::FULL {
             let percent = scale::FULL - self.scale;
             let variable = scale::VARIABLE;
             lines.push(format!("{percent}% of the work of heavy tests; {variable}=100 does all"));
         }
-        if has(Step::Smoke) && !has(Step::Browser) {
+        if self.has(Step::Smoke) && !self.has(Step::Browser) {
             lines.push(
                 "the release page, and the browser tests that smoke.txt does not list".into(),
             );
         }
-        if self.steps == Step::QUICK {
-            let names: Vec<&str> = Step::RELEASE.iter().map(|step| step.name()).collect();
-            lines.push(format!("`cargo xtask test release`: {}", names.join(", ")));
-        } else if has(Step::Tools) && !has(Step::Reproducible) {
-            lines.push("the step reproducible, which --strict adds".into());
+
+        let is_quick = self.steps == Step::QUICK;
+        if is_quick {
+            lines.push(format!("`cargo xtask test release`: {}", Step::names(Step::RELEASE)));
+        }
+        if is_quick || self.steps.ends_with(Step::RELEASE) {
+            let names = Step::names(Step::STRICT);
+            lines.push(format!("`cargo xtask test release --strict`: {names}"));
         }
         lines
+    }
+
+    fn has(&self, step: Step) -> bool {
+        self.steps.contains(&step)
     }
 }
 
@@ -85,10 +102,18 @@ mod tests {
 
     #[test]
     fn the_quick_tier_says_what_it_left_out_and_a_strict_run_of_all_leaves_out_nothing() {
-        let quick = Plan { scale: 20, ..plan("") }.left_out().join("\n");
-        for part in ["80% of the work", "the release page", "released", "browsers"] {
+        let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.left_to_ci().join("\n");
+        for part in ["slow tests", "80% of the work", "the release page", "released", "browsers"] {
             assert!(quick.contains(part), "{quick}");
         }
-        assert_eq!(Plan { scale: 100, ..plan("all --strict") }.left_out(), [""; 0]);
+        assert!(plan("release").left_to_ci().concat().contains("--strict`: reproducible"));
+
+        let all = Plan { scale: 100, has_slow_tests: true, ..plan("all --strict") };
+        assert_eq!(all.left_to_ci(), [""; 0]);
+    }
+
+    #[test]
+    fn a_named_crate_runs_its_slow_tests() {
+        assert!(plan("native sim").has_slow_tests);
     }
 }

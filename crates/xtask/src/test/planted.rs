@@ -218,7 +218,7 @@ fn with_fault(source: &str, number: usize, fault: &Fault) -> Outcome<String> {
 fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcome<bool> {
     // Both packages are selected, so that both tests share one build of the algorithm.
     let mut cargo = run::cargo(&["test", "--package", SEARCH.package, "--package", STORMS.package]);
-    cargo.args(["--test", test.file, "--", "--exact", test.name]);
+    cargo.args(["--test", test.file, "--", "--include-ignored", "--exact", test.name]);
     cargo.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
     cargo.env(scale::VARIABLE, percent.to_string()).env_remove("PLANTED");
     if let Some(number) = fault {

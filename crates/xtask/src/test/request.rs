@@ -3,9 +3,6 @@
 use super::Step;
 use crate::Outcome;
 
-/// The percentage of their work that heavy tests do in the quick tier.
-const QUICK_SCALE: u64 = 20;
-
 /// The checks that were asked for.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Request {
@@ -30,7 +27,7 @@ impl Request {
             steps: Vec::new(),
             crates: Vec::new(),
             files: Vec::new(),
-            default_scale: QUICK_SCALE,
+            default_scale: scale::QUICK,
             is_strict,
         };
         match names[..] {
@@ -57,8 +54,7 @@ impl Request {
             } else if self.steps.last() == Some(&Step::Browser) {
                 self.files.push(word.into());
             } else {
-                let names: Vec<&str> = all.iter().map(|step| step.name()).collect();
-                let names = names.join(", ");
+                let names = Step::names(&all);
                 return Err(format!("expected release, all or steps ({names}), found {word:?}"));
             }
         }
@@ -67,11 +63,10 @@ impl Request {
     }
 }
 
-/// The release tier. A second build of the page takes minutes, so only a strict run has it.
 fn release_tier(is_strict: bool) -> Vec<Step> {
     let mut steps = Step::RELEASE.to_vec();
-    if !is_strict {
-        steps.retain(|&step| step != Step::Reproducible);
+    if is_strict {
+        steps.extend(Step::STRICT);
     }
     steps
 }
@@ -110,12 +105,15 @@ mod tests {
     }
 
     #[test]
-    fn the_two_tiers_have_every_step_and_only_a_strict_run_builds_the_page_twice() {
-        assert_eq!([steps(""), steps("release --strict")].concat(), Step::all());
-        let mut without_second_build = Step::all();
-        without_second_build.retain(|&step| step != Step::Reproducible);
-        assert_eq!([steps(""), steps("release")].concat(), without_second_build);
-        assert_eq!(steps("all"), without_second_build);
+    fn a_strict_run_has_every_step_and_a_plain_one_still_tries_the_packages() {
+        assert_eq!([steps("--strict"), steps("release --strict")].concat(), Step::all());
+
+        let plain = [steps(""), steps("release")].concat();
+        let mut omitted = Step::all();
+        omitted.retain(|step| !plain.contains(step));
+        assert_eq!(Step::names(&omitted), "reproducible, others, peers, planted, sites, browsers");
+
+        assert_eq!(steps("all"), plain);
         assert_eq!(parse("all").unwrap().default_scale, scale::FULL);
     }
 

@@ -14,7 +14,7 @@ pub(crate) enum Step {
     Lint,
     /// Neither the native nor the wasm build has a warning.
     Clippy,
-    /// One browser test for each feature, on the development page.
+    /// A few browser tests, on the development page.
     Smoke,
     /// Programs written against the last release still compile.
     Released,
@@ -40,45 +40,56 @@ pub(crate) enum Step {
     Planted,
     /// The npm package and the archive of `raft-lab` are built as they are published.
     Package,
+    /// The packages are installed and used, and the engine has the same digests in wasm.
+    Published,
     /// A second build in another folder makes the same bytes. It begins with the first one.
     Reproducible,
-    /// The tests of what is published besides the page, and of the page in other browsers.
+    /// Site generators build sites with the player.
+    Sites,
+    /// The page works in Firefox and WebKit.
     Browsers,
 }
 
 impl Step {
     /// The quick tier, in an order in which a mistake shows early.
-    pub(crate) const QUICK: &[Step] = &[
-        Step::Setup,
-        Step::Format,
-        Step::Cycles,
-        Step::Native,
-        Step::Lint,
-        Step::Clippy,
-        Step::Smoke,
-    ];
+    pub(crate) const QUICK: &[Step] =
+        &[Step::Setup, Step::Format, Step::Cycles, Step::Native, Step::Smoke];
 
-    /// The release tier: all other steps.
+    /// The release tier: the lints, and everything that is published.
     pub(crate) const RELEASE: &[Step] = &[
         Step::Tools,
+        Step::Lint,
+        Step::Clippy,
         Step::ToolLints,
         Step::Released,
         Step::Deny,
         Step::NoStd,
         Step::Parity,
-        Step::Others,
-        Step::Peers,
-        Step::Planted,
         Step::Page,
         Step::Browser,
         Step::Package,
+        Step::Published,
+    ];
+
+    /// The steps that `--strict` adds to the release tier. Each installs or builds large programs of its own.
+    pub(crate) const STRICT: &[Step] = &[
         Step::Reproducible,
+        Step::Others,
+        Step::Peers,
+        Step::Planted,
+        Step::Sites,
         Step::Browsers,
     ];
 
     /// All steps, in the order in which they run.
     pub(crate) fn all() -> Vec<Step> {
-        [Self::QUICK, Self::RELEASE].concat()
+        [Self::QUICK, Self::RELEASE, Self::STRICT].concat()
+    }
+
+    /// The names of these steps, separated by commas.
+    pub(super) fn names(steps: &[Step]) -> String {
+        let names: Vec<&str> = steps.iter().map(|step| step.name()).collect();
+        names.join(", ")
     }
 
     /// These steps, once each, in the order in which they run.
@@ -107,7 +118,9 @@ impl Step {
             Step::Peers => "peers",
             Step::Planted => "planted",
             Step::Package => "package",
+            Step::Published => "published",
             Step::Reproducible => "reproducible",
+            Step::Sites => "sites",
             Step::Browsers => "browsers",
         }
     }
@@ -120,11 +133,11 @@ impl Step {
             Step::Native => "the tests that need no browser",
             Step::Lint => "no warning in new JavaScript and CSS",
             Step::Clippy => "no warning, natively and for the page",
-            Step::Smoke => "each feature once, in Chromium, on the development page",
+            Step::Smoke => "a few tests in Chromium, on the development page",
             Step::ToolLints => "no warning in the programs that build the page",
             Step::Page => "builds the release page and the course into dist/",
             Step::Browser => "the tests of the page in Chromium",
-            Step::Tools => "fetches what the steps after it need",
+            Step::Tools => "fetches what the release tier needs",
             Step::Released => "programs written against the last release compile",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
             Step::NoStd => "the engine builds where there is no std",
@@ -133,16 +146,18 @@ impl Step {
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
             Step::Package => "builds the npm packages and the archives",
-            Step::Reproducible => "a build elsewhere makes the same bytes (only with --strict)",
-            Step::Browsers => "packages, books, sites, digests in wasm; Firefox and WebKit",
+            Step::Published => "tries the packages; the same digests in wasm",
+            Step::Reproducible => "a build elsewhere makes the same bytes",
+            Step::Sites => "the player in mdBook, MkDocs, VitePress and reveal.js",
+            Step::Browsers => "the page in Firefox and WebKit",
         }
     }
 
     /// The step without which this one would say nothing.
     pub(super) fn needs(self) -> Option<Step> {
         match self {
-            Step::Browser | Step::Reproducible | Step::Package => Some(Step::Page),
-            Step::Browsers => Some(Step::Package),
+            Step::Browser | Step::Reproducible | Step::Package | Step::Browsers => Some(Step::Page),
+            Step::Published | Step::Sites => Some(Step::Package),
             Step::Setup | Step::Format | Step::Cycles | Step::Native => None,
             Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,

@@ -3,6 +3,7 @@
 use super::*;
 
 #[test]
+#[ignore = "slow"]
 fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("#lesson/{}", lesson.name));

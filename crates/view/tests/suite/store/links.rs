@@ -166,6 +166,7 @@ fn an_address_in_words_cannot_keep_the_page_from_being_there() {
 /// Any address, however damaged by a host or a mail program, gives a page and a report of what was
 /// unreadable.
 #[test]
+#[ignore = "slow"]
 fn no_address_and_no_query_breaks_the_page() {
     const SEEDS: [&str; 8] = [
         "lesson/cut-off-leader;S1;roles",
