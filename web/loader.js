@@ -42,7 +42,7 @@ async function fetchFile(file) {
   const type = response.headers.get('content-type') ?? '';
   // A single-page application answers every path with its page.
   const isOutdated = [403, 404, 410].includes(response.status) || response.ok && type.includes('html');
-  if (isOutdated || !response.ok) throw Object.assign(new Error(`${file}: HTTP ${response.status}, ${type}`), { isOutdated });
+  if (isOutdated || !response.ok) throw Object.assign(new Error(`${file}: HTTP ${response.status}, ${type}`), { isOutdated, file });
   if (type === 'application/wasm') return WebAssembly.compileStreaming(response);
   return file.endsWith('.wasm') ? WebAssembly.compile(await response.arrayBuffer()) : response.text();
 }
@@ -168,5 +168,8 @@ try {
   const worker = location.protocol === 'https:' ? 'worker.js' : Reflect.get(globalThis, 'offlineWorker');
   if (worker && !isFramed && !run) installWorker(url(worker)).catch(() => {});
 } catch (error) {
-  fail(error, await texts);
+  // A failed import does not name its file.
+  const { file = js } = Object(error);
+  const isReloading = !file.startsWith('data:') && await Reflect.get(globalThis, 'reloadIfReplaced')?.(file);
+  if (!isReloading) fail(error, await texts);
 }

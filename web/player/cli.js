@@ -17,7 +17,7 @@ const USAGE = `Usage:
                                      adds a picture to each raft code block and embed of a built site;
                                      pages that lack the player at URL get its script; --strict fails on warnings`;
 /** The files whose names change with each build. */
-const HASHED = /^(raft-playground|page)-[0-9a-f]{8,}[._]/;
+const HASHED = /^(raft-playground|page|loader|gallery|quickjs|own(-[a-z]+)?)-[0-9a-f]{8,}[._]/;
 
 /** @param {string} message @returns {never} */
 function fail(message) {

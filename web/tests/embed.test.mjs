@@ -483,7 +483,7 @@ test('without scripts, and on paper, there is the picture that stands inside', a
 
 test('a moving picture plays until the frame is there', async (t) => {
   const moving = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9"><circle r="2"><animate attributeName="r" to="4" dur="1s" repeatCount="indefinite"/></circle></svg>';
-  const { context } = await openPage(here.browser, `${here.dist.url}gallery.css`);
+  const { context } = await openPage(here.browser, `${here.dist.url}quickjs.txt`);
   t.after(() => context.close());
   /** @type {(value?: unknown) => void} */
   let arrives = () => {};
@@ -504,7 +504,7 @@ test('a moving picture plays until the frame is there', async (t) => {
 
 test('a frame that cannot start says so, and leaves the picture where it is', async (t) => {
   const drawing = '<svg viewBox="0 0 10 10" role="img" aria-label="the moment"><circle r="5" cx="5" cy="5"/></svg>';
-  const { context } = await openPage(here.browser, `${here.dist.url}gallery.css`);
+  const { context } = await openPage(here.browser, `${here.dist.url}quickjs.txt`);
   t.after(() => context.close());
   await context.route('**/*.wasm', (route) => route.fulfill({ status: 404, body: 'gone' }));
   const pages = await servePages({

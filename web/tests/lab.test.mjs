@@ -91,7 +91,7 @@ test('the run follows the scenario text, a line leads to its moment, and a lesso
 
 test('without its download, the scenario editor is a plain field', async (t) => {
   const page = await openLab(t, here, RUN);
-  await page.route(/own-editor\.js/, (route) => route.abort());
+  await page.route(/own-editor-\w+\.js/, (route) => route.abort());
   await click(page, 'Scenario');
   await page.locator('.drawer textarea').fill('raft-scenario 1\nservers 2\n');
   await click(page, 'Run');

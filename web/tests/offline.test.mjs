@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -39,7 +39,8 @@ const there = (page) => page.locator('[data-name=server-S1]').waitFor();
 
 /** The same build once more, of another version: its loader says so. */
 async function publish(folder, word, { whole = true } = {}) {
-  const loader = join(folder, 'loader.js');
+  const name = (await readdir(folder)).find((it) => it.startsWith('loader-'));
+  const loader = join(folder, name);
   const before = await readFile(loader);
   const after = Buffer.concat([before, Buffer.from(`\ndocument.documentElement.dataset.build = '${word}';\n`)]);
   let sum = 0x811c9dc5;
@@ -47,7 +48,7 @@ async function publish(folder, word, { whole = true } = {}) {
   const worker = join(folder, 'worker.js');
   const text = (await readFile(worker, 'utf8'))
     .replace(/VERSION = '\w+'/, `VERSION = '${word}'`)
-    .replace(/'loader.js': \[\d+, \d+\]/, `'loader.js': [${after.length}, ${sum >>> 0}]`);
+    .replace(/'loader-\w+\.js': \[\d+, \d+\]/, `'${name}': [${after.length}, ${sum >>> 0}]`);
   await writeFile(worker, text);
   if (whole) await writeFile(loader, after);
 }

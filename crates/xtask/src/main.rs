@@ -27,6 +27,7 @@ mod split;
 mod styles;
 mod test;
 mod tree;
+mod versions;
 mod workspace;
 
 use command::Command;
@@ -70,10 +71,10 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
             first::write()?;
             loader::write()?;
             minify::write()?;
-            offline::write()?;
-            // After the list of the service worker, which would load it for everybody.
             setup::quickjs::copy_to(&offline::stage()?)?;
             setup::editor::bundle_into(&offline::stage()?)?;
+            versions::write()?;
+            offline::write()?;
             notices::write("web", setup::wasm_target()?, &offline::stage()?)?;
         }
         Command::Install => package::install()?,

@@ -9,8 +9,11 @@ use std::path::{Path, PathBuf};
 const STAGE: &str = "TRUNK_STAGING_DIR";
 /// Set during development: the service worker then keeps nothing, and deletes what it kept.
 pub(crate) const WORKED_ON: &str = "RAFT_PLAYGROUND_WORKED_ON";
-/// The files that the service worker does not keep: itself, types for editors, and the copy of the page.
-const NOT_KEPT: [&str; 3] = ["worker.js", "embed.d.ts", "index.htm"];
+/// The start of each name that the service worker does not keep: itself, types for editors, and the large files of the
+/// exercises, which few readers need.
+const NOT_KEPT: [&str; 4] = ["worker.js", "embed.d.ts", "quickjs", "own-editor"];
+/// A copy of the page, which it does not keep either.
+const COPY: &str = "index.htm";
 
 /// The folder in which Trunk assembles a build.
 pub(crate) fn stage() -> Outcome<PathBuf> {
@@ -22,7 +25,7 @@ pub(crate) fn stage() -> Outcome<PathBuf> {
 pub(crate) fn write() -> Outcome {
     let stage = stage()?;
     // `embed.js` loads this copy from hosts that redirect both `raft/` and `raft/index.html` to `raft`.
-    let copy = fs::copy(stage.join("index.html"), stage.join("index.htm"));
+    let copy = fs::copy(stage.join("index.html"), stage.join(COPY));
     copy.map_err(|why| format!("index.htm: {why}"))?;
     let source = project::root().join("web/worker.js");
     let program =
@@ -42,7 +45,7 @@ fn list(folder: &Path, program: &str) -> Outcome<String> {
     for entry in fs::read_dir(folder).map_err(describe_error)? {
         let entry = entry.map_err(describe_error)?;
         let name = entry.file_name().to_string_lossy().into_owned();
-        if !NOT_KEPT.contains(&name.as_str()) {
+        if name != COPY && !NOT_KEPT.iter().any(|start| name.starts_with(start)) {
             files.push((name, fs::read(entry.path()).map_err(describe_error)?));
         }
     }

@@ -86,6 +86,6 @@ async function fileIn(folder, below) {
   return file.startsWith(top + sep) ? file : undefined;
 }
 
-function typeOf(file) {
+export function typeOf(file) {
   return TYPES[extname(file)] ?? 'application/octet-stream';
 }
