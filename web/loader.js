@@ -55,9 +55,17 @@ async function download(name) {
     request.catch(() => requests.delete(file));
     return request;
   }));
+  if (name === 'tool-styles' && !complete.has(name)) addStyles(String(contents[0]));
   complete.set(name, contents);
   if (name in LANGUAGES) keepOffline(name);
   return contents;
+}
+
+/** Applies styles after all others. @param {string} text */
+function addStyles(text) {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(text);
+  document.adoptedStyleSheets.push(sheet);
 }
 
 /** Asks the service worker to keep a language, which it does not do for readers of the others. @param {string} code */
@@ -155,8 +163,8 @@ try {
   // The program continues from the moment that is shown.
   painted?.ready.then(() => { root.dataset.since = String(painted.startTime); }, () => {});
   const screen = firstDownload();
-  // `web/src/root.rs` has the same rule.
-  const needsLessons = screen && !(query.has('embed') && location.hash.startsWith('#scenario/'));
+  // `web/src/root.rs` decides; this only saves a round trip.
+  const needsLessons = screen && (history.state || /^#(lesson|own|continue)\b/.test(location.hash));
   const [{ default: start }, program] = await Promise.all([
     import(url(js)), fetchFile(url(wasm)), screen && download(screen), needsLessons && download('lessons'),
     download(language).catch(() => {}), texts.then(translate),

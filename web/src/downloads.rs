@@ -66,11 +66,6 @@ pub(crate) async fn lessons() -> Result<(), Failure> {
     if has_lessons() || install() { Ok(()) } else { Err(Failure::Outdated) }
 }
 
-/// True if an address may name a lesson, as a share link can. A whole scenario cannot.
-pub(crate) fn may_name_lesson(fragment: &str) -> bool {
-    !fragment.starts_with("scenario/")
-}
-
 /// The language, if its texts have arrived; otherwise English.
 pub(crate) fn usable(language: Language) -> Language {
     let texts = || {

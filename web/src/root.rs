@@ -7,9 +7,9 @@ use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
 use crate::{flight, own, page, shell, tools, workers};
 use gloo_timers::callback::Timeout;
+use scenario::internal::has_lessons;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::embed::Embed;
 use view::internal::Route;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Event};
@@ -19,6 +19,12 @@ split!(
     player,
     fn lab() -> Entry {
         |element, _| page::open(element, None)
+    }
+);
+split!(
+    player,
+    fn lab_needs_lessons() -> bool {
+        page::needs_lessons()
     }
 );
 split!(
@@ -115,6 +121,7 @@ impl Root {
         }
         let entry = match route {
             Route::Front => return self.show(self.front()),
+            Route::Lab if self.screen.borrow().is_some() && !has_lessons() => None,
             Route::Lab => self.lab.get(),
             Route::Exercise => self.exercises.get(),
         };
@@ -137,11 +144,14 @@ impl Root {
     }
 
     async fn load(self: Rc<Self>, route: Route) -> Result<(), Failure> {
-        if Embed::of(&ports::query()).is_none() || downloads::may_name_lesson(&ports::address().1) {
+        // Only a page that opens in the lab can do without the lessons.
+        let opens_in_lab = route == Route::Lab && self.screen.borrow().is_none();
+        if !opens_in_lab || lab_needs_lessons().await? {
             // The lessons arrive together with the program, not after it.
             downloads::prefetch(if route == Route::Exercise { "exercises" } else { "player" });
             downloads::lessons().await?;
         }
+
         match route {
             Route::Front => {}
             Route::Lab => self.lab.set(Some(lab().await?)),

@@ -42,7 +42,7 @@ test('the first screen plays without any other download, and a click on the lab 
 });
 
 test('an embed downloads the player and the card, and a tool or the lessons only if it may show them', async (t) => {
-  for (const [address, others] of [[`?embed${SCENARIO}`, []], [`?embed&panels=cluster,logs,why,client,timeline,roles${LINK}`, ['lessons']]]) {
+  for (const [address, others] of [[`?embed${SCENARIO}`, []], [`?embed&panels=cluster,logs,why,client,timeline,roles${LINK}`, []], ['?embed#lesson/clean-election', ['lessons']]]) {
     const { page, names } = await open(t, address);
     await page.locator('[data-name=server-S1]').click();
     await page.keyboard.press('c');
@@ -85,6 +85,19 @@ test('a link plays without the tools, and a click on one is handled when it arri
   await becomes(() => page.locator('.clock').textContent(), (it) => it !== before);
   answer();
   await page.locator('.drawer .cm-content').waitFor();
+});
+
+test('a link plays without the lessons, and one into a lesson waits for them', async (t) => {
+  const { page, answer } = await open(t, LINK, /_lessons\.txt$/);
+  await page.locator('[data-name=server-S1]').waitFor();
+  await page.evaluate(() => { location.hash = 'lesson/cut-off-leader;lab'; });
+  await page.getByRole('status').getByText('Loading…').waitFor();
+  answer();
+  await page.locator('.lesson .name').getByText('A cut-off leader').waitFor();
+
+  await button(page, 'Share').click();
+  const received = await open(t, await page.locator('dialog input[type=text]').first().inputValue());
+  await received.page.getByText('A cut-off leader').first().waitFor();
 });
 
 test('keys inject faults before the card arrives, and a menu then opens with the focus', async (t) => {

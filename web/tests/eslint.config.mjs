@@ -9,8 +9,9 @@ const OLDER = [
   'crates/playground/package/*.js',
   'web/{embed,worker}.js',
   'web/gallery/**',
-  'web/styles/{broken,cluster,compare,controls,drawer,embed,film,front,layout}.css',
+  'web/styles/{broken,cluster,compare,controls,drawer,embed,front,layout}.css',
   'web/styles/{learning,menu,narrow,own-log,painted,panels,start,timeline,tokens}.css',
+  'web/styles/tools/{drawer,film,learning,own-log}.css',
   'web/tests/{address,axe,broken,drawer,embed,fit,keys,mechanisms,offline}.test.mjs',
   'web/tests/{page,start,support,survive,timeline}.test.mjs',
   'web/tests/release/{book,package,parity}.test.mjs',
@@ -53,7 +54,7 @@ export default [
     files: ['web/{own,editor,course}/*.js', 'web/{loader,parts,thread}.js'],
     languageOptions: {
       globals: Object.fromEntries([
-        'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',
+        'CSSStyleSheet', 'HTMLElement', 'NodeFilter', 'TextEncoder', 'URLSearchParams', 'WebAssembly',
         'addEventListener', 'history', 'localStorage', 'navigator', 'postMessage', 'queueMicrotask',
       ].map((name) => [name, 'readonly'])),
     },

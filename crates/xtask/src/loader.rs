@@ -1,11 +1,13 @@
-//! The data files of the page, with the lessons and each language, and the texts of the loader.
+//! The data files of the page, with the tools' styles, the lessons and each language, and the texts of the loader.
 
-use crate::{Outcome, languages, offline, project, split};
+use crate::{Outcome, languages, offline, project, split, styles};
 use serde_json::{Map, Value};
 use std::fs;
 
 /// Writes the data files, and the English texts into the loader.
 pub(crate) fn write() -> Outcome {
+    add("tool-styles", "tools.css", &styles::of_tools()?)?;
+
     let lessons = lessons()?;
     let mut all = Map::new();
     let library = lessons.iter().map(|(name, text)| format!("\n#lesson {name}\n{text}"));

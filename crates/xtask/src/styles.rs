@@ -5,7 +5,7 @@ use crate::{Outcome, minify, project};
 use std::fs;
 
 /// In the order in which they apply.
-const FILES: [&str; 31] = [
+const FILES: [&str; 30] = [
     "tokens",
     "layout",
     "controls",
@@ -22,7 +22,6 @@ const FILES: [&str; 31] = [
     "menu",
     "broken",
     "learning",
-    "film",
     "share",
     "narrow",
     "card",
@@ -39,16 +38,27 @@ const FILES: [&str; 31] = [
     "download",
 ];
 
+/// The files in `tools`, which are downloaded with the tools, and apply after all others.
+const OF_TOOLS: [&str; 5] = ["drawer", "learning", "film", "own-log", "editor"];
+
+/// The styles that only the tools need.
+pub(crate) fn of_tools() -> Outcome<String> {
+    join("web/styles/tools", &OF_TOOLS)
+}
+
+/// Concatenates and minifies these files of a folder.
+fn join(folder: &str, names: &[&str]) -> Outcome<String> {
+    let mut all = String::new();
+    for name in names {
+        let file = project::root().join(folder).join(name).with_extension("css");
+        all += &fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+    }
+    minify::styles(&all)
+}
+
 /// Writes `target/page.css`, if that changes it.
 pub(crate) fn write() -> Outcome {
-    let folder = project::root().join("web/styles");
-    let mut all = String::new();
-    for name in FILES {
-        let file = folder.join(name).with_extension("css");
-        let text = fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
-        all += &text;
-    }
-    let all = minify::styles(&all)?;
+    let all = join("web/styles", &FILES)?;
     let page = project::root().join("target/page.css");
     if fs::read_to_string(&page).is_ok_and(|old| old == all) {
         return Ok(());
@@ -63,14 +73,17 @@ mod tests {
 
     #[test]
     fn no_file_of_styles_is_forgotten() {
-        let folder = fs::read_dir(project::root().join("web/styles")).unwrap();
-        let mut there: Vec<String> = folder
-            .flatten()
-            .map(|entry| entry.path().file_stem().unwrap().to_string_lossy().into_owned())
-            .collect();
-        let mut named = FILES.map(String::from).to_vec();
-        there.sort();
-        named.sort();
-        assert_eq!(there, named);
+        for (folder, names) in [("web/styles", &FILES[..]), ("web/styles/tools", &OF_TOOLS)] {
+            let mut there: Vec<String> = fs::read_dir(project::root().join(folder))
+                .unwrap()
+                .flatten()
+                .filter(|entry| entry.path().is_file())
+                .map(|entry| entry.path().file_stem().unwrap().to_string_lossy().into_owned())
+                .collect();
+            let mut named = names.to_vec();
+            there.sort();
+            named.sort_unstable();
+            assert_eq!(there, named);
+        }
     }
 }

@@ -31,6 +31,8 @@ mod tabs;
 mod texts;
 mod waiting;
 
+pub(crate) use opening::needs_lessons;
+
 use crate::screen::{DroppedFile, Screen};
 use app::App;
 use events::AppMsg;

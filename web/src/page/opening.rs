@@ -1,6 +1,7 @@
 //! The state with which the lab begins.
 
 use crate::{downloads, ports, single_file};
+use scenario::Run;
 use view::embed::Embed;
 use view::internal::Toolbox;
 use view::msg::{DrawerMsg, Msg};
@@ -23,6 +24,22 @@ pub(super) fn visit_at(fragment: &str) -> Option<Visit> {
 /// The run of an address without a visit. Without a last run, a new cluster opens.
 pub(super) fn run_at(fragment: &str) -> &str {
     if fragment == ports::CONTINUE { "" } else { fragment }
+}
+
+/// True if the lessons must be there before the lab opens at the present address.
+pub(crate) fn needs_lessons() -> bool {
+    let (_, fragment) = ports::address();
+    ports::has_kept() || fragment == ports::CONTINUE || names_lesson(&fragment)
+}
+
+/// True if a run is a lesson of the course, or a share link into one.
+pub(super) fn names_lesson(run: &str) -> bool {
+    let Ok(opened) = scenario::internal::open_built_in(run.as_bytes()) else { return false };
+    match opened.run {
+        Run::Lesson(_) => true,
+        Run::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),
+        Run::Greeting | Run::Fresh(_) | Run::Scenario(_) => false,
+    }
 }
 
 /// Opens what the address, the history or the file names.

@@ -3,6 +3,7 @@
 use super::app::App;
 use super::events::AppMsg;
 use super::host::FromHost;
+use super::opening::names_lesson;
 use crate::downloads::{self, Request};
 use scenario::internal::has_lessons;
 use scenario::say;
@@ -21,8 +22,7 @@ enum Texts {
 
 /// The texts that a message needs and that have not arrived.
 fn missing(msg: &AppMsg) -> Option<Texts> {
-    let lessons =
-        |run: &str| (!has_lessons() && downloads::may_name_lesson(run)).then_some(Texts::Lessons);
+    let lessons = |run: &str| (!has_lessons() && names_lesson(run)).then_some(Texts::Lessons);
     let language = |it: Language| (downloads::usable(it) != it).then_some(Texts::Language(it));
     #[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run or choose a language")]
     match msg {
@@ -30,6 +30,11 @@ fn missing(msg: &AppMsg) -> Option<Texts> {
         AppMsg::Intent(Intent::Msg(Msg::Fragment(run)))
         | AppMsg::Host(FromHost::Asked(Asked { ask: Question::Open, with: run, .. })) => {
             lessons(run)
+        }
+        AppMsg::Intent(Intent::Msg(Msg::Return(visit) | Msg::Reload(visit)))
+            if !has_lessons() && visit.names_lesson() =>
+        {
+            Some(Texts::Lessons)
         }
         AppMsg::Host(FromHost::Asked(Asked { ask: Question::Set, with, .. })) => {
             language(words::of_codes([with.to_ascii_lowercase().strip_prefix("lang=")?.trim()])?)

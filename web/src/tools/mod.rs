@@ -15,7 +15,7 @@ mod story;
 mod table;
 pub(crate) mod tool;
 
-use crate::downloads::Failure;
+use crate::downloads::{self, Failure};
 use crate::split::split;
 use std::rc::Rc;
 use tool::Tool;
@@ -62,9 +62,23 @@ split!(
 pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
     match group {
         ToolGroup::Card => card().await,
-        ToolGroup::Tools => tools().await,
-        ToolGroup::Import => log_import().await,
+        ToolGroup::Tools => {
+            load_shared("tools").await?;
+            tools().await
+        }
+        ToolGroup::Import => {
+            load_shared("import").await?;
+            log_import().await
+        }
     }
+}
+
+/// Downloads the styles and the lessons that the tools use, beside the download with their code.
+async fn load_shared(download: &'static str) -> Result<(), Failure> {
+    downloads::prefetch(download);
+    downloads::prefetch("lessons");
+    downloads::fetch("tool-styles").await?;
+    downloads::lessons().await
 }
 
 /// Runs a search in a worker.

@@ -238,7 +238,7 @@ class Watch {
   /** What was asked for after the page was loaded. The page's own downloads come on demand, or on a busy
    * machine after a silence; `downloads.test.mjs` checks those. */
   get lateRequests() {
-    return this.requests.slice(this.#countWhenLoaded).filter(({ url }) => !/\/(raft-playground-\w{8}_[\w-]+\.(wasm|txt)|own-editor-\w{8}\.js)$/.test(url));
+    return this.requests.slice(this.#countWhenLoaded).filter(({ url }) => !/\/(raft-playground-\w{8}_[\w-]+\.(wasm|txt|css)|own-editor-\w{8}\.js)$/.test(url));
   }
 
   /** Fails if the page did anything that it must never do, and says what. */

@@ -148,6 +148,13 @@ impl Visit {
         )
     }
 
+    /// True if it, or a state that Undo returns to, is in a lesson of the course.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn names_lesson(&self) -> bool {
+        self.lesson.is_some() || self.undo.iter().any(|(_, before)| before.names_lesson())
+    }
+
     /// True if both show the same moment with other pins.
     #[doc(hidden)]
     #[must_use]
