@@ -8,7 +8,7 @@ use explore::internal::is_limit;
 use scenario::internal::Warning;
 use scenario::limits::MAX_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
-use sim::Property;
+use sim::{Property, World};
 use std::time::Duration;
 
 /// A failed expectation or a broken property.
@@ -135,12 +135,25 @@ pub(crate) fn examine(
     let stop = judgement.as_ref().filter(|it| matches!(it.outcome, Judged::Stopped { .. }));
     let cut = stop.map(|it| Scenario { end: it.at.0, expects: Vec::new(), ..scenario.clone() });
     let played = own::play(server.as_ref(), cut.as_ref().unwrap_or(&scenario), scenario::play)?;
-    let mut failures = verdict(&scenario, &played, language);
+    let mut failures = verdict(&scenario, &played);
     let mut remarks = match cut {
         None => own::play(server.as_ref(), &scenario, |it| warnings(it, language))?,
         Some(_) => Vec::new(),
     };
     remarks.extend(line_warnings(source, &scenario, language));
+    for Unlisted { property, sentence, is_required } in unlisted(&scenario, &played.world, language)
+    {
+        if is_required {
+            failures.push(Failed::new(None, &format!("always {}", property.id()), sentence));
+        } else {
+            remarks.push(scenario::say!(
+                language,
+                "unlisted-violation",
+                property = property.id(),
+                sentence = sentence
+            ));
+        }
+    }
     if let Some((logs, flaw)) = sim::internal::table::impossible_start(&scenario.script.settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, language);
         let start = playback::internal::table::unsupported(
@@ -218,8 +231,8 @@ fn unmet(source: &Source, server: Option<&Server>) -> Vec<Failed> {
     missing.collect()
 }
 
-/// The failed expectations, and the broken properties of a run in which every rule is on.
-fn verdict(scenario: &Scenario, played: &Played, language: Language) -> Vec<Failed> {
+/// The failed expectations.
+fn verdict(scenario: &Scenario, played: &Played) -> Vec<Failed> {
     let failed = played.verdicts.iter().filter_map(|verdict| {
         let found = verdict.found.clone()?;
         let line = Some(verdict.line).filter(|line| 0 < *line);
@@ -235,30 +248,49 @@ fn verdict(scenario: &Scenario, played: &Played, language: Language) -> Vec<Fail
         );
         failed.push(Failed::no_verdict(&expected, &found));
     }
+    failed
+}
+
+/// A violated property that no expectation names.
+struct Unlisted {
+    property: Property,
+    sentence: String,
+    /// True if the scenario fails for it.
+    is_required: bool,
+}
+
+/// The safety properties that a run with all its rules violates, and that its scenario does not name.
+fn unlisted(scenario: &Scenario, world: &World, language: Language) -> Vec<Unlisted> {
     // Without all rules a property may break; that is what such a run shows. A user server has no
     // rules to switch off.
-    if !played.world.settings().raft.off.is_empty() && played.world.settings().own.is_none() {
-        return failed;
+    if !world.settings().raft.off.is_empty() && world.settings().own.is_none() {
+        return Vec::new();
     }
-    let is_named = |property: Property| {
-        let mut claims = scenario.expects.iter().map(|expect| &expect.claim);
-        claims.any(|claim| match claim {
-            Claim::Breaks(_, named) => *named == property,
-            Claim::Always(named) => named.is_none_or(|named| named == property),
-            Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
-        })
-    };
-    let mut reported: Vec<Property> = Vec::new();
-    for (record, violation) in played.world.broken() {
+
+    let mut all: Vec<Unlisted> = Vec::new();
+    for (record, violation) in world.broken() {
         let property = violation.property;
         // An event in time depends on the network, and is a matter of expectations.
-        if property.is_of_time() || is_named(property) || reported.contains(&property) {
+        let is_known = all.iter().any(|it| it.property == property);
+        if property.is_of_time() || is_known || names(scenario, property) {
             continue;
         }
-        reported.push(property);
-        let found =
-            scenario::internal::explain_violation_in(&played.world, *record, violation, language);
-        failed.push(Failed::new(None, &format!("always {}", property.id()), found));
+
+        let mut violations = world.broken().iter().filter(|(_, it)| it.property == property);
+        let is_required =
+            *record > 0 && violations.any(|(_, it)| !sim::internal::is_secondary(world, it));
+        let sentence =
+            scenario::internal::explain_violation_in(world, *record, violation, language);
+        all.push(Unlisted { property, sentence, is_required });
     }
-    failed
+    all
+}
+
+/// True if an expectation is about this property.
+fn names(scenario: &Scenario, property: Property) -> bool {
+    scenario.expects.iter().any(|expect| match expect.claim {
+        Claim::Breaks(_, named) => named == property,
+        Claim::Always(named) => named.is_none_or(|named| named == property),
+        Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
+    })
 }

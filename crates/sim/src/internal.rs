@@ -235,6 +235,28 @@ pub fn set_manual(is_on: bool) -> Option<Act> {
     set("manual", Amount::Switch(is_on))
 }
 
+/// True if a violation is in the initial state, or only the run's whole history shows it. Scenarios need not list those.
+#[must_use]
+pub fn is_secondary(world: &World, violation: &crate::check::properties::Violation) -> bool {
+    world.cluster.checks.secondary.contains(violation)
+}
+
+/// The entry that was committed first at an index.
+#[must_use]
+pub fn committed_entry(world: &World, index: raft::Index) -> Option<raft::Entry> {
+    world.cluster.checks.committed_entry(index)
+}
+
+/// The entry at an index of a server's log, or the one whose effect its snapshot has in that place.
+#[must_use]
+pub fn entry_at(world: &World, server: raft::NodeId, index: raft::Index) -> Option<raft::Entry> {
+    let state = raft::internal::persistent(world.server(server)?.node());
+    match state.log.entry(index) {
+        Some(entry) => Some(entry.clone()),
+        None => world.cluster.checks.snapshot_entry(server, state, index),
+    }
+}
+
 /// The history that the safety checks remember.
 #[must_use]
 pub fn monitor(world: &World) -> Monitor {

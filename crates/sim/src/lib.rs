@@ -14,7 +14,7 @@
 //! - A script gives the same records in every build (`tests/parity.rs`, and
 //!   `web/tests/release/parity.test.mjs` for wasm).
 //! - Adding an action does not change unrelated random values (`an_added_act_draws_nothing_anew`).
-//! - The checks find the paper's five properties violated exactly when an oracle does that reads
+//! - The checks find each safety property violated exactly when an oracle does that reads
 //!   only the servers' states (`tests/suite/second_judge.rs`).
 //! - With all rules enabled, random faults never violate a checked property
 //!   (`tests/suite/storms.rs`).

@@ -11,6 +11,7 @@ mod free_form;
 mod outages;
 mod own;
 mod prints;
+mod properties;
 mod readings;
 mod show;
 mod symptom_lines;

@@ -409,7 +409,12 @@ pub fn explain_named(
     language: Language,
 ) -> String {
     let Violation { property, term, index, .. } = violation;
-    let form = other.map_or("none", |other| if other == server { "same" } else { "" });
+    let form = match other {
+        None if *property == sim::Property::ReadsAreCurrent && index.0 == 0 => "contradicts",
+        None => "none",
+        Some(other) if other == server => "same",
+        Some(_) => "",
+    };
     let other = other.unwrap_or_else(|| language.part("property", "other", 0));
     let values = Values::default().with("server", server).with("other", other);
     let line = nth(row_text(language, "property", property.id(), form), 2);

@@ -11,7 +11,8 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use raft::{Index, Payload};
+use raft::{Entry, Index, Payload};
+use sim::internal::entry_at;
 use sim::{Outcome, Property, RequestLife, RequestStatus, Response, Server, Time, World};
 
 /// An expectation that did not come true.
@@ -85,8 +86,14 @@ pub fn play(scenario: &Scenario) -> Played {
 
 fn verdicts_within(scenario: &Scenario, max: u64) -> (Vec<Verdict>, Play<'_>) {
     let mut play = Play::new(&scenario.script, max);
-    // The record at which each property broke first.
-    let mut broke: Vec<(Time, Property)> = Vec::new();
+    // The time of each violation, starting with those of the initial state.
+    let mut broke: Vec<(Time, Property)> = play
+        .world()
+        .broken()
+        .iter()
+        .map(|(_, violation)| (Time::ZERO, violation.property))
+        .collect();
+
     let verdict = |expect: &Expect| Verdict {
         line: expect.line.0,
         expected: expect.claim.to_string(),
@@ -249,28 +256,31 @@ fn fate_of(request: &RequestLife) -> RequestFate {
     }
 }
 
+/// Compares the members' logs, including the entries that their snapshots have replaced.
 fn logs_equal(world: &World) -> Result<(), String> {
     let members = world.members();
-    let mut members = world.servers().iter().filter(|it| members.contains(it.node().id()));
+    let mut members =
+        world.servers().iter().map(Server::node).filter(|it| members.contains(it.id()));
     let Some(first) = members.next() else { return Ok(()) };
+
     for other in members {
-        let ours = first.node().log();
-        let theirs = other.node().log();
-        let last = ours.last_index().max(theirs.last_index());
-        let differs = |index: &Index| ours.entry(*index) != theirs.entry(*index);
-        // Entries that a snapshot replaced were committed: no log can differ there.
-        let compacted = ours.compacted().index.max(theirs.compacted().index);
-        if let Some(index) = (compacted.0 + 1..=last.0).map(Index).find(differs) {
-            let one = format!("{} {}", first.node().id(), entry(first, index));
-            let two = format!("{} {}", other.node().id(), entry(other, index));
-            return Err(format!("at index {index} {one} and {two}"));
+        let last = first.log().last_index().max(other.log().last_index());
+        for index in (1..=last.0).map(Index) {
+            let ours = entry_at(world, first.id(), index);
+            let theirs = entry_at(world, other.id(), index);
+            let is_in_both = index <= first.log().last_index().min(other.log().last_index());
+            if ours != theirs || !is_in_both {
+                let ours = format!("{} {}", first.id(), describe(ours));
+                let theirs = format!("{} {}", other.id(), describe(theirs));
+                return Err(format!("at index {index} {ours} and {theirs}"));
+            }
         }
     }
     Ok(())
 }
 
-fn entry(server: &Server, index: Index) -> String {
-    let Some(entry) = server.node().log().entry(index) else { return "no entry".into() };
+fn describe(entry: Option<Entry>) -> String {
+    let Some(entry) = entry else { return "no entry".into() };
     let what = match &entry.payload {
         Payload::Noop => "a no-op".into(),
         Payload::Configuration(_) => "a configuration".into(),

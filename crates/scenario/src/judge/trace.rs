@@ -27,12 +27,22 @@ const REASONS: usize = TIMES + 5;
 const REASON: usize = 50;
 const CONSEQUENCE: usize = 35;
 
+/// Writes a violation of the world's last record, or of its initial state.
+fn write_violation(text: &mut String, world: &sim::World, violation: &sim::Violation) {
+    let sentence = explain_violation_in(world, world.record().number, violation, Language::ENGLISH);
+    let _ = writeln!(text, "{:REASONS$}VIOLATED {}: {sentence}", "", violation.property.id());
+}
+
 /// Plays a scenario to its end, and returns its trace.
 #[must_use]
 pub fn trace(scenario: &Scenario) -> String {
     let mut text = String::new();
     let mut play = Play::new(&scenario.script, MAX_RECORDS);
     let mut notes = scenario.notes.iter().peekable();
+    for (_, violation) in play.world().broken() {
+        write_violation(&mut text, play.world(), violation);
+    }
+
     let mut quiet = 0;
     while play.step(scenario.end).is_some() {
         let record = play.world().record();
@@ -49,10 +59,8 @@ pub fn trace(scenario: &Scenario) -> String {
             write_skipped(&mut text, &mut quiet);
             // Writing into a String cannot fail.
             let _ = write_record(&mut text, record);
-            for it in &record.followed.violations {
-                let sentence =
-                    explain_violation_in(play.world(), record.number, it, Language::ENGLISH);
-                let _ = writeln!(text, "{:REASONS$}VIOLATED {}: {sentence}", "", it.property.id());
+            for violation in &record.followed.violations {
+                write_violation(&mut text, play.world(), violation);
             }
             for line in printed {
                 let _ =

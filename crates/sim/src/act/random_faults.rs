@@ -88,7 +88,7 @@ pub(crate) fn inject(cluster: &mut Cluster, consequences: &mut Consequences) -> 
     let acts = (0..TRIES).filter_map(|attempt| chance.act(attempt));
     let act = acts.into_iter().find(|act| act.allows(cluster).is_ok());
     let done = act.filter(|act| act.perform(cluster, consequences).is_ok());
-    cluster.check_durability(consequences);
+    cluster.check_action(consequences);
     schedule_next(cluster);
     done
 }

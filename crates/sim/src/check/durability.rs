@@ -1,38 +1,212 @@
-//! Durability: a committed entry is on the disks of a majority (§5.3), and no acknowledged write is
-//! lost. Checked whenever that may change: at a commit, a disk write and the loss of a disk.
+//! Durability: a committed entry is on the disks of a majority (§5.3), and no acknowledged write is lost.
+//!
+//! By Log Matching the latest entry speaks for all earlier ones. Where that fails, every entry is looked for.
 
 use crate::check::properties::{Checks, Property, Violation};
+use crate::machine::state::Asked;
 use crate::server::state::Server;
 use alloc::vec::Vec;
-use raft::{Configuration, Index, NodeSet, Term, VoteResult};
+use raft::internal::persistent;
+use raft::{Chunked, Configuration, Entry, Index, NodeSet, Payload, Persistent, Term, VoteResult};
 
-/// The state of the durability check.
-#[derive(Clone, Copy, Debug, Default)]
+/// The state of the durability checks.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Durability {
-    /// The last acknowledged write.
+    /// The latest entry for which a server has replied.
     acknowledged: (Index, Term),
-    /// The configuration of the server that first learned of the last commit.
-    configuration: Configuration,
-    /// True if the last committed entry is on too few disks. Reported once, until it is on enough
-    /// again.
+    /// The writes that clients know to be done, apart from those that were reported as lost.
+    writes: Chunked<(Index, Entry)>,
+    /// The configurations under which entries were committed, each with the first such index. The last is in force.
+    configurations: Vec<(Index, Configuration)>,
+    /// True if the last committed entry is on too few disks. Reported once, until it is on enough again.
     is_short: bool,
-    /// True if an acknowledged write is lost.
-    is_gone: bool,
+    /// The last committed index, and the number of conflicts, at the previous check.
+    checked: (Index, usize),
+    /// True if a log or a disk may have lost an entry since then.
+    may_have_lost: bool,
 }
 
 impl Durability {
-    /// The index of the last acknowledged write.
+    /// The index of the latest entry for which a server has replied.
     pub(crate) const fn acknowledged(&self) -> Index {
         self.acknowledged.0
     }
 
-    /// A server of this configuration is the first to know that something is committed.
-    pub(crate) const fn on_commit(&mut self, configuration: Configuration) {
-        self.configuration = configuration;
+    /// Records that a server of this configuration is the first to commit the entries from `first` on.
+    pub(crate) fn on_commit(&mut self, first: Index, configuration: Configuration) {
+        if self.configurations.last().is_none_or(|(_, last)| *last != configuration) {
+            self.configurations.push((first, configuration));
+            self.may_have_lost = true;
+        }
     }
 
     pub(crate) fn on_acknowledged(&mut self, index: Index, term: Term) {
         self.acknowledged = self.acknowledged.max((index, term));
+    }
+
+    /// Records a write whose acknowledgement has reached its client.
+    pub(crate) fn on_write_done(&mut self, index: Index, entry: Entry) {
+        self.writes.push((index, entry));
+    }
+
+    /// Records that entries may have been removed from a log or a disk.
+    pub(crate) const fn on_removal(&mut self) {
+        self.may_have_lost = true;
+    }
+
+    /// Checks whatever has been committed or removed since the previous check. The servers in `unknown` started with
+    /// logs that nobody knows.
+    pub(crate) fn check(
+        &mut self,
+        checks: &mut Checks,
+        servers: &[Server],
+        unknown: NodeSet,
+        broken: &mut Vec<Violation>,
+    ) {
+        let commits = (checks.committed_through(), checks.conflicts().len());
+        if self.checked == commits && !self.may_have_lost {
+            return;
+        }
+
+        self.check_last_commit(checks, servers, broken);
+        if self.may_have_lost {
+            self.checked = (Index::ZERO, 0);
+        }
+        if checks.compares_every_entry() {
+            self.check_every_commit(checks, servers, unknown, broken);
+        }
+        if self.may_have_lost {
+            self.check_writes(checks, servers, broken);
+        }
+
+        self.checked = commits;
+        self.may_have_lost = false;
+    }
+
+    /// Checks the commits of an initial state.
+    pub(crate) fn check_start(
+        &mut self,
+        checks: &mut Checks,
+        servers: &[Server],
+        unknown: NodeSet,
+        broken: &mut Vec<Violation>,
+    ) {
+        self.checked = (Index::ZERO, 0);
+        self.check_every_commit(checks, servers, unknown, broken);
+    }
+
+    /// The configuration under which an index was committed.
+    fn configuration_at(&self, index: Index) -> Configuration {
+        let found = self.configurations.iter().rfind(|(first, _)| *first <= index);
+        found.map(|(_, configuration)| *configuration).unwrap_or_default()
+    }
+
+    fn check_last_commit(
+        &mut self,
+        checks: &Checks,
+        servers: &[Server],
+        broken: &mut Vec<Violation>,
+    ) {
+        let last = checks.committed_through();
+        let Some(term) = checks.committed_term(last) else { return };
+
+        let holders = disks_with(servers, last, &|_, disk| checks.holds(&disk.log, last, term));
+        let is_short = !is_majority(&self.configuration_at(last), holders);
+        if is_short && !self.is_short {
+            broken.extend(violation(Property::CommittedIsKept, servers, holders, last, term));
+        }
+        self.is_short = is_short;
+    }
+
+    /// Looks for each unchecked commit on a majority: of the members that committed it, or of the present ones.
+    #[inline(never)]
+    fn check_every_commit(
+        &self,
+        checks: &mut Checks,
+        servers: &[Server],
+        unknown: NodeSet,
+        broken: &mut Vec<Violation>,
+    ) {
+        if checks.is_violated(Property::CommittedIsKept) {
+            return;
+        }
+
+        let (checked_through, checked_conflicts) = self.checked;
+        let last = checks.committed_through();
+        let mut commits = Vec::new();
+        for index in (checked_through.0 + 1..=last.0).map(Index) {
+            if let Some(entry) = checks.committed_entry(index) {
+                commits.push((index, entry, self.configuration_at(index), None));
+            }
+        }
+        for conflict in &checks.conflicts()[checked_conflicts..] {
+            commits.push((
+                conflict.index,
+                conflict.entry.clone(),
+                conflict.configuration,
+                Some(conflict.by),
+            ));
+        }
+
+        let present = self.configuration_at(last);
+        for (index, entry, configuration, dissenter) in commits {
+            let holders = unknown.or(disks_with(servers, index, &|server, disk| {
+                checks.contains(server.node.id(), disk, index, &entry)
+            }));
+            if !is_majority(&configuration, holders)
+                && !is_majority(&present, holders)
+                && let Some(short) =
+                    violation(Property::CommittedIsKept, servers, holders, index, entry.term)
+            {
+                // Of several entries at one index, the server that committed it tells which is meant.
+                let short = Violation {
+                    server: dissenter.unwrap_or(short.server),
+                    other: dissenter,
+                    ..short
+                };
+                return checks.report_secondary(short, broken);
+            }
+        }
+    }
+
+    /// Reports the latest of the writes that no server has any more, and forgets them all.
+    #[inline(never)]
+    fn check_writes(
+        &mut self,
+        checks: &mut Checks,
+        servers: &[Server],
+        broken: &mut Vec<Violation>,
+    ) {
+        let (latest, term) = self.acknowledged;
+        let has_latest =
+            is_anywhere(servers, latest, &|_, state| checks.holds(&state.log, latest, term));
+        if has_latest && !checks.compares_every_entry() {
+            return;
+        }
+
+        let mut kept = Chunked::default();
+        let mut lost = None;
+        for (index, entry) in self.writes.iter_from(0) {
+            if is_kept(checks, servers, *index, entry) {
+                kept.push((*index, entry.clone()));
+            } else {
+                lost = violation(
+                    Property::AcknowledgedIsKept,
+                    servers,
+                    NodeSet::EMPTY,
+                    *index,
+                    entry.term,
+                );
+            }
+        }
+
+        let Some(lost) = lost else { return };
+        self.writes = kept;
+        if has_latest {
+            checks.report_secondary(lost, broken);
+        } else {
+            broken.push(lost);
+        }
     }
 }
 
@@ -41,44 +215,60 @@ pub(super) fn is_majority(configuration: &Configuration, holders: NodeSet) -> bo
     configuration.vote_result(holders, NodeSet::EMPTY) == VoteResult::Won
 }
 
-/// True if this disk has the entry, and all earlier ones intact.
-fn has_entry(server: &Server, checks: &Checks, index: Index, term: Term) -> bool {
-    let is_sound = server.disk.corrupt().is_none_or(|corrupt| index < corrupt);
-    is_sound && checks.holds(&server.disk.durable().log, index, term)
+/// A test of a server's persistent state, in its memory or on its disk.
+type HasEntry<'a> = &'a dyn Fn(&Server, &Persistent) -> bool;
+
+/// The servers whose disks have an entry, and are intact up to its index.
+fn disks_with(servers: &[Server], index: Index, has_entry: HasEntry<'_>) -> NodeSet {
+    let mut holders = NodeSet::EMPTY;
+    for server in servers {
+        let is_intact = server.disk.corrupt().is_none_or(|corrupt| index < corrupt);
+        if is_intact && has_entry(server, server.disk.durable()) {
+            holders.insert(server.node.id());
+        }
+    }
+    holders
 }
 
-impl Durability {
-    /// Checks the last committed entry against the configuration in force. By Log Matching it
-    /// stands for all earlier ones.
-    pub(crate) fn check(
-        &mut self,
-        (last, term): (Index, Term),
-        checks: &Checks,
-        servers: &[Server],
-        broken: &mut Vec<Violation>,
-    ) {
-        let holders = servers.iter().filter(|server| has_entry(server, checks, last, term));
-        let holders = holders.map(|server| server.node.id()).collect();
-        let is_short = !is_majority(&self.configuration, holders);
-        let (index, of_term) = self.acknowledged;
-        let has = |server: &Server| {
-            checks.holds(server.node.log(), index, of_term)
-                || has_entry(server, checks, index, of_term)
-        };
-        let is_gone = Index::ZERO < index && !servers.iter().any(has);
-        let mut report = |property, index, term| {
-            let server = servers.iter().find(|server| !has_entry(server, checks, index, term));
-            let server = server.or(servers.first()).map(|server| server.node.id());
-            let violation = |server| Violation { property, server, other: None, term, index };
-            broken.extend(server.map(violation));
-        };
-        if is_short && !self.is_short {
-            report(Property::CommittedIsKept, last, term);
-        }
-        if is_gone && !self.is_gone {
-            report(Property::AcknowledgedIsKept, index, of_term);
-        }
-        self.is_short = is_short;
-        self.is_gone = is_gone;
+/// True if any server has an entry, in its memory or on its disk.
+fn is_anywhere(servers: &[Server], index: Index, has_entry: HasEntry<'_>) -> bool {
+    servers.iter().any(|server| has_entry(server, persistent(&server.node)))
+        || !disks_with(servers, index, has_entry).is_empty()
+}
+
+/// True if any server has this write. In a session, any other attempt of the same request will do.
+fn is_kept(checks: &Checks, servers: &[Server], index: Index, entry: &Entry) -> bool {
+    if is_anywhere(servers, index, &|server, state| {
+        checks.contains(server.node.id(), state, index, entry)
+    }) {
+        return true;
     }
+
+    let Some(request @ Asked::InSession(..)) = request_in(entry) else { return false };
+    is_anywhere(servers, Index::ZERO, &|server, state| {
+        (1..=state.log.last_index().0).map(Index).any(|other| {
+            let in_snapshot = checks.snapshot_entry(server.node.id(), state, other);
+            let mut requests =
+                in_snapshot.iter().chain(state.log.entry(other)).filter_map(request_in);
+            requests.any(|attempt| attempt.is_attempt_of(&request))
+        })
+    })
+}
+
+fn request_in(entry: &Entry) -> Option<Asked> {
+    let Payload::Command(bytes) = &entry.payload else { return None };
+    Asked::decode(bytes)
+}
+
+/// A violation that names the first server without the entry.
+fn violation(
+    property: Property,
+    servers: &[Server],
+    holders: NodeSet,
+    index: Index,
+    term: Term,
+) -> Option<Violation> {
+    let without = servers.iter().find(|server| !holders.contains(server.node.id()));
+    let server = without.or(servers.first())?.node.id();
+    Some(Violation { property, server, other: None, term, index })
 }

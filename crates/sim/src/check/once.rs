@@ -3,14 +3,27 @@
 //! sessions.
 
 use crate::machine::session::Serial;
+use crate::machine::state::Asked;
 use crate::sorted::Sorted;
+use alloc::vec::Vec;
 use raft::{Chunked, Index};
+
+/// An entry with a request, as the first server applied it.
+#[derive(Clone, Debug)]
+struct Execution {
+    index: Index,
+    request: Asked,
+    /// True if its command was executed, and not only answered again.
+    executed: bool,
+}
 
 /// The effects of all entries that are requests of sessions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Once {
-    /// For each entry, whether the first server that applied it executed its command.
-    entries: Chunked<(Index, bool)>,
+    /// The applied entries, ascending.
+    entries: Chunked<Execution>,
+    /// The entries that diverged histories have applied beside those.
+    diverged: Vec<Execution>,
     /// The entry in which each request of a session took effect, by the request's number from 1 on;
     /// at 0 those without effect.
     effects: Sorted<Index, Chunked<Index>>,
@@ -21,15 +34,34 @@ pub(crate) struct Once {
 impl Once {
     /// Judges an applied request. True if it breaks the promise: it took effect twice, or not on every
     /// server.
-    pub(crate) fn check(&mut self, index: Index, serial: Serial, executed: bool) -> bool {
-        let position = self.entries.partition_point(|(other, _)| *other < index);
-        match self.entries.get(position) {
-            Some((other, first)) => *other == index && *first != executed,
-            None => {
-                self.entries.push((index, executed));
-                executed && self.takes_effect(index, serial)
-            }
+    pub(crate) fn check(&mut self, index: Index, request: &Asked, executed: bool) -> bool {
+        let Some(serial) = request.serial() else { return false };
+        let position = self.entries.partition_point(|it| it.index < index);
+        let mut known = self.entries.get(position).into_iter().chain(self.diverged.iter().rev());
+        if let Some(first) = known.find(|it| it.index == index && it.request.is_attempt_of(request))
+        {
+            return first.executed != executed;
         }
+
+        let is_repeated =
+            executed && self.takes_effect(index, serial) && self.has_executed(request);
+        let execution = Execution { index, request: request.clone(), executed };
+        if position == self.entries.len() {
+            self.entries.push(execution);
+        } else {
+            self.diverged.push(execution);
+        }
+        is_repeated
+    }
+
+    fn has_executed(&self, request: &Asked) -> bool {
+        let mut all = self.entries.iter_from(0).chain(&self.diverged);
+        all.any(|it| it.executed && it.request.is_attempt_of(request))
+    }
+
+    /// True if two histories have applied different requests.
+    pub(crate) const fn has_diverged(&self) -> bool {
+        !self.diverged.is_empty()
     }
 
     /// The index at which a request took effect, if it has.
@@ -62,16 +94,19 @@ mod tests {
 
     #[test]
     fn a_request_takes_effect_once_and_everywhere_at_the_same_place() {
-        let serial = |number| Serial { session: Index(2), number, lowest_open: 1 };
+        let serial = |number| {
+            let command = crate::machine::command::Command::Push { line: "paid".into() };
+            Asked::InSession(Serial { session: Index(2), number, lowest_open: 1 }, command)
+        };
         let mut once = Once::default();
-        assert!(!once.check(Index(3), serial(1), true));
-        assert!(!once.check(Index(3), serial(1), true), "another server does the same");
-        assert!(!once.check(Index(4), serial(1), false), "asked again, and not executed");
-        assert!(once.check(Index(4), serial(1), true), "executed here and not there");
-        assert!(!once.check(Index(7), serial(3), true), "the second one came to nothing");
-        assert!(once.check(Index(8), serial(1), true), "executed twice");
-        assert!(!once.check(Index(9), serial(2), true), "the second one came late");
-        assert!(once.check(Index(10), serial(2), true), "and once more");
-        assert!(once.check(Index(7), serial(3), false), "executed there and not here");
+        assert!(!once.check(Index(3), &serial(1), true));
+        assert!(!once.check(Index(3), &serial(1), true), "another server does the same");
+        assert!(!once.check(Index(4), &serial(1), false), "asked again, and not executed");
+        assert!(once.check(Index(4), &serial(1), true), "executed here and not there");
+        assert!(!once.check(Index(7), &serial(3), true), "the second one came to nothing");
+        assert!(once.check(Index(8), &serial(1), true), "executed twice");
+        assert!(!once.check(Index(9), &serial(2), true), "the second one came late");
+        assert!(once.check(Index(10), &serial(2), true), "and once more");
+        assert!(once.check(Index(7), &serial(3), false), "executed there and not here");
     }
 }

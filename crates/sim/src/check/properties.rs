@@ -2,10 +2,13 @@
 //! every action, at a cost that depends on the changes alone.
 
 use crate::check::once::Once;
+use crate::machine::state::Asked;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
+use diverged::Conflict;
+use lineage::Lineages;
 use raft::{Body, Chunked, Entries, Index, Log, LogPosition, Message, Node, NodeId, Payload, Term};
 
 /// A property that must hold.
@@ -185,6 +188,17 @@ pub(crate) struct Checks {
     committed: Chunked<Committed>,
     /// The last vote of each server, as it was sent to others.
     votes: Sorted<NodeId, (Term, NodeId)>,
+    /// The votes that were sent before those.
+    earlier_votes: Chunked<(NodeId, SentVote)>,
+    /// True once a server has voted in a lower term than before.
+    has_revisited_term: bool,
+    conflicts: Vec<Conflict>,
+    lineages: Lineages,
+    /// True for each property that an earlier record has violated.
+    violated: [bool; Property::ALL.len()],
+    /// The violations that are in the initial state, or that only a run's whole history shows. Released scenarios
+    /// could not list them, so no scenario has to.
+    pub(crate) secondary: Vec<Violation>,
     /// True once two logs or two state machines have disagreed. An entry then no longer speaks for those before
     /// it, and its term no longer identifies its operation.
     has_diverged: bool,
@@ -393,8 +407,45 @@ impl Checks {
 
     /// A server sends `message`.
     pub(crate) fn on_sent(&mut self, message: &Message, broken: &mut Vec<Violation>) {
-        if let Some(vote) = vote_in(message) {
-            broken.extend(second_vote(message.from, self.votes.insert(message.from, vote), vote));
+        let Some(vote) = vote_in(message) else { return };
+        let server = message.from;
+        let Some(last) = self.votes.insert(server, vote) else { return };
+        if last == vote {
+            return;
+        }
+
+        broken.extend(second_vote(server, Some(last), vote));
+        self.has_revisited_term |= vote.0 < last.0;
+        if self.has_revisited_term {
+            let own = self.earlier_votes.iter_from(0).filter(|(voter, _)| *voter == server);
+            let second = own.into_iter().find_map(|(_, it)| second_vote(server, Some(*it), vote));
+            if let Some(violation) = second {
+                self.report_secondary(violation, broken);
+            }
+        }
+        self.earlier_votes.push((server, last));
+    }
+
+    /// `node` applied the request at `index`, and executed its command or not.
+    pub(crate) fn on_request(
+        &mut self,
+        node: &Node,
+        index: Index,
+        request: &Asked,
+        executed: bool,
+        broken: &mut Vec<Violation>,
+    ) {
+        if !self.once.check(index, request, executed) {
+            return;
+        }
+
+        let property = Property::AppliedOnce;
+        let term = node.current_term();
+        let violation = Violation { property, server: node.id(), other: None, term, index };
+        if self.has_diverged || self.once.has_diverged() {
+            self.report_secondary(violation, broken);
+        } else {
+            broken.push(violation);
         }
     }
 
@@ -424,16 +475,25 @@ impl Checks {
             let term = after.term;
             broken.push(Violation { property, server, other: None, term, index });
         }
-        if after.standing == RoleKind::Leader
-            && (before.standing != RoleKind::Leader || before.term != after.term)
-        {
+
+        let is_elected = after.standing == RoleKind::Leader
+            && (before.standing != RoleKind::Leader || before.term != after.term);
+        if is_elected {
             self.on_elected(node.id(), after.term, node.log(), broken);
         }
+
         // Of what a snapshot brought its last entry speaks for all before it (Log Matching).
         let mut index = before.applied.max(node.log().compacted().index.previous());
         while index < after.applied {
             index = index.next();
             self.on_applied(node, index, others, broken);
+        }
+
+        let has_conflicts = self.has_diverged || !self.conflicts.is_empty();
+        if has_conflicts && (is_elected || after.applied > before.applied) {
+            self.extend_lineage(node, before.applied, after.applied);
+            let first = if is_elected { Index(1) } else { before.applied.next() };
+            self.check_leaders(others, first, broken);
         }
     }
 
@@ -505,6 +565,7 @@ impl Checks {
         broken: &mut Vec<Violation>,
     ) {
         let unhashed_before = self.unhashed;
+        let known_conflicts = self.conflicts.len();
         let by_terms = self.committed_prefix(node.log(), last);
         let mut violations = Vec::new();
         for index in by_terms.next().0..=last.0 {
@@ -524,6 +585,16 @@ impl Checks {
         }
         self.unhashed = unhashed_before + firsts.len() - usize::from(is_hashed);
         broken.extend(firsts);
+
+        // The survivor commits these entries as the only voter.
+        for conflict in &mut self.conflicts[known_conflicts..] {
+            conflict.configuration = raft::Configuration::of([node.id()].into_iter().collect());
+        }
+        self.on_reset(node);
+        if self.has_diverged {
+            self.extend_lineage(node, Index::ZERO, last);
+            self.check_leaders(others, Index(1), broken);
+        }
     }
 
     /// `node` learned that its entry at `index` is committed, and applied it.
@@ -549,6 +620,7 @@ impl Checks {
                 let is_restored = node.snapshot().is_some_and(|it| index <= it.last.index);
                 let other = (!is_restored).then_some(known.by);
                 broken.push(Violation { property, server: by, other, term: learned_in, index });
+                self.add_conflict(node, index);
             }
             return;
         }
@@ -574,6 +646,8 @@ impl Checks {
     }
 }
 
+mod diverged;
+mod lineage;
 pub(crate) mod monitor;
 mod restored;
 #[cfg(test)]

@@ -27,7 +27,16 @@ impl Cluster {
             let violated = &mut consequences.violations;
             self.checks.on_write(before, &server.node, *previous, entries, violated);
             server.tally.count_appended(*previous, entries.len(), self.now);
+            if *previous < before.last {
+                self.durability.on_removal();
+            }
+        } else if let Write::Snapshot { snapshot, .. } = &write {
+            let is_received = snapshot.last.index > before.applied;
+            let sender = if is_received { server.node.leader() } else { None };
+            self.checks.on_snapshot(id, snapshot.last, sender);
+            self.durability.on_removal();
         }
+
         server.disk.push(write_id, write, self.now);
         self.begin_sync(id);
     }
@@ -89,6 +98,7 @@ impl Cluster {
         }
         // Only a write that replaces entries can remove a committed one from a majority.
         if rewrites {
+            self.durability.on_removal();
             self.check_durability(consequences);
         }
         self.begin_sync(id);

@@ -94,11 +94,18 @@ impl Cluster {
         if self.settings.own.is_some() {
             self.collect_program_output(id, &mut output, consequences);
         }
+
+        let ended = self.requests.ended().len();
         for effect in output.effects.drain(..) {
             self.perform_effect(id, slot, before, effect, results, consequences);
         }
         self.output = output;
+
         self.check_properties(slot, before, consequences);
+        if self.requests.ended().len() > ended {
+            self.check_replies(slot, ended, consequences);
+        }
+
         // Requests that waited for a session are sent in the same record. The digest depends on this order.
         for request in core::mem::take(&mut results.released) {
             self.deliver_request(request, results, consequences);
@@ -149,9 +156,10 @@ impl Cluster {
         let Some(server) = self.servers.get(slot) else { return };
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
         if committed < self.checks.committed_through() {
-            self.durability.on_commit(*server.node.configuration().0);
-            self.check_durability(consequences);
+            self.durability.on_commit(committed.next(), *server.node.configuration().0);
         }
+
+        self.check_durability(consequences);
         self.record_role_change(slot, before, consequences);
     }
 
@@ -232,6 +240,7 @@ impl Cluster {
                 let machine = snapshot.and_then(|snapshot| StateMachine::decode(&snapshot.state));
                 let before = core::mem::replace(&mut running.machine, machine.unwrap_or_default());
                 running.is_uncacheable = true;
+                self.checks.on_reset(&server.node);
                 // Only an edit can give a snapshot another state than its entries do.
                 if self.edits.past.iter().any(|past| past.edit.field == Field::Data) {
                     self.checks.on_restored(
@@ -286,16 +295,7 @@ impl Cluster {
             if let Some(held) = held {
                 held.changed(running.machine.store(), index, &mut changes);
             }
-            if let Some(serial) = asked.serial() {
-                let violated = self.checks.once.check(index, serial, executed);
-                violations.extend(violated.then_some(Violation {
-                    property: Property::AppliedOnce,
-                    server: node.id(),
-                    other: None,
-                    term: node.current_term(),
-                    index,
-                }));
-            }
+            self.checks.on_request(node, index, &asked, executed, violations);
             responses.push((index, response));
         }
         if is_watched {

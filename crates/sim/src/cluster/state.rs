@@ -179,18 +179,6 @@ impl Cluster {
         passes(&self.partition, &self.links, from, to)
     }
 
-    /// Checks that committed entries and acknowledged writes are still on enough disks.
-    pub(crate) fn check_durability(&mut self, consequences: &mut Consequences) {
-        let last = self.checks.committed_through();
-        let Some(term) = self.checks.committed_term(last) else { return };
-        self.durability.check(
-            (last, term),
-            &self.checks,
-            &self.servers,
-            &mut consequences.violations,
-        );
-    }
-
     /// A timer of this server ran out: an election timer does so again and again without a leader, and
     /// a heartbeat timer with one.
     pub(crate) fn check_liveness(
@@ -302,6 +290,9 @@ impl Cluster {
     }
 
     pub(crate) fn start(&mut self, id: NodeId, consequences: &mut Consequences) {
+        if let Some(slot) = self.slot(id) {
+            self.checks.on_reset(&self.servers[slot].node);
+        }
         self.change_node(id, &|node, output| node.start(output), consequences);
     }
 

@@ -32,24 +32,34 @@ impl Cluster {
         let last = server.recovered_index(recovery.style);
         let off = self.settings.raft.off;
         let configuration = Configuration::of([recovery.server].into_iter().collect());
+
         let committed = self.checks.committed_through();
         self.checks.on_recovery(&server.node, last, &self.servers, &mut consequences.violations);
         if committed < self.checks.committed_through() {
-            self.durability.on_commit(configuration);
+            self.durability.on_commit(committed.next(), configuration);
         }
+
         let mut disk = server.disk.durable().clone();
-        let state = replay(&disk, last, off, &mut |_, _, _| {}).encode(off);
+        let machine = replay(&disk, last, off, &mut |index, request, applied| {
+            let violations = &mut consequences.violations;
+            self.checks.on_request(&server.node, index, &request, applied.executed, violations);
+        });
+        let state = machine.encode(off);
+
         // The entries stay in the log, so that its history can be compared with that of the old members.
         disk.log.delete_from(last.next());
         let position = disk.log.last_position();
         let snapshot = Snapshot { last: position, configuration, configured_at: last, state };
         disk.snapshot = Some(Arc::new(snapshot));
         disk.replaced = false;
+        self.checks.on_snapshot(recovery.server, position, None);
+
         let Some(server) = self.servers.get_mut(slot) else { return };
         server.disk.overwrite(disk);
         server.tally.truncate(last);
         server.cached_machine = None;
         server.commit_at_crash = last;
+
         // A real recovery takes longer than any message is in flight.
         consequences.cut_off = self.queue.drop_all(&|it| it.id.to == recovery.server);
         let record = self.record_number;

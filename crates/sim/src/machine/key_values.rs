@@ -17,6 +17,18 @@ pub struct KeyValues {
     pub(crate) journal: Journal,
 }
 
+/// True if a command with this response changed the state machine.
+pub(crate) const fn is_write(command: &Command, response: &Response) -> bool {
+    !matches!(command, Command::Get { .. } | Command::Query { .. })
+        && !matches!(
+            response,
+            Response::NoSession
+                | Response::TooLong
+                | Response::Compared(false)
+                | Response::Deleted(false)
+        )
+}
+
 impl KeyValues {
     /// The longest value that can come of adding to one, in bytes: a snapshot counts them in one.
     pub const LONGEST_VALUE: usize = u8::MAX as usize;

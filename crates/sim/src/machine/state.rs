@@ -65,6 +65,14 @@ impl Asked {
         }
     }
 
+    /// True if both are attempts of one request of a session. Diverged clusters can give two sessions one number.
+    pub(crate) fn is_attempt_of(&self, other: &Self) -> bool {
+        let (Some(ours), Some(theirs)) = (self.serial(), other.serial()) else { return false };
+        ours.session == theirs.session
+            && ours.number == theirs.number
+            && self.command() == other.command()
+    }
+
     /// The number of the request in its session.
     #[must_use]
     pub const fn serial(&self) -> Option<Serial> {

@@ -5,7 +5,7 @@ use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatu
 use crate::cluster::recovery::{Recovery, replay, snapshot_index};
 use crate::cluster::refusal::Refusal;
 use crate::machine::command::Command;
-use crate::machine::response::Response;
+use crate::machine::key_values::is_write;
 use crate::machine::session::Serial;
 use crate::play::world::World;
 use alloc::vec::Vec;
@@ -40,18 +40,6 @@ pub enum NoCost {
     Refused(Refusal),
     /// This property was violated, so an index and a term no longer identify one history.
     Diverged(Property),
-}
-
-/// True if a command with this response changed the state machine.
-const fn is_write(command: &Command, response: &Response) -> bool {
-    !matches!(command, Command::Get { .. } | Command::Query { .. })
-        && !matches!(
-            response,
-            Response::NoSession
-                | Response::TooLong
-                | Response::Compared(false)
-                | Response::Deleted(false)
-        )
 }
 
 /// The identity that all attempts of a request in a session share.

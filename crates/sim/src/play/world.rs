@@ -55,6 +55,8 @@ impl World {
     pub fn new(settings: Settings, seed: u64) -> Self {
         let mut record = Record::empty();
         let mut cluster = Cluster::new(settings, seed, &mut record.followed);
+        let violations = if settings.start.is_empty() { Vec::new() } else { cluster.check_start() };
+
         // The initial state's servers that are down stop without a record.
         if settings.own.is_none() {
             for id in settings.start.down().and(settings.all()).iter() {
@@ -68,7 +70,7 @@ impl World {
             cluster,
             digest: Digest::default(),
             record,
-            broken: Vec::new(),
+            broken: violations.into_iter().map(|violation| (0, violation)).collect(),
             departures: PastDepartures::default(),
             firings,
         }
@@ -93,12 +95,13 @@ impl World {
                 let result = act.allows(&self.cluster);
                 let result = result.and_then(|()| act.perform(&mut self.cluster, consequences));
                 self.cluster.leader_watch.restart(self.cluster.now);
-                self.cluster.check_durability(consequences);
+                self.cluster.check_action(consequences);
                 result
             }
         };
         *refused = result.err();
         self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
+        self.cluster.checks.end_record(&consequences.violations);
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
         if cfg!(debug_assertions) {

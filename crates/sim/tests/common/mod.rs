@@ -2,6 +2,8 @@
 
 #![allow(dead_code, reason = "every test file takes what it needs")]
 
+pub(crate) mod histories;
+
 use raft::{NodeId, NodeSet};
 use sim::internal::{Edit, EditTarget, Field};
 use sim::{

@@ -1,12 +1,12 @@
 //! The simulator's checks against the oracle, on random runs that mix all modes.
 
-use crate::common::{Dice, any_edit, ask, put, report, server, try_something};
+use crate::common::{Dice, any, any_edit, ask, put, report, server, try_something};
 use crate::oracle::Oracle;
 use raft::Rule;
-use sim::internal::{Recovery, RecoveryStyle};
+use sim::internal::{InitialRow, Recovery, RecoveryStyle};
 use sim::{
-    Act, LinkAct, Property, Run, Script, ServerAct, Settings, Span, SpanRange, Target, Time,
-    TimedAction, World,
+    Act, InitialLogs, LinkAct, Property, Run, Script, ServerAct, Settings, Span, SpanRange, Target,
+    Time, TimedAction, World,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,17 +27,36 @@ fn settings(dice: &mut Dice) -> Settings {
         settings.raft.off = settings.raft.off.with(dice.one_of(&optional));
     }
     if dice.below(4) == 0 {
-        for id in settings.all().iter() {
-            settings.start.set_log(id, dice.one_of(&[&[][..], &[1], &[1, 1], &[1, 2]]));
-        }
+        settings.start =
+            InitialLogs::from_rows(&initial_rows(dice, settings.servers)).expect("valid rows");
     }
     settings
+}
+
+/// An initial state, which often cannot occur.
+fn initial_rows(dice: &mut Dice, servers: u8) -> Vec<InitialRow> {
+    let has_details = dice.below(2) == 0;
+    let leader = dice.below(2 * u64::from(servers));
+    let mut rows = Vec::new();
+    for slot in 0..u64::from(servers) {
+        let mut row = InitialRow::of(dice.one_of(&[&[][..], &[1], &[1, 1], &[1, 2]]));
+        if has_details {
+            for (_, command) in &mut row.entries {
+                *command = dice.one_of(&["stock=15", "stock=15", "stock=15", "stock=0"]).into();
+            }
+            row.commit_index = dice.below(row.entries.len() as u64 + 1) as u8;
+            row.term = Some(2 + dice.below(2) as u8);
+            row.is_leader = slot == leader;
+        }
+        rows.push(row);
+    }
+    rows
 }
 
 /// An action, often one of those that lead to two clusters with writes of their own.
 fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> Act {
     let one = server(1 + dice.below(world.servers().len() as u64) as u8);
-    match dice.below(11) {
+    match dice.below(14) {
         0 | 1 => ask(Target::Server(one), put("x", value)),
         2 => ServerAct::Crash(one).into(),
         3 => ServerAct::Restart(one).into(),
@@ -47,14 +66,36 @@ fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> A
         }
         // An automatic snapshot would replace entries in the record that applies them, unseen by the oracle.
         6 => ServerAct::Compact(one).into(),
+        7 => ask(Target::Server(one), sim::Command::Get { key: "x".into() }),
+        8 | 9 => {
+            let name = dice.one_of(&["read", "read", "append", "retry", "retry"]);
+            any(Act::verbs().find(|verb| verb.name == name).expect(name), world, dice, value)
+        }
         _ => try_something(world, dice, value),
     }
 }
 
-/// The properties of Figure 3 that the simulator has reported.
+/// An action of a run in which S3 misses some writes, S2 forgets them, and S1 returns only after newer ones.
+fn losing_action(world: &World, dice: &mut Dice, value: u64) -> Act {
+    let key = dice.one_of(&["x", "y"]);
+    match (value, dice.below(4)) {
+        (4, _) => LinkAct::Partition(vec![[server(3)].into_iter().collect()]).into(),
+        (10, _) => ServerAct::Crash(server(1)).into(),
+        (11, _) => ServerAct::Crash(server(2)).into(),
+        (12, _) => ServerAct::Wipe(server(2)).into(),
+        (13, _) => ServerAct::Restart(server(2)).into(),
+        (14, _) => LinkAct::Heal().into(),
+        (24, _) => ServerAct::Restart(server(1)).into(),
+        (_, 0) => ask(Target::Leader, put(key, value)),
+        (_, 1) => ask(Target::Leader, sim::Command::Get { key: key.into() }),
+        _ => action(world, dice, value, false),
+    }
+}
+
+/// The safety properties that the simulator has reported.
 fn reported(world: &World) -> BTreeSet<Property> {
     let all = world.broken().iter().map(|(_, violation)| violation.property);
-    all.filter(|it| Property::FIGURE_3.contains(it)).collect()
+    all.filter(|it| !it.is_of_time()).collect()
 }
 
 /// Each server's role, indexes and log, for the message of a failure.
@@ -81,6 +122,11 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
         script.settings.raft.paxos = false;
     }
     let has_recoveries = dice.below(2) == 0;
+    let loses_writes = seed % 4 == 3 && script.settings.servers == 3;
+    if loses_writes {
+        script.settings.raft.off = script.settings.raft.off.with(Rule::LostItsIdentity);
+    }
+
     let mut run = Run::new(&script);
     let mut oracle = Oracle::default();
     oracle.observe(run.world());
@@ -91,11 +137,13 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
             now = now + Span(1);
             any_edit(run.world(), dice)
         } else {
-            now = now + Span::ms(dice.one_of(&[1, 15, 60, 350]));
+            now = now
+                + Span::ms(dice.one_of(if loses_writes { &[60, 350] } else { &[1, 15, 60, 350] }));
             match run.world().leader() {
                 Some(leader) if has_edits && dice.below(5) == 0 => {
                     ServerAct::Compact(leader).into()
                 }
+                _ if loses_writes => losing_action(run.world(), dice, value),
                 _ => action(run.world(), dice, value, has_recoveries),
             }
         };
@@ -105,10 +153,11 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
             oracle.observe(world);
             assert!(
                 reported(world) == oracle.violated,
-                "at {} the simulator has {:?}, the oracle {:?}\n{}\n{}",
-                world.now(),
+                "only the simulator has {:?}, and only the oracle {:?}\n{:?}\n{:?}\n{}\n{}",
+                &reported(world) - &oracle.violated,
+                &oracle.violated - &reported(world),
+                world.record(),
                 world.broken(),
-                oracle.violated,
                 logs(world),
                 report(&script)
             );
@@ -130,7 +179,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
 #[test]
 #[ignore = "slow"]
 fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
-    let seeds = scale::count(1_500);
+    let seeds = scale::count(1_500).max(500);
     let mut runs: BTreeMap<Option<Property>, u64> = BTreeMap::new();
     for seed in 0..seeds {
         let (violated, ..) = judged_twice(seed, false);
@@ -143,8 +192,14 @@ fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
     }
     println!("{runs:?}");
     assert!(seeds / 4 < runs[&None], "{runs:?}");
-    // Only a user server can overwrite its own entries as the leader.
-    for property in Property::FIGURE_3.iter().filter(|it| **it != Property::LeaderAppendOnly) {
+    // Only a user server can overwrite its own entries as the leader, lower its term, or misplace its commit index.
+    let impossible = [
+        Property::LeaderAppendOnly,
+        Property::TermNeverFalls,
+        Property::CommitNeverFalls,
+        Property::IndexesInOrder,
+    ];
+    for property in Property::ALL.iter().filter(|it| !it.is_of_time() && !impossible.contains(it)) {
         assert!(runs.contains_key(&Some(*property)), "{property:?} is never violated: {runs:?}");
     }
 }
@@ -162,4 +217,24 @@ fn edits_among_all_other_faults_are_judged_alike() {
     }
     println!("{fields:?}");
     assert_eq!(fields.len(), 8, "{fields:?}");
+}
+
+#[test]
+fn renumbering_the_servers_of_an_initial_state_changes_no_verdict() {
+    let mut seen = BTreeSet::new();
+    for seed in 0..500 {
+        let mut rows = initial_rows(&mut Dice(seed), 3);
+        let mut verdicts = BTreeSet::new();
+        for swap in 0..6 {
+            rows.swap(swap % 2, 2);
+            let start = InitialLogs::from_rows(&rows).unwrap();
+            let world = World::new(Settings { servers: 3, start, ..Settings::default() }, 0);
+            let mut oracle = Oracle::default();
+            oracle.observe(&world);
+            verdicts.extend([reported(&world), oracle.violated]);
+        }
+        assert_eq!(verdicts.len(), 1, "{verdicts:?} for {rows:?}");
+        seen.extend(verdicts.into_iter().flatten());
+    }
+    assert_eq!(seen.len(), 4, "{seen:?}");
 }

@@ -163,6 +163,11 @@ impl History {
                     1
                 };
                 needed <= after.servers().iter().filter(lacks).count()
+            } else if let Some([_, term, index]) =
+                fits(text, "S# treated its entry of term # at index # as")
+            {
+                let mut disks = after.servers().iter().map(|it| &it.disk().durable().log);
+                disks.any(|log| term_at(log, index) != Some(term))
             } else if let Some([server, index]) = fits(
                 text,
                 "S# applied past its commit index, or committed past its log, at index #.",

@@ -2,8 +2,10 @@
 
 use super::{Checks, Property, Violation};
 use crate::machine::state::{Asked, StateMachine};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Index, Node, Payload};
+use raft::internal::persistent;
+use raft::{Entry, Index, Node, Payload, RuleSet};
 
 impl Checks {
     /// Compares a restored state with the one that the committed entries give. It replays them all.
@@ -14,20 +16,20 @@ impl Checks {
         state: &StateMachine,
         broken: &mut Vec<Violation>,
     ) {
-        let index = node.snapshot().map_or(Index::ZERO, |snapshot| snapshot.last.index);
+        let Some(last) = node.snapshot().map(|snapshot| snapshot.last) else { return };
+        let index = last.index;
         let off = node.config().off;
-        let mut expected = StateMachine::default();
-        for place in 0..index.0 {
-            let committed = self.committed.get(place as usize);
-            let Some(payload) = committed.and_then(|it| it.operation.as_ref()) else { return };
-            if let Payload::Command(bytes) = payload
-                && let Some(asked) = Asked::decode(bytes)
-            {
-                expected.apply(Index(place + 1), &asked, off, &mut Vec::new());
-            }
+        let state = state.encode(off);
+
+        let claimed =
+            replay(index, off, &|it| self.snapshot_entry(node.id(), persistent(node), it));
+        if claimed != state {
+            self.has_diverged = true;
+            self.on_erased(node.id(), last);
         }
 
-        if expected.encode(off) != state.encode(off) {
+        let is_known = (1..=index.0).all(|it| self.committed_entry(Index(it)).is_some());
+        if is_known && replay(index, off, &|it| self.committed_entry(it)) != state {
             self.unhashed += 1;
             let property = Property::StateMachineSafety;
             broken.push(Violation {
@@ -39,4 +41,17 @@ impl Checks {
             });
         }
     }
+}
+
+/// The encoded state that the entries up to `last` give.
+fn replay(last: Index, off: RuleSet, entry_at: &dyn Fn(Index) -> Option<Entry>) -> Arc<[u8]> {
+    let mut machine = StateMachine::default();
+    for index in (1..=last.0).map(Index) {
+        if let Some(Entry { payload: Payload::Command(bytes), .. }) = entry_at(index)
+            && let Some(asked) = Asked::decode(&bytes)
+        {
+            machine.apply(index, &asked, off, &mut Vec::new());
+        }
+    }
+    machine.encode(off)
 }

@@ -1,8 +1,12 @@
-//! The five properties of the paper's Figure 3, derived from the servers' states alone.
+//! Every safety property by itself, derived from the servers' states, their messages and the clients' replies.
 //!
 //! It shares no code with `sim::check`, and compares whole logs after every record, so it is slow.
 
-use raft::{Entry, Index, Log, NodeId, Term};
+mod clients;
+mod servers;
+
+use crate::common::histories::{Histories, has_data_edit};
+use raft::{Configuration, Entry, Index, Log, NodeId, Term};
 use sim::{Property, RoleKind, World};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,6 +25,18 @@ pub(crate) struct Oracle {
     applied: BTreeMap<Index, (Entry, Term)>,
     /// The `lastApplied` of each running server in the previous state.
     last_applied: BTreeMap<NodeId, Index>,
+    histories: Histories,
+    /// Each entry that a server has applied, with the term and the configuration in which that first happened.
+    commits: Vec<Commit>,
+    servers: servers::Servers,
+    clients: clients::Clients,
+}
+
+struct Commit {
+    index: Index,
+    entry: Entry,
+    term: Term,
+    configuration: Configuration,
 }
 
 impl Oracle {
@@ -39,7 +55,52 @@ impl Oracle {
     pub(crate) fn observe(&mut self, world: &World) {
         self.check_log_matching(world);
         self.check_state_machines(world);
+
+        let applied = self.histories.observe(world);
+        for (id, index, entry) in &applied {
+            self.add_commit(world, *id, *index, entry);
+        }
         self.check_leaders(world);
+        self.check_commits(world);
+        self.violated.extend(self.servers.observe(world));
+        self.violated.extend(self.clients.observe(world, &self.histories, &applied));
+    }
+
+    fn add_commit(&mut self, world: &World, id: NodeId, index: Index, entry: &Entry) {
+        let node = world.server(id).expect("it has applied the entry").node();
+        let term = node.current_term();
+        let is_known = self
+            .commits
+            .iter()
+            .any(|it| it.index == index && it.term <= term && is_same(world, &it.entry, entry));
+        if !is_known {
+            let configuration = *node.configuration().0;
+            self.commits.push(Commit { index, entry: entry.clone(), term, configuration });
+        }
+    }
+
+    /// Every committed entry is on the disks of a majority: of the members that committed it, or of the latest ones.
+    fn check_commits(&mut self, world: &World) {
+        let Some(latest) = self.commits.iter().rev().max_by_key(|it| it.index) else { return };
+        for Commit { index, entry, configuration, .. } in &self.commits {
+            let mut holders = raft::NodeSet::EMPTY;
+            for server in world.servers() {
+                let id = server.node().id();
+                let is_readable = server.disk().corrupt().is_none_or(|corrupt| corrupt > *index);
+                let kept = kept_entries(&self.histories, id, server.disk().durable());
+                if is_readable
+                    && kept.iter().any(|(at, it)| at == index && is_same(world, it, entry))
+                {
+                    holders.insert(id);
+                }
+            }
+
+            let results = [configuration, &latest.configuration]
+                .map(|it| it.vote_result(holders, raft::NodeSet::EMPTY));
+            if !results.contains(&raft::VoteResult::Won) {
+                self.violated.insert(Property::CommittedIsKept);
+            }
+        }
     }
 
     /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries
@@ -76,7 +137,7 @@ impl Oracle {
                 self.violated.insert(Property::StateMachineSafety);
             }
             if let Some(saved) = node.snapshot().filter(|it| done < it.last.index)
-                && sim::internal::edits(world).iter().any(|it| it.edit.field.name() == "data")
+                && has_data_edit(world)
                 && self
                     .state_at(saved.last.index, node.config().off)
                     .is_some_and(|it| *it != *saved.state)
@@ -114,8 +175,13 @@ impl Oracle {
                     }
                 }
             }
-            for (index, (entry, committed_in)) in &self.applied {
-                if *committed_in < term && !has(world, log, *index, entry) {
+
+            let snapshot = self.histories.of_snapshot(id, server.node().snapshot());
+            for commit in self.commits.iter().filter(|it| it.term < term) {
+                let own = log
+                    .entry(commit.index)
+                    .or_else(|| snapshot.get(commit.index.0 as usize - 1)?.as_ref());
+                if !own.is_some_and(|own| is_same(world, own, &commit.entry)) {
                     self.violated.insert(Property::LeaderCompleteness);
                 }
             }
@@ -126,6 +192,18 @@ impl Oracle {
 
 fn entries(log: &Log) -> impl Iterator<Item = (Index, &Entry)> {
     log.iter_from(log.compacted().index.next())
+}
+
+/// The entries in a server's log, and those that went into its snapshot.
+fn kept_entries(
+    histories: &Histories,
+    id: NodeId,
+    state: &raft::Persistent,
+) -> Vec<(Index, Entry)> {
+    let snapshot = (1..).map(Index).zip(histories.of_snapshot(id, state.snapshot.as_deref()));
+    let mut kept: Vec<_> = snapshot.filter_map(|(index, entry)| Some((index, entry?))).collect();
+    kept.extend(entries(&state.log).map(|(index, entry)| (index, entry.clone())));
+    kept
 }
 
 fn is_paxos(world: &World) -> bool {

@@ -1,0 +1,179 @@
+//! The checks of histories that have diverged, in which an index can have several committed entries.
+
+use super::{Checks, Committed, Property, Violation, place};
+use crate::server::role_kind::RoleKind;
+use crate::server::state::Server;
+use alloc::vec::Vec;
+use raft::internal::persistent;
+use raft::{Configuration, Entry, Index, Node, NodeId, Term};
+
+/// A further commit at an index: of another entry, or in an initial state also in an earlier term.
+#[derive(Clone, Debug)]
+pub(crate) struct Conflict {
+    pub(crate) index: Index,
+    pub(crate) entry: Entry,
+    /// The configuration of the server that applied it.
+    pub(crate) configuration: Configuration,
+    learned_in: Term,
+    pub(crate) by: NodeId,
+}
+
+impl Checks {
+    /// True if the last entry of a log no longer speaks for those before it.
+    pub(crate) const fn compares_every_entry(&self) -> bool {
+        self.has_diverged || self.is_paxos
+    }
+
+    /// The further commits, in the order in which they happened.
+    pub(crate) fn conflicts(&self) -> &[Conflict] {
+        &self.conflicts
+    }
+
+    /// True if an earlier record has violated this property.
+    pub(crate) const fn is_violated(&self, property: Property) -> bool {
+        self.violated[property as usize]
+    }
+
+    /// Notes the violations of a finished record.
+    pub(crate) fn end_record(&mut self, violations: &[Violation]) {
+        for violation in violations {
+            self.violated[violation.property as usize] = true;
+        }
+    }
+
+    /// Reports a secondary violation, unless its property is violated already.
+    pub(crate) fn report_secondary(&mut self, violation: Violation, broken: &mut Vec<Violation>) {
+        let is_in_record = broken.iter().any(|other| other.property == violation.property);
+        if is_in_record || self.is_violated(violation.property) {
+            return;
+        }
+
+        self.unhashed += usize::from(violation.property.is_of_digests());
+        self.secondary.push(violation);
+        broken.push(violation);
+    }
+
+    /// Records that `node` has applied its entry at an index, unless that commit is known.
+    pub(super) fn add_conflict(&mut self, node: &Node, index: Index) {
+        let Some(entry) = node.log().entry(index) else { return };
+        let learned_in = node.current_term();
+        let is_known = self.conflicts.iter().rev().any(|known| {
+            known.index == index
+                && known.learned_in <= learned_in
+                && self.is_same(&known.entry, entry)
+        });
+        if is_known {
+            return;
+        }
+
+        let configuration = *node.configuration().0;
+        let entry = entry.clone();
+        self.conflicts.push(Conflict { index, entry, configuration, learned_in, by: node.id() });
+    }
+
+    /// Checks that each leader has every entry from `first` on that was committed in an earlier term.
+    #[inline(never)]
+    pub(super) fn check_leaders(
+        &mut self,
+        servers: &[Server],
+        first: Index,
+        broken: &mut Vec<Violation>,
+    ) {
+        if self.is_violated(Property::LeaderCompleteness) {
+            return;
+        }
+
+        for server in servers.iter().filter(|server| server.standing() == RoleKind::Leader) {
+            let leader = server.node();
+            let Some((index, by)) = self.missing_commit(leader, first) else { continue };
+            let violation = Violation {
+                property: Property::LeaderCompleteness,
+                server: leader.id(),
+                other: Some(by),
+                term: leader.current_term(),
+                index,
+            };
+            self.report_secondary(violation, broken);
+        }
+    }
+
+    /// The index of a commit of an earlier term that this leader lacks, and the server that committed it.
+    fn missing_commit(&self, leader: &Node, first: Index) -> Option<(Index, NodeId)> {
+        let term = leader.current_term();
+        for (committed, index) in self.committed.iter_from(place(first)).zip((first.0..).map(Index))
+        {
+            if let Some(entry) = committed.entry()
+                && committed.learned_in < term
+                && self.lacks(leader, index, &entry)
+            {
+                return Some((index, committed.by));
+            }
+        }
+
+        let mut earlier =
+            self.conflicts.iter().filter(|it| it.index >= first && it.learned_in < term);
+        let missing = earlier.find(|it| self.lacks(leader, it.index, &it.entry))?;
+        Some((missing.index, missing.by))
+    }
+
+    /// True if a leader would not send this entry to a follower, neither from its log nor in its snapshot.
+    fn lacks(&self, leader: &Node, index: Index, entry: &Entry) -> bool {
+        if index > leader.log().compacted().index {
+            return !self.is_in_log(leader.log(), index, entry);
+        }
+        !self.contains(leader.id(), persistent(leader), index, entry)
+    }
+
+    /// Checks an initial state. Every pair of servers is compared, so their numbers do not matter.
+    pub(crate) fn check_start(&mut self, servers: &[Server], broken: &mut Vec<Violation>) {
+        self.secondary.clear();
+        for (slot, server) in servers.iter().enumerate() {
+            let node = server.node();
+            for other in &servers[..slot] {
+                self.compare_initial(node, other.node(), broken);
+            }
+
+            for index in (1..=node.last_applied().0).map(Index) {
+                let first = self.committed.get(place(index));
+                if first.is_some_and(|first| node.current_term() < first.learned_in) {
+                    self.add_conflict(node, index);
+                }
+            }
+        }
+        self.check_leaders(servers, Index(1), broken);
+    }
+
+    fn compare_initial(&mut self, node: &Node, other: &Node, broken: &mut Vec<Violation>) {
+        let applied = node.last_applied().min(other.last_applied());
+        let mut is_prefix_equal = true;
+
+        for (index, entry) in node.log().iter_from(Index(1)) {
+            let Some(theirs) = other.log().entry(index) else { break };
+            let is_same = self.is_same(entry, theirs);
+            // Paxos promises nothing about the entries before.
+            is_prefix_equal = is_same && (is_prefix_equal || self.is_paxos);
+
+            let violation = Violation {
+                property: Property::LogMatching,
+                server: node.id(),
+                other: Some(other.id()),
+                term: node.current_term(),
+                index,
+            };
+            if entry.term == theirs.term && !is_prefix_equal {
+                self.report_secondary(violation, broken);
+            }
+            if index <= applied && !is_same {
+                let property = Property::StateMachineSafety;
+                self.report_secondary(Violation { property, ..violation }, broken);
+            }
+        }
+    }
+}
+
+impl Committed {
+    /// The entry, unless a snapshot had replaced it.
+    pub(super) fn entry(&self) -> Option<Entry> {
+        Some(Entry { term: self.term, payload: self.operation.clone()? })
+    }
+}

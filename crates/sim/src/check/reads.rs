@@ -1,0 +1,199 @@
+//! Stale reads, judged by what the clients saw. Indexes cannot show them once histories have diverged.
+//!
+//! A read is stale if every write that could have given its value had ended before a later operation began, which
+//! changed the value or saw another one, and which ended before the read began.
+//!
+//! Invariant: only a history that is not linearizable has such a read (`tests/suite/oracle/clients.rs`).
+
+use crate::client::request::{
+    ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Requests,
+};
+use crate::machine::command::{Command, Keys};
+use crate::machine::response::Response;
+use alloc::vec::Vec;
+use raft::Index;
+
+/// The index of an acknowledged write that this request has missed, or 0 if it only contradicts an earlier read. None
+/// unless it is a stale read.
+#[inline(never)]
+pub(crate) fn missed_write(requests: &Requests, read: &RequestLife) -> Option<Index> {
+    let (_, response) = reply(read)?;
+    let history = History { requests, read_start: start(requests, read) };
+    if let Some(Command::Query { first, last }) = command(read) {
+        return history.missed_line(*first, *last, response);
+    }
+
+    let mut keys = Vec::new();
+    match keys_read(read)? {
+        Keys::One(key) => keys.push(key),
+        prefix @ Keys::Beginning(_) => {
+            for key in history.before_read().filter_map(|it| key_written(command(it)?)) {
+                if prefix.has(key) && !keys.contains(&key) {
+                    keys.push(key);
+                }
+            }
+        }
+    }
+    keys.into_iter().find_map(|key| history.missed_change(key, value_read(read, key)?))
+}
+
+/// The requests around a read. Times are the numbers of records.
+struct History<'a> {
+    requests: &'a Requests,
+    read_start: u64,
+}
+
+impl<'a> History<'a> {
+    /// The requests that have ended, the latest first.
+    fn ended(&self) -> impl Iterator<Item = &'a RequestLife> {
+        let ended = self.requests.ended();
+        (0..ended.len()).rev().filter_map(|position| ended.get(position))
+    }
+
+    /// Those that ended before the read began.
+    fn before_read(&self) -> impl Iterator<Item = &'a RequestLife> {
+        self.ended().filter(|request| request.records.1 < self.read_start)
+    }
+
+    fn missed_change(&self, key: &str, value: Option<&str>) -> Option<Index> {
+        let mut sources =
+            self.ended().filter(|it| reply(it).is_some() && self.may_give(it, key, value));
+        let source_end = sources.next().map_or(0, |source| source.records.1);
+
+        let mut missed = None;
+        for request in self.before_read().take_while(|it| it.records.1 > source_end) {
+            if let Some(index) = contradicts(request, key, value)
+                && start(self.requests, request) > source_end
+            {
+                missed = missed.max(Some(index));
+            }
+        }
+        let missed = missed?;
+
+        // A write without a reply may take effect at any time.
+        let mut open = self.ended().filter(|it| is_unknown(it)).chain(self.requests.pending());
+        if open.any(|it| self.may_give(it, key, value)) { None } else { Some(missed) }
+    }
+
+    /// True if this request may have set a key to this value, apart from later appends.
+    fn may_give(&self, request: &RequestLife, key: &str, value: Option<&str>) -> bool {
+        let written = match command(request) {
+            Some(
+                Command::Put { key: own, value } | Command::CompareAndSet { key: own, value, .. },
+            ) if own == key => value.as_str(),
+            Some(Command::Delete { key: own }) if Keys::of(own).has(key) => "",
+            Some(_) | None => return false,
+        };
+
+        // No value is empty, so the empty text can stand for an absent key.
+        let Some(appended) = value.unwrap_or_default().strip_prefix(written) else { return false };
+        appended.is_empty()
+            || self.ended().chain(self.requests.pending()).any(|other| {
+                matches!(command(other), Some(Command::Append { key: own, value })
+                    if own == key && appended.starts_with(value.as_str()))
+            })
+    }
+
+    /// The index of an acknowledged `push` whose line is missing from the reply to a query.
+    fn missed_line(&self, first: Index, last: Index, response: &Response) -> Option<Index> {
+        let Response::Found { pairs, more } = response else { return None };
+        for request in self.before_read() {
+            let Some(Command::Push { line }) = command(request) else { continue };
+            let Some((index, Response::Line(number))) = reply(request) else { continue };
+            if *number < first || *number > last {
+                continue;
+            }
+
+            let is_missing = match pairs.get((number.0 - first.0.max(1)) as usize) {
+                Some((_, found)) => **found != **line,
+                None => !more,
+            };
+            if is_missing {
+                return Some(index);
+            }
+        }
+        None
+    }
+}
+
+/// The index of a write, or 0 for a read, if a key cannot have this value after it without being set again.
+fn contradicts(request: &RequestLife, key: &str, value: Option<&str>) -> Option<Index> {
+    let (index, _) = reply(request)?;
+    if let Some(seen) = value_read(request, key) {
+        let may_have_grown = value.unwrap_or_default().starts_with(seen.unwrap_or_default());
+        return if may_have_grown { None } else { Some(Index::ZERO) };
+    }
+
+    let is_missed = match command(request)? {
+        Command::Put { key: own, .. } | Command::CompareAndSet { key: own, .. } => own == key,
+        Command::Delete { key: own } => Keys::of(own).has(key),
+        Command::Append { key: own, value: suffix } => {
+            own == key && !value.unwrap_or_default().contains(suffix.as_str())
+        }
+        Command::Get { .. } | Command::Push { .. } | Command::Query { .. } => false,
+    };
+    if is_missed { Some(index) } else { None }
+}
+
+/// The record in which the first attempt of a request was sent.
+fn start(requests: &Requests, request: &RequestLife) -> u64 {
+    let first = request.again.and_then(|first| requests.find(first));
+    first.unwrap_or(request).records.0
+}
+
+const fn command(request: &RequestLife) -> Option<&Command> {
+    if let ClientOperation::Command(command) = &request.wish { Some(command) } else { None }
+}
+
+fn key_written(command: &Command) -> Option<&str> {
+    match command {
+        Command::Put { key, .. }
+        | Command::Append { key, .. }
+        | Command::CompareAndSet { key, .. } => Some(key),
+        Command::Get { .. }
+        | Command::Delete { .. }
+        | Command::Push { .. }
+        | Command::Query { .. } => None,
+    }
+}
+
+/// The index and the response of a request that has succeeded.
+const fn reply(request: &RequestLife) -> Option<(Index, &Response)> {
+    if let RequestStatus::Settled { outcome, .. } = &request.life
+        && let Outcome::Acknowledged { index, response }
+        | Outcome::Read { as_of: index, response, .. } = outcome
+        && !response.is_failure()
+    {
+        return Some((*index, response));
+    }
+    None
+}
+
+const fn is_unknown(request: &RequestLife) -> bool {
+    matches!(request.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. })
+}
+
+/// The keys of a read that promises to be linearizable.
+fn keys_read(request: &RequestLife) -> Option<Keys<'_>> {
+    if let ClientOperation::Command(Command::Get { key })
+    | ClientOperation::Read(key, ReadBy::ReadIndex | ReadBy::Lease) = &request.wish
+    {
+        return Some(Keys::of(key));
+    }
+    None
+}
+
+/// The value of a key, or its absence, if such a read has shown it.
+fn value_read<'a>(request: &'a RequestLife, key: &str) -> Option<Option<&'a str>> {
+    if !keys_read(request)?.has(key) {
+        return None;
+    }
+
+    let (_, response) = reply(request)?;
+    if let Response::Value(value) = response {
+        return Some(value.as_deref());
+    }
+    let Response::Found { pairs, more } = response else { return None };
+    let value = pairs.iter().find(|(other, _)| **other == *key).map(|(_, value)| &**value);
+    if value.is_none() && *more { None } else { Some(value) }
+}
