@@ -6,8 +6,8 @@ use crate::syntax::value::with_roles;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::{Index, Log, NodeId, Progress, Role};
-use sim::{Outcome, RequestStatus, Response, World};
+use raft::{Index, Log, NodeId, Payload, Progress, Role};
+use sim::{Asked, Command, Outcome, RequestStatus, Response, Server, World};
 
 /// The actual state as an error, if it contradicts the detail.
 pub(super) fn against(detail: Detail<'_>, world: &World) -> Result<(), String> {
@@ -39,6 +39,9 @@ fn actual(detail: Detail<'_>, id: NodeId, world: &World) -> Result<String, Strin
         Subject::Members => node.configuration().0.members().to_string(),
         Subject::NextIndex => progress(id, world)?.next_index.to_string(),
         Subject::MatchIndex => progress(id, world)?.match_index.to_string(),
+        Subject::LastApplied => node.last_applied().to_string(),
+        Subject::LastLogIndex => node.log().last_index().to_string(),
+        Subject::Committed => committed(detail.value, world)?,
         Subject::Reply => reply(detail.number, world)?,
     })
 }
@@ -89,4 +92,27 @@ fn reply(number: u64, world: &World) -> Result<String, String> {
         return Ok(value.as_deref().unwrap_or(NO_VALUE).into());
     }
     Err(format!("request {number} ({asked}) is {}, and has not read one key", ended(outcome)))
+}
+
+/// The text `KEY = VALUE` itself, if a committed `put` has written that, or a running server has that value.
+fn committed(write: &str, world: &World) -> Result<String, String> {
+    let (key, value) = write.split_once(" = ").unwrap_or_default();
+    let mut entries = (1..).map_while(|index| sim::internal::committed_entry(world, Index(index)));
+    let mut running = world.servers().iter().filter_map(Server::running);
+
+    if entries.any(|entry| is_put(&entry.payload, key, value))
+        || running.any(|server| server.store().get(key).as_deref() == Some(value))
+    {
+        return Ok(write.into());
+    }
+    Err(format!("no committed put {key} {value}"))
+}
+
+pub(super) fn is_put(payload: &Payload, key: &str, value: &str) -> bool {
+    let Payload::Command(bytes) = payload else { return false };
+    let asked = Asked::decode(bytes);
+    match asked.as_ref().and_then(Asked::command) {
+        Some(Command::Put { key: put, value: to }) => (&**put, &**to) == (key, value),
+        Some(_) | None => false,
+    }
 }

@@ -2,14 +2,14 @@
 
 use crate::explain::counts::share;
 use crate::judge::check::is_so;
+use crate::judge::detail::is_put;
 use crate::language::Language;
 use crate::model::aim::Aim;
 use crate::say;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::Payload;
 use sim::internal::quorum::{Count, Group, servers_where};
-use sim::{Asked, Command, RoleKind, Server, World};
+use sim::{RoleKind, Server, World};
 
 /// The state of one aim.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,13 +62,4 @@ fn copies(key: &str, value: &str, world: &World, language: Language) -> Progress
         }
     };
     Progress { is_reached: false, stands }
-}
-
-fn is_put(payload: &Payload, key: &str, value: &str) -> bool {
-    let Payload::Command(bytes) = payload else { return false };
-    let asked = Asked::decode(bytes);
-    match asked.as_ref().and_then(Asked::command) {
-        Some(Command::Put { key: put, value: to }) => (&**put, &**to) == (key, value),
-        Some(_) | None => false,
-    }
 }

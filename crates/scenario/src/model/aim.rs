@@ -2,11 +2,11 @@
 
 use crate::language::Language;
 use crate::language::phrase::phrase;
+use crate::model::detail::committed;
 use crate::model::expect::{self, Fact};
 use crate::say;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
-use crate::syntax::verb;
 use crate::syntax::words::Words;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
@@ -47,10 +47,8 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, Pars
         words.choice(&[("broken", ())], None)?;
         return Ok(Aim::Broken(*property));
     }
-    let mut ahead = words.clone();
-    ahead.next();
-    if first.text.contains('=') || ahead.peek().is_some_and(|word| word.text.starts_with('=')) {
-        return committed(words);
+    if let Some((key, value)) = committed(words)? {
+        return Ok(Aim::Committed { key, value });
     }
     match expect::fact(words, servers) {
         Err(error) if value::server(first.text).is_none() => {
@@ -58,19 +56,6 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, Pars
         }
         fact => fact.map(Aim::Fact),
     }
-}
-
-/// `x = 2 committed`, also without spaces around the sign.
-fn committed(words: &mut Words<'_>) -> Result<Aim, ParseError> {
-    let spaced = words.without_equals();
-    let spaced = spaced.as_deref().unwrap_or_default();
-    let mut spaced = words.respelled(spaced);
-    let key = verb::text(&mut spaced, &verb::a_key())?;
-    let value = verb::text(&mut spaced, &verb::a_value())?;
-    spaced.choice(&[("committed", ())], None)?;
-    spaced.end()?;
-    words.skip_all();
-    Ok(Aim::Committed { key, value })
 }
 
 impl Aim {

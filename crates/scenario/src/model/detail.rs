@@ -27,12 +27,16 @@ pub(crate) enum Subject {
     Members,
     NextIndex,
     MatchIndex,
+    LastApplied,
+    LastLogIndex,
     /// The value that a request has read.
     Reply,
+    /// A committed write. Its value is `KEY = VALUE`.
+    Committed,
 }
 
 /// The subjects that belong to a server, with their names.
-const OF_SERVERS: [(&str, Subject); 9] = [
+const OF_SERVERS: [(&str, Subject); 11] = [
     ("term", Subject::Term),
     ("currentTerm", Subject::Term),
     ("votedFor", Subject::VotedFor),
@@ -42,9 +46,12 @@ const OF_SERVERS: [(&str, Subject); 9] = [
     ("members", Subject::Members),
     ("nextIndex", Subject::NextIndex),
     ("matchIndex", Subject::MatchIndex),
+    ("lastApplied", Subject::LastApplied),
+    ("lastLogIndex", Subject::LastLogIndex),
 ];
 
 const REQUEST: &str = "request";
+const COMMITTED: &str = "committed";
 
 /// The value of a log without entries.
 pub(crate) const EMPTY: &str = "empty";
@@ -82,6 +89,8 @@ impl<'a> Detail<'a> {
         let (name, number) = key.split_once(' ')?;
         let subject = if name == REQUEST {
             Subject::Reply
+        } else if name == COMMITTED {
+            Subject::Committed
         } else {
             OF_SERVERS.iter().find(|(other, _)| *other == name)?.1
         };
@@ -101,6 +110,15 @@ pub(super) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Option<St
         return Ok(Some(stored(REQUEST, number, server, reply(words)?)));
     }
 
+    // Other mistaken lines have an equals sign too, and get better advice elsewhere.
+    let mut ahead = words.clone();
+    if let Ok(Some((key, value))) = committed(&mut ahead)
+        && let Some(server) = servers.iter().next()
+    {
+        *words = ahead;
+        return Ok(Some(stored(COMMITTED, 0, server, format!("{key} = {value}"))));
+    }
+
     let Some(&(name, subject)) = OF_SERVERS.iter().find(|(name, _)| words.take(name)) else {
         return Ok(None);
     };
@@ -117,14 +135,36 @@ pub(super) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Option<St
         Subject::Log if words.take(EMPTY) => EMPTY.into(),
         Subject::VotedFor => one_server(words, servers)?.to_string(),
         Subject::Members => names(words, servers)?,
-        Subject::Entry | Subject::Reply => content(words, servers)?,
+        Subject::Entry | Subject::Reply | Subject::Committed => content(words, servers)?,
         Subject::Log
         | Subject::Term
         | Subject::Snapshot
+        | Subject::LastApplied
+        | Subject::LastLogIndex
         | Subject::NextIndex
         | Subject::MatchIndex => numbers(words, subject == Subject::Log)?,
     };
     Ok(Some(stored(name, number, server, value)))
+}
+
+/// Reads `x = 2 committed`, also without spaces around the sign. None, without reading, if the words begin otherwise.
+pub(super) fn committed(words: &mut Words<'_>) -> Result<Option<(String, String)>, ParseError> {
+    let mut ahead = words.clone();
+    let has_sign = ahead.next().is_some_and(|word| word.text.contains('='))
+        || ahead.peek().is_some_and(|word| word.text.starts_with('='));
+    if !has_sign {
+        return Ok(None);
+    }
+
+    let spaced = words.without_equals();
+    let spaced = spaced.as_deref().unwrap_or_default();
+    let mut spaced = words.respelled(spaced);
+    let key = verb::text(&mut spaced, &verb::a_key())?;
+    let value = verb::text(&mut spaced, &verb::a_value())?;
+    spaced.choice(&[(COMMITTED, ())], None)?;
+    spaced.end()?;
+    words.skip_all();
+    Ok(Some((key, value)))
 }
 
 fn stored(name: &str, number: u64, server: NodeId, value: String) -> Stored {
@@ -197,6 +237,10 @@ fn reply(words: &mut Words<'_>) -> Result<String, ParseError> {
 impl fmt::Display for Detail<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, subject, number, server, value } = *self;
+        if subject == Subject::Committed {
+            return write!(f, "{value} {name}");
+        }
+
         f.write_str(name)?;
         if number > 0 {
             write!(f, " {number}")?;

@@ -1,5 +1,6 @@
 //! The expectations of a scenario.
 
+use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::cost::Cost;
 use crate::model::detail::{self, Detail, Stored};
@@ -184,11 +185,14 @@ const STANDINGS: [(&str, RoleKind); 6] = [
     ("down", RoleKind::Down),
 ];
 
-const FATES: [(&str, RequestFate); 4] = [
+/// The first name of each state is the canonical one.
+const FATES: [(&str, RequestFate); 6] = [
     ("pending", RequestFate::Pending),
     ("acknowledged", RequestFate::Acknowledged),
     ("failed", RequestFate::Failed),
     ("unknown", RequestFate::Unknown),
+    ("rejected", RequestFate::Failed),
+    ("refused", RequestFate::Failed),
 ];
 
 /// Reads the rest of an `expect` line.
@@ -201,25 +205,42 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pa
             None => at(Time::NEVER, words, servers)?,
         },
         When::Always if words.take("all") => Claim::Always(None),
-        When::Always => {
-            let mut names = alloc::vec![("all", None)];
-            names.extend(Property::ALL.iter().map(|property| (property.id(), Some(*property))));
-            Claim::Always(words.choice(&names, Some(phrase!("wants-property")))?)
-        }
+        When::Always => Claim::Always(match property(words) {
+            Some(property) => Some(property),
+            None => {
+                let mut names = alloc::vec![("all", None)];
+                names.extend(Property::ALL.iter().map(|property| (property.id(), Some(*property))));
+                words.choice(&names, Some(phrase!("wants-property")))?
+            }
+        }),
     };
     words.end()?;
     Ok(claim)
 }
 
+/// Reads a property, by its id or by its English name on the page. None, without reading, if the words name none.
+fn property(words: &mut Words<'_>) -> Option<Property> {
+    for &property in Property::ALL {
+        let name = Language::ENGLISH.part("property", property.id(), 0);
+        for spelling in [property.id(), name, &name.replace(' ', "-")] {
+            let mut ahead = words.clone();
+            if spelling.split(' ').all(|word| ahead.take(word)) {
+                *words = ahead;
+                return Some(property);
+            }
+        }
+    }
+    None
+}
+
 /// A claim about this time: a fact, or that a property breaks.
 fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, ParseError> {
-    let named = Property::ALL.iter().find(|property| words.take(property.id()));
-    match named {
+    match property(words) {
         Some(property) => {
             if !words.take("broken") && !words.take("violated") {
                 words.choice(&[("breaks", ())], None)?;
             }
-            Ok(Claim::Breaks(time, *property))
+            Ok(Claim::Breaks(time, property))
         }
         None if time == Time::NEVER => Ok(Claim::Finally(fact_or_detail(words, servers)?)),
         None => Ok(Claim::At(time, fact_or_detail(words, servers)?)),
@@ -268,7 +289,7 @@ pub(crate) fn fact(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, Pars
         return about_server(words, servers);
     }
     match first.text.to_ascii_lowercase().as_str() {
-        "commit" => {
+        "commit" | "commitindex" => {
             words.next();
             words.choice(&[("of", ())], None)?;
             let server = verb::server(words, servers)?;

@@ -7,6 +7,7 @@ mod docs;
 mod edits;
 mod everyday;
 mod exceptions;
+mod facts;
 mod flow;
 mod hostile;
 mod initial;
