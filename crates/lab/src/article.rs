@@ -15,13 +15,16 @@ pub(crate) fn article(args: &Article) -> Outcome<ExitCode> {
 
     let beside = Some(args.lesson.with_extension("md")).filter(|it| it.is_file());
     let text = args.text.as_deref().or(beside.as_deref());
-    publish(Publication {
+    let warnings = publish(Publication {
         lesson: &args.lesson,
         text,
         language: args.lang,
         player: &built::folder(&args.page)?,
         output: &args.output,
     })?;
+    for warning in warnings {
+        eprintln!("{warning}");
+    }
 
     let page = args.output.join("index.html");
     say(&format!("wrote {} from {}\n", page.display(), text.unwrap_or(&args.lesson).display()))?;

@@ -71,18 +71,19 @@ impl Text {
     pub(crate) fn plain(&self) -> String {
         let mut plain = String::new();
         for (event, _) in &self.0 {
-            if let Event::Text(text) | Event::Code(text) = event {
+            if let Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) = event {
                 plain += text;
-            } else if let Event::InlineHtml(html) = event
-                && !html.starts_with("<!--")
-            {
-                plain += html;
             } else if matches!(event, Event::SoftBreak | Event::HardBreak) {
                 plain += " ";
             }
         }
         plain
     }
+}
+
+/// A link without its percent-encoding.
+pub(crate) fn decoded(link: &str) -> String {
+    percent_encoding::percent_decode_str(link).decode_utf8_lossy().into_owned()
 }
 
 impl Article {
@@ -93,7 +94,7 @@ impl Article {
 
     /// The file that a relative link names.
     pub(crate) fn beside(&self, link: &str) -> PathBuf {
-        self.path().parent().unwrap_or(Path::new("")).join(link.replace("%20", " "))
+        self.path().parent().unwrap_or(Path::new("")).join(decoded(link))
     }
 
     /// An error in this line.

@@ -2,13 +2,13 @@
 
 use super::blocks::{Article, Block, Heading, Kind, Text};
 use super::directive::{self, Directive};
+use super::source::Source;
 use crate::{Outcome, files};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use std::path::Path;
 
-const OPTIONS: Options = Options::ENABLE_TABLES
-    .union(Options::ENABLE_STRIKETHROUGH)
-    .union(Options::ENABLE_HEADING_ATTRIBUTES);
+/// The signs that end the name of a directive.
+const COLONS: [char; 2] = [':', '：'];
 
 impl Article {
     /// Reads a file. Its title is empty if it has none.
@@ -16,7 +16,10 @@ impl Article {
         let whole = files::read_text(file)?;
         let (front_matter, body) = split_front_matter(&whole);
         let mut article = Self { file: Some(file.to_owned()), ..Self::default() };
-        for (source, text) in top_level(body, 1 + front_matter.lines().count()) {
+
+        let first_line = 1 + front_matter.lines().count();
+        let body = Source::new(body, first_line).map_err(|(line, why)| article.error(line, why))?;
+        for (source, text) in body.blocks().map_err(|(line, why)| article.error(line, why))? {
             article.add(source.trim(), text)?;
         }
         article.check_folds()?;
@@ -33,24 +36,25 @@ impl Article {
         let is_paragraph = first == Event::Start(Tag::Paragraph);
         let braced = source.strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
         if let Some(directive) = braced.filter(|it| is_paragraph && !it.contains("{{")) {
-            return self.add_directive(directive, line).map_err(|why| self.error(line, why));
+            return self
+                .add_directive(directive, inner(text), line)
+                .map_err(|why| self.error(line, why));
         }
         if let Some(options) = run_options(&first) {
             let kind = Kind::Run { options, scenario: text.plain(), caption: Text::default() };
             self.blocks.push(Block { line, kind });
             return Ok(());
         }
-        if source.starts_with("<!--") && source.ends_with("-->") {
-            return Ok(());
-        }
         self.check_prose(&text)?;
 
-        if let Event::Start(Tag::Heading { level, id, .. }) = first {
+        if let Event::Start(Tag::Heading { level, .. }) = first {
+            let mut text = inner(text);
+            let id = take_id(&mut text);
             if level == HeadingLevel::H1 && is_at_top && self.title.is_empty() {
                 self.title = text.plain();
                 return Ok(());
             }
-            let heading = self.heading(level, id.as_deref(), inner(text));
+            let heading = self.heading(level, id.as_deref(), text);
             let kind = Kind::Heading(heading.map_err(|why| self.error(line, why))?);
             self.blocks.push(Block { line, kind });
         } else if is_paragraph && is_at_top {
@@ -61,15 +65,22 @@ impl Article {
         Ok(())
     }
 
-    fn add_directive(&mut self, source: &str, line: usize) -> Outcome {
-        let (head, rest) = source.split_once([':', '：']).unwrap_or((source, ""));
-        match directive::parse(head, inline(rest.trim(), line))? {
+    fn add_directive(&mut self, source: &str, text: Text, line: usize) -> Outcome {
+        let (head, text) = match source.split_once(COLONS) {
+            Some((head, _)) => (head, after_colon(text)),
+            None => (source, Text::default()),
+        };
+
+        match directive::parse(head, text)? {
             Directive::Block(kind) => self.blocks.push(Block { line, kind }),
             Directive::Caption(text) => {
                 let Some(Block { kind: Kind::Run { caption, .. }, .. }) = self.blocks.last_mut()
                 else {
                     return Err("expected a raft code block before this caption".to_owned());
                 };
+                if !caption.0.is_empty() {
+                    return Err("expected one caption for a raft block; join the two".to_owned());
+                }
                 *caption = text;
             }
         }
@@ -151,37 +162,49 @@ fn title_in(front_matter: &str) -> Option<String> {
     // YAML continues a value on indented lines, after an optional sign.
     let mut parts = vec![first.trim().trim_start_matches(['>', '|', '-', '+'])];
     parts.extend(lines.take_while(|line| line.starts_with(' ')).map(str::trim));
-    Some(parts.join(" ").trim().trim_matches(['"', '\'']).to_owned())
+
+    let joined = parts.join(" ");
+    let title = joined.trim();
+    let unquoted =
+        ['"', '\''].into_iter().find_map(|quote| title.strip_prefix(quote)?.strip_suffix(quote));
+    Some(unquoted.unwrap_or(title).to_owned())
 }
 
-/// The outermost blocks of a text that starts in this line, each with its source.
-fn top_level(markdown: &str, first_line: usize) -> Vec<(&str, Text)> {
-    let breaks: Vec<usize> = markdown.match_indices('\n').map(|(at, _)| at).collect();
-    let mut blocks = Vec::new();
-    let mut events = Vec::new();
-    let mut depth = 0;
-    for (event, range) in Parser::new_ext(markdown, OPTIONS).into_offset_iter() {
-        if let Event::Start(_) = event {
-            depth += 1;
-        } else if let Event::End(_) = event {
-            depth -= 1;
-        }
-        let line = first_line + breaks.partition_point(|at| *at < range.start);
-        events.push((event.into_static(), line));
-        if depth == 0 {
-            blocks.push((&markdown[range], Text(std::mem::take(&mut events))));
-        }
+/// The caption or the label of a directive: its text between the colon and the closing braces.
+fn after_colon(mut text: Text) -> Text {
+    if let Some((Event::Text(first), _)) = text.0.first_mut() {
+        *first =
+            first.split_once(COLONS).map_or("", |(_, rest)| rest.trim_start()).to_owned().into();
     }
-    blocks
+    if let Some((Event::Text(last), _)) = text.0.last_mut() {
+        *last = last.strip_suffix("}}").unwrap_or(last).trim_end().to_owned().into();
+    }
+
+    text.0.retain(|(event, _)| *event != Event::Text("".into()));
+    text
 }
 
-/// A caption or a label. One that looks like a list or a heading is plain text.
-fn inline(markdown: &str, line: usize) -> Text {
-    match &top_level(markdown, line)[..] {
-        [] => Text::default(),
-        [(_, text)] if matches!(text.0[0].0, Event::Start(Tag::Paragraph)) => inner(text.clone()),
-        _ => Text::literal(markdown),
+/// Removes a final `{#id}` from a heading, and returns the id. Classes are ignored, and any other braces are text.
+fn take_id(heading: &mut Text) -> Option<String> {
+    let (Event::Text(last), _) = heading.0.last_mut()? else { return None };
+    let (words, attributes) = last.strip_suffix('}')?.rsplit_once('{')?;
+
+    let mut id = None;
+    let mut has_class = false;
+    for attribute in attributes.split_whitespace() {
+        if attribute.strip_prefix('.').is_some_and(|name| name.starts_with(char::is_alphabetic)) {
+            has_class = true;
+        } else if id.is_none() && !attribute.contains(',') {
+            id = Some(attribute.strip_prefix('#')?.to_owned());
+        } else {
+            return None;
+        }
     }
+
+    if id.is_some() || has_class {
+        *last = words.trim_end().to_owned().into();
+    }
+    id
 }
 
 /// A paragraph or a heading without its own tags.

@@ -4,5 +4,6 @@ mod blocks;
 mod directive;
 mod markdown;
 mod notes;
+mod source;
 
-pub(crate) use blocks::{Article, Block, Heading, Kind, Text};
+pub(crate) use blocks::{Article, Block, Heading, Kind, Text, decoded};

@@ -71,7 +71,7 @@ impl Pages<'_> {
             }
         };
         let main = html! {
-            (render::body(Context { article, lesson, texts, home: HOME, pages }, &kicker)?)
+            (render::body(Context { article, lesson, texts, home: HOME, pages, warn: &|it| eprintln!("{it}") }, &kicker)?)
             nav.neighbours aria-label=(texts.get("more-lessons")) {
                 @if place > 0 { (neighbour(&entries[place - 1], "prev", texts.get("previous"))) }
                 @if let Some(next) = entries.get(place + 1) { (neighbour(next, "next", texts.get("next"))) }

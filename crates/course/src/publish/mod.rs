@@ -1,7 +1,7 @@
 //! A teacher's own lesson as a folder for any static host.
 
 use crate::Outcome;
-use crate::article::Article;
+use crate::article::{Article, decoded};
 use crate::files::{self, checked_scenario, read_text};
 use crate::lesson::Lesson;
 use crate::render::document::{self, Head};
@@ -9,8 +9,9 @@ use crate::render::{self, Context};
 use crate::texts::Texts;
 use maud::html;
 use scenario::{Language, Scenario};
+use std::cell::RefCell;
 use std::fs;
-use std::path::Path;
+use std::path::{Component, Path};
 
 /// The folder of the player beside the page.
 const HOME: &str = "raft/";
@@ -30,21 +31,59 @@ pub struct Publication<'a> {
     pub output: &'a Path,
 }
 
-/// Writes `index.html` and a copy of the player.
+/// An article, ready to be written.
+#[derive(Debug)]
+struct Page {
+    html: String,
+    /// The contents of the local files that it links to, by their paths.
+    attachments: Vec<(String, Vec<u8>)>,
+    warnings: Vec<String>,
+}
+
+/// Writes `index.html`, the files that it links to, and a copy of the player. Returns the warnings.
 ///
 /// # Errors
 /// The mistakes in the sources, each with its file and line. Nothing is written then.
-pub fn publish(publication: Publication<'_>) -> Outcome {
+pub fn publish(publication: Publication<'_>) -> Outcome<Vec<String>> {
     let Publication { lesson, text, language, player, output } = publication;
-    let page = page(lesson, text, language)?;
+    let Page { html, attachments, mut warnings } = page(lesson, text, language)?;
     check_is_ours(&output.join("index.html"), " data-playground=\"")?;
     check_is_ours(&output.join(HOME).join("index.html"), " data-run=\"\"")?;
+    warnings.extend(replaced_lesson(&output.join("index.html"), &html));
 
     copy_player(player, &output.join(HOME))?;
-    files::write(output, "index.html", page.as_bytes())
+    for (path, contents) in attachments {
+        files::write(output, &path, &contents)?;
+    }
+    files::write(output, "index.html", html.as_bytes())?;
+    Ok(warnings)
 }
 
-fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome<String> {
+/// A warning if this file has an article with another title, or from another lesson file.
+fn replaced_lesson(file: &Path, new: &str) -> Option<String> {
+    let old = fs::read_to_string(file).ok()?;
+    let is_other = [("<h1>", '<'), ("name=\"raft-lesson\" content=\"", '"')].into_iter().any(
+        |(start, end)| {
+            between(&old, start, end).is_some_and(|it| Some(it) != between(new, start, end))
+        },
+    );
+    if !is_other {
+        return None;
+    }
+
+    let mut title = between(&old, "<h1>", '<')?.to_owned();
+    for (entity, sign) in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")] {
+        title = title.replace(entity, sign);
+    }
+    let fix = "to keep both, give each lesson its own folder with -o";
+    Some(format!("{}: warning: replaced the article “{title}”; {fix}", file.display()))
+}
+
+fn between<'a>(page: &'a str, start: &str, end: char) -> Option<&'a str> {
+    page.split_once(start)?.1.split(end).next()
+}
+
+fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome<Page> {
     let lesson = Lesson::own(checked_scenario(&read_text(file)?, file, 0)?);
     if lesson.step_count() == 0 {
         let why = "expected a lesson with a note (add a line `note TEXT` after an action)";
@@ -62,8 +101,20 @@ fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome
     let title = titles.into_iter().find(|it| !it.is_empty()).unwrap_or_default().to_owned();
     article.title = title;
 
-    let context =
-        Context { article: &article, lesson: Some(&lesson), texts, home: HOME, pages: &other_page };
+    let attachments = RefCell::new(Vec::new());
+    let warnings = RefCell::new(Vec::new());
+    let context = Context {
+        article: &article,
+        lesson: Some(&lesson),
+        texts,
+        home: HOME,
+        pages: &|link| {
+            attachments.borrow_mut().extend(attachment(link, &article)?);
+            Ok(link.to_owned())
+        },
+        warn: &|warning| warnings.borrow_mut().push(warning),
+    };
+
     let body = html! { main { (render::body(context, &html! {})?) } };
     let head = Head {
         title: &article.title,
@@ -71,9 +122,10 @@ fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome
         language,
         home: HOME,
         prefetched: &[],
-        extra: html! {},
+        extra: html! { meta name="raft-lesson" content=(file_name); },
     };
-    Ok(document::page(&head, &body))
+    let html = document::page(&head, &body);
+    Ok(Page { html, attachments: attachments.take(), warnings: warnings.take() })
 }
 
 fn first_language(scenario: &Scenario) -> Language {
@@ -92,14 +144,27 @@ fn first_language(scenario: &Scenario) -> Language {
     Language::ALL.iter().copied().find(has_note).unwrap_or_default()
 }
 
-/// Accepts a link that leaves the article's folder, where the teacher's site may have anything.
-fn other_page(link: &str) -> Outcome<String> {
+/// The path and the contents of the local file that a link names. None for a link that leaves the article's folder,
+/// where the teacher's site may have anything.
+fn attachment(link: &str, article: &Article) -> Outcome<Option<(String, Vec<u8>)>> {
     if link.starts_with('/') || link.starts_with("../") {
-        return Ok(link.to_owned());
+        return Ok(None);
     }
-    Err(format!(
-        "expected a URL, a .raft file, or a path that starts with / or ../, found {link:?}"
-    ))
+
+    let file = link.split(['#', '?']).next().unwrap_or_default().trim_start_matches("./");
+    let path = decoded(file);
+    let lowercase = path.to_lowercase();
+    let is_inside = Path::new(&path).components().all(|it| matches!(it, Component::Normal(_)));
+    // A Markdown file would be published with its comments.
+    if !is_inside || path.contains(':') || lowercase.ends_with(".md") {
+        return Err(format!(
+            "expected a URL, a local file other than Markdown, or a path that starts with / or ../, found {link:?}"
+        ));
+    }
+    if lowercase == "index.html" || lowercase.starts_with(HOME) {
+        return Err(format!("{path} would replace the article or its player; rename it"));
+    }
+    Ok(Some((path, files::read(&article.beside(file))?)))
 }
 
 /// Refuses to replace a page that lacks the mark of ours.

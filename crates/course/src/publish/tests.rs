@@ -36,11 +36,12 @@ fn written(text: impl AsRef<[u8]>) -> Outcome<String> {
         ("a.md", text.as_ref()),
         ("failing.raft", FAILING.as_bytes()),
     ]);
-    page(&folder.0.join("a.raft"), Some(&folder.0.join("a.md")), None)
+    page(&folder.0.join("a.raft"), Some(&folder.0.join("a.md")), None).map(|it| it.html)
 }
 
 fn from_notes(lesson: &str) -> Outcome<String> {
     page(&Folder::with(&[("a.raft", lesson.as_bytes())]).0.join("a.raft"), None, None)
+        .map(|it| it.html)
 }
 
 #[test]
@@ -84,6 +85,11 @@ fn a_mistake_is_reported_with_its_line() {
         ("[a](failing.raft)", "failing.raft:2: expected"),
         ("```raft src=failing.raft\n```", "failing.raft:2: expected"),
         ("> ```raft src=a.raft\n> ```", "a.md:9: expected a raft block outside"),
+        ("<!-- a\nb\n-->\n{{end}}", "a.md:12: expected {{fold"),
+        ("Text <!-- the answer", "a.md:9: expected -->"),
+        ("a | b\n-|-\n`partition S1 | S2` | cuts", "a.md:11: expected as many cells"),
+        ("[a](absent.pdf)", "a.md:9: "),
+        ("[a](x/../../a.pdf)", "a.md:9: expected a URL"),
         (&inline, "a.md:11: expected"),
     ] {
         let error = written(TEXT.to_owned() + rest).err();
@@ -151,8 +157,61 @@ fn an_article_replaces_an_earlier_one_but_no_other_page() {
             output: &output,
         })
     };
-    assert_eq!([into("new"), into("new")], [Ok(()), Ok(())]);
+    assert_eq!([into("new"), into("new")], [Ok(vec![]), Ok(vec![])]);
     assert!(folder.0.join("new/raft/index.html").is_file());
     assert!(into("site").unwrap_err().contains("another page"));
     assert_eq!(fs::read(folder.0.join("site/index.html")).unwrap(), b"My home page");
+}
+
+#[test]
+fn every_word_is_published_and_every_comment_is_hidden() {
+    for (rest, expected) in [
+        ("## From {S1,S2} to {S3, S4}", ">From {S1,S2} to {S3, S4}</h2>"),
+        ("## Requests {#1, #2}", ">Requests {#1, #2}</h2>"),
+        ("## The set {S1} {#old_set}", "id=\"old_set\">The set {S1}</h2>"),
+        ("- Who leads?\n  <!-- SECRET -->", "Who leads?"),
+        ("> Quoted\n> <!-- SECRET\n> SECRET --> too", "too"),
+        ("<!-- SECRET --> It *waits*. <!-- SECRET -->", "<p>It <em>waits</em>.</p>"),
+        ("Before <!-- SECRET\n\n{{step 9}} SECRET --> after", "Before after"),
+        ("<div>Kept <!-- SECRET --></div>", "Kept"),
+        ("<!-- SECRET --> `<!-- code -->`", "<code>&lt;!-- code --&gt;</code>"),
+        (
+            "{{fold: 1. [Paper][p] <!-- SECRET -->}}\n\n{{end}}\n\n[p]: https://a.example",
+            "1. <a href=\"https://a.example\">Paper</a></summary>",
+        ),
+        ("A[^1]\n\nB[^2]\n\n[^1]: Paper\n\n[^2]: Thesis", "id=\"footnote-2\">2</sup>\n<p>Thesis"),
+        ("See https://a.example/a_b.", "<a href=\"https://a.example/a_b\">"),
+    ] {
+        let page = written(TEXT.to_owned() + rest).unwrap();
+        assert!(page.contains(expected) && !page.contains("SECRET"), "{rest}");
+    }
+}
+
+#[test]
+fn linked_files_are_copied_and_a_doubtful_block_or_a_replaced_lesson_gets_a_warning() {
+    let text = TEXT.to_owned()
+        + "![a](%EA%B7%B8%EB%A6%BC.png) [b](week/slides.pdf#page=2)\n\n```raft\nraft-scenario 1\nat 1s put x=1 y=2\n```";
+    let folder = Folder::with(&[
+        ("a.raft", LESSON.as_bytes()),
+        ("a.md", text.as_bytes()),
+        ("그림.png", b"picture"),
+        ("week/slides.pdf", b"slides"),
+        ("player/index.htm", b"<html data-run=\"\">"),
+    ]);
+    let [lesson, text, player, output] =
+        ["a.raft", "a.md", "player", "site"].map(|it| folder.0.join(it));
+    let publication = Publication {
+        lesson: &lesson,
+        text: Some(&text),
+        language: None,
+        player: &player,
+        output: &output,
+    };
+
+    let warnings = publish(publication).unwrap().concat();
+    assert!(warnings.contains("a.md:13:1: warning: "), "{warnings}");
+    assert_eq!(fs::read(output.join("week/slides.pdf")).unwrap(), b"slides");
+
+    let warnings = publish(Publication { text: None, ..publication }).unwrap().concat();
+    assert!(warnings.contains("warning: replaced the article “A title”"), "{warnings}");
 }

@@ -17,6 +17,8 @@ pub(crate) struct Context<'a> {
     /// The address of the playground's folder, with a final slash.
     pub(crate) home: &'a str,
     pub(crate) pages: Pages<'a>,
+    /// A function that takes each warning, which has its file and line.
+    pub(crate) warn: &'a dyn Fn(String),
 }
 
 impl Context<'_> {

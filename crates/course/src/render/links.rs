@@ -2,11 +2,11 @@
 
 use super::context::Context;
 use super::runs;
-use crate::article::Text;
+use crate::article::{Text, decoded};
 use crate::{Outcome, files, lesson};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use maud::{Markup, PreEscaped};
+use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Alignment, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
 use view::frame::Frame;
@@ -37,10 +37,18 @@ fn translate(mut event: Event<'static>, context: Context<'_>) -> Outcome<Event<'
         // An alignment is an inline style, which the page's policy forbids.
         Event::Start(Tag::Table(alignments)) => alignments.fill(Alignment::None),
         // HTML stays text, so that `Vec<Entry>` does not vanish.
-        Event::InlineHtml(html) if html.starts_with("<!--") => event = Event::Text("".into()),
         Event::Html(html) | Event::InlineHtml(html) => event = Event::Text(html.clone()),
         Event::Start(Tag::HtmlBlock) => event = Event::Start(Tag::Paragraph),
         Event::End(TagEnd::HtmlBlock) => event = Event::End(TagEnd::Paragraph),
+        // The library would number the footnotes of each paragraph from 1.
+        Event::FootnoteReference(label) => {
+            let link = html! { sup { a href={ "#footnote-" (label.to_lowercase()) } { (label) } } };
+            event = Event::InlineHtml(link.0.into());
+        }
+        Event::Start(Tag::FootnoteDefinition(label)) => {
+            let mark = html! { sup id={ "footnote-" (label.to_lowercase()) } { (label) } }.0;
+            event = Event::Html(format!("<div class=\"footnote\">{mark}").into());
+        }
         _ => {}
     }
     Ok(event)
@@ -62,7 +70,7 @@ fn destination(link: &str, context: Context<'_>) -> Outcome<String> {
     let Some(id) = link.strip_prefix('#') else { return (context.pages)(link) };
 
     let anchors = context.article.anchors();
-    if !anchors.iter().any(|it| it == id) {
+    if !anchors.contains(&decoded(id)) {
         return Err(format!("expected a link to #{}, found {link}", anchors.join(", #")));
     }
     Ok(link.to_owned())

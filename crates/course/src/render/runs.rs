@@ -38,6 +38,10 @@ pub(super) fn embed(
         return Err(article.error(line, format!("expected a local file, found {}", figure.src)));
     }
 
+    for warning in &figure.warnings {
+        (context.warn)(warning.located(&article.path().display().to_string(), line));
+    }
+
     let has_scenario = text.lines().map(str::trim).any(|it| !it.is_empty() && !it.starts_with('#'));
     if has_scenario {
         checked_scenario(text, article.path(), line)?;
