@@ -1,7 +1,7 @@
 //! A picture as PNG, in the fonts that the machine has.
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::fontdb::{Family, Query};
+use resvg::usvg::fontdb::{Database, Family, ID, Query};
 use resvg::usvg::{FontResolver, Options, Tree};
 use std::sync::Arc;
 
@@ -13,6 +13,10 @@ const MONO: [&str; 5] =
 /// The fonts for Simplified Chinese. Japanese and Korean fonts have the same characters in other forms.
 const CHINESE: [&str; 5] =
     ["Noto Sans CJK SC", "Noto Sans SC", "PingFang SC", "Microsoft YaHei", "WenQuanYi Micro Hei"];
+/// The fonts for Korean, and for signs such as ▲ and →. Without a choice, the library takes any font, even a serif one.
+const KOREAN: [&str; 4] =
+    ["Noto Sans CJK KR", "Noto Sans KR", "Apple SD Gothic Neo", "Malgun Gothic"];
+const SIGNS: [&str; 3] = ["DejaVu Sans", "Segoe UI Symbol", "Arial Unicode MS"];
 /// The largest that there is: a picture of the widest, four times as large.
 const MAX: f32 = 8_192.0;
 
@@ -33,18 +37,25 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     };
     let sans = SANS.into_iter().find(has);
     let mono = MONO.into_iter().find(has);
-    let chinese = CHINESE.into_iter().find_map(|name| {
-        fonts.query(&Query { families: &[Family::Name(name)], ..Query::default() })
-    });
-    if svg.contains(" lang=\"zh\"") {
-        let chinese = chinese.ok_or(
-            "expected a Chinese font on this machine, found none: install Noto Sans CJK, or write an SVG",
-        )?;
-        let other = FontResolver::default_fallback_selector();
-        options.font_resolver.select_fallback = Box::new(move |character, tried, fonts| {
-            if tried.contains(&chinese) { other(character, tried, fonts) } else { Some(chinese) }
-        });
+
+    if svg.contains(" lang=\"zh\"") && first_font(fonts, &CHINESE).is_none() {
+        let advice = "install Noto Sans CJK, or write an SVG";
+        return Err(format!("expected a Chinese font on this machine, found none: {advice}"));
     }
+
+    // The library gives up after a fallback that lacks a character of the line, so the largest fonts come first.
+    let scripts: [&[&str]; 3] = [&CHINESE, &KOREAN, &SIGNS];
+    let preferred = scripts.map(|names| first_font(fonts, names));
+    let any_font = FontResolver::default_fallback_selector();
+    options.font_resolver.select_fallback = Box::new(move |character, tried, fonts| {
+        let with_character = preferred.into_iter().flatten().find(|font| {
+            let others = fonts.faces().map(|face| face.id).filter(|id| id != font);
+            let excluded: Vec<ID> = tried.iter().copied().chain(others).collect();
+            any_font(character, &excluded, fonts).is_some()
+        });
+        with_character.or_else(|| any_font(character, tried, fonts))
+    });
+
     if let Some(sans) = sans {
         fonts.set_sans_serif_family(sans);
         sans.clone_into(&mut options.font_family);
@@ -53,6 +64,13 @@ pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
         Arc::make_mut(&mut options.fontdb).set_monospace_family(mono);
     }
     render(svg, scale, &options)
+}
+
+/// The first of these fonts that the machine has.
+fn first_font(fonts: &Database, names: &[&str]) -> Option<ID> {
+    names.iter().find_map(|name| {
+        fonts.query(&Query { families: &[Family::Name(name)], ..Query::default() })
+    })
 }
 
 /// The fonts for a picture that must be the same on every machine.
