@@ -3,6 +3,7 @@
 use clap::{Args, Parser, Subcommand};
 use explore::internal::Bound;
 use explore::{Fault, Share};
+use picture::internal::Moment;
 use raft::NodeId;
 use scenario::Language;
 use sim::Time;
@@ -298,9 +299,9 @@ pub(crate) struct Fmt {
 pub(crate) struct Link {
     /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
-    /// The moment at which the link opens [default: that of a link, or the start].
-    #[arg(long, value_name = "TIME", value_parser = time)]
-    pub(crate) at: Option<Time>,
+    /// The moment at which the link opens, or end [default: that of a link, or the start].
+    #[arg(long, value_name = "TIME", value_parser = time_or_end)]
+    pub(crate) at: Option<Moment>,
     #[command(flatten)]
     pub(crate) public: Public,
     /// Open the run in a browser. Without --playground, the page is served locally.
@@ -440,6 +441,13 @@ pub(crate) struct Spoken {
 fn time(text: &str) -> Result<Time, String> {
     let span = scenario::span(text.trim());
     span.map(|span| Time(span.0)).ok_or_else(|| "expected a time such as 400ms or 1.5s".to_owned())
+}
+
+fn time_or_end(text: &str) -> Result<Moment, String> {
+    if text.trim().eq_ignore_ascii_case("end") {
+        return Ok(Moment::End);
+    }
+    time(text).map(Moment::Time).map_err(|why| format!("{why}, or end"))
 }
 
 /// `crashes=often`.

@@ -3,9 +3,9 @@
 use crate::arguments::{Link, Text};
 use crate::input::{self, Source};
 use crate::{Outcome, built, say};
+use picture::internal::Moment;
 use playback::Destination;
 use scenario::{Language, Run};
-use sim::Time;
 use std::env;
 use std::ffi::OsStr;
 use std::process::{Command, ExitCode, Stdio};
@@ -50,8 +50,11 @@ pub(crate) fn fragment(run: &str) -> Outcome<String> {
 }
 
 /// The same for a link that opens at this time.
-fn fragment_at(run: &str, at: Time) -> Outcome<String> {
-    let mut playback = input::played(Source::with_warnings(run)?.open()?.run)?;
+fn fragment_at(run: &str, moment: Moment) -> Outcome<String> {
+    let opened = Source::with_warnings(run)?.open()?;
+    let at = moment.time_in(&opened)?;
+
+    let mut playback = input::played(opened.run)?;
     if let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive()) {
         return Err(remark.say(Language::ENGLISH));
     }

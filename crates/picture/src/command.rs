@@ -41,9 +41,9 @@ struct Arguments {
     /// Start time of an animated SVG, which needs no JavaScript.
     #[arg(long, value_name = "0.6s", value_parser = moment)]
     from: Option<Time>,
-    /// End time of the animation.
-    #[arg(long, value_name = "1.3s", value_parser = moment)]
-    to: Option<Time>,
+    /// End time of the animation, or end for the outcome.
+    #[arg(long, value_name = "1.3s|end", value_parser = moment_or_end)]
+    to: Option<Moment>,
     /// Playback speed of the animation.
     #[arg(long, default_value = "1/20", value_parser = slower)]
     speed: f64,
@@ -61,12 +61,26 @@ struct Arguments {
     png: Option<f32>,
 }
 
-/// The value of `--at`.
+/// A moment on the command line.
 #[derive(Clone, Copy, Debug)]
-enum Moment {
+pub enum Moment {
+    /// A time.
     Time(Time),
     /// The outcome, as with `start=end` in an embed.
     End,
+}
+
+impl Moment {
+    /// Its time in this run.
+    ///
+    /// # Errors
+    /// The reason why the run cannot be shown.
+    pub fn time_in(self, opened: &scenario::OpenedRun) -> Result<Time, String> {
+        match self {
+            Self::Time(time) => Ok(time),
+            Self::End => Ok(crate::show(opened.clone(), None, Language::ENGLISH)?.outcome_time()),
+        }
+    }
 }
 
 const EMPTY_START: &str =
@@ -191,10 +205,10 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
         Run::Scenario(scenario) if args.text => Some(scenario.end),
         Run::Greeting | Run::Lesson(_) | Run::Fresh(_) | Run::Link(_) | Run::Scenario(_) => None,
     };
-    let end = args.mermaid.map(|(_, end)| end).or(args.to).or(whole);
+    let to = args.to.map(|moment| moment.time_in(&opened)).transpose()?;
+    let end = args.mermaid.map(|(_, end)| end).or(to).or(whole);
     let at = match args.at {
-        Some(Moment::Time(time)) => Some(time),
-        Some(Moment::End) => Some(crate::show(opened.clone(), None, args.lang)?.outcome_time()),
+        Some(moment) => Some(moment.time_in(&opened)?),
         None => end,
     };
     let store: Store = crate::show(opened, at, args.lang)?;
@@ -207,7 +221,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
         return Ok(store.trace().into_bytes());
     }
     if args.from.is_some() || args.to.is_some() {
-        return moving(args, &picture, &store);
+        return moving(args, to, &picture, &store);
     }
 
     if args.at.is_none() && store.starts_empty() {
@@ -226,9 +240,14 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
 
 /// The span as a picture that plays: from the beginning, and to where the run stands, if nothing
 /// else is said.
-fn moving(args: &Arguments, picture: &Picture, store: &Store) -> Result<Vec<u8>, String> {
+fn moving(
+    args: &Arguments,
+    to: Option<Time>,
+    picture: &Picture,
+    store: &Store,
+) -> Result<Vec<u8>, String> {
     let from = args.from.unwrap_or(Time::ZERO);
-    let until = args.to.unwrap_or_else(|| store.timeline().now());
+    let until = to.unwrap_or_else(|| store.timeline().now());
     if scale_of(args).is_some() {
         return Err("expected an SVG, found a PNG: only SVG can be animated".to_owned());
     }

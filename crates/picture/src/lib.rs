@@ -45,6 +45,8 @@ pub use png::png;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::bare::{BareStage, adaptive_colours, message_symbol};
+    #[cfg(feature = "command")]
+    pub use crate::command::Moment;
     #[cfg(feature = "png")]
     pub use crate::png::{Fonts, png_with_fonts};
     pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};

@@ -225,3 +225,12 @@ fn after_a_recovery_the_summary_has_both_leaders_and_the_cause_of_a_stale_read()
     let text = on(&["analyze", "-", "--recovery", "--at", "690ms"], split).1;
     assert!(text.contains("etcd: Keeps its log through index 2. Acknowledged"), "{text}");
 }
+
+#[test]
+fn end_stands_for_the_time_of_the_outcome() {
+    let run = "servers 3\nend 300ms";
+    for [command, flag] in [["link", "--at"], ["picture", "--to"]] {
+        let (_, expected) = on(&[command, "-", flag, "300ms"], run);
+        assert_eq!(on(&[command, "-", flag, "end"], run), (0, expected));
+    }
+}
