@@ -30,7 +30,7 @@ impl Storage {
     /// Replays the file. It must exist, because a server without it would forget its votes and entries.
     pub(crate) fn open(path: &Path) -> io::Result<(Self, Persistent)> {
         let refusal = |why: String| {
-            let fix = "bring back the current file, or replace this server by one with a new ID";
+            let fix = "bring back the current file, or leave this server down (a replacement needs a new ID, and this example's members are fixed)";
             io::Error::other(format!("{}: {why}; {fix}", path.display()))
         };
         let bytes = fs::read(path).map_err(|error| refusal(error.to_string()))?;
@@ -57,6 +57,7 @@ impl Storage {
 ///
 /// Each record is synced before the next is written, so a crash can cut short only the last one. That one was never
 /// reported as durable, and is dropped. Any other damage may hide a vote or an entry that this server has acknowledged.
+/// That includes the trailing zeros that a power loss can leave.
 fn replay(bytes: &[u8]) -> Result<Persistent, usize> {
     let mut lines = bytes.split_inclusive(|byte| *byte == b'\n');
 
