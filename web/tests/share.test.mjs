@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { becomes, openPage, together } from './support/browser.mjs';
+import { becomes, openPage, servePages, together } from './support/browser.mjs';
 
 const here = together();
 
@@ -31,6 +31,31 @@ test('the preview of an embed shows the moment at which its code starts', async 
   assert.equal(await preview(page), first);
   await page.getByRole('button', { name: 'This moment' }).click();
   await becomes(() => preview(page), (it) => it !== first);
+});
+
+test('the block and the HTML show the same stage and moment, and keep an untranslated title', async (t) => {
+  const run = encodeURIComponent('raft-scenario 1\ntitle Checkout outage\nat 400ms put stock 15\nat 700ms isolate leader\nend 2s\n');
+  const watched = await openPage(here.browser, `${here.dist.url}#scenario/${run}`, { locale: 'ko', ready: '.stage .server' });
+  t.after(() => watched.close());
+  const { page } = watched;
+  await page.keyboard.press('End');
+  await page.keyboard.press('s');
+
+  const section = page.locator('.share section').last();
+  const block = await section.locator('textarea').inputValue();
+  await section.getByRole('button', { name: 'HTML' }).click();
+  const html = await becomes(() => section.locator('textarea').inputValue(), (it) => it !== block);
+  assert.match(html, /title="Checkout outage"/);
+
+  const host = await servePages({ '/': `${html}<pre class="raft">${block.replaceAll(/```(raft)?/g, '')}</pre>` });
+  t.after(() => host.close());
+  await page.goto(host.url);
+  const digests = [];
+  for (const embed of await page.locator('raft-playground').all()) {
+    digests.push(await embed.evaluate(async (it) => (await it.state()).digest));
+    await embed.frameLocator('iframe').locator('.scene').waitFor();
+  }
+  assert.deepEqual(digests, [digests[0], digests[0]]);
 });
 
 test('the PNG shows the current moment, in a file and on the clipboard', async (t) => {

@@ -138,14 +138,25 @@ impl Exports {
         let language = store.language;
         let link = shared(store);
         let url = format!("{}#{link}", store.address);
+
         let title = store.scenario().title;
-        let title = title.get(language).unwrap_or("Raft Playground");
+        let title = if title.is_empty() { "Raft Playground" } else { title.read(language) };
         let label = in_brackets(title);
         let quoted = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+
         let address = store.address.split('?').next().unwrap_or_default();
         let folder = folder(address);
         let has_moment = beginning(store).is_none() && store.editor.is_none();
         let start = if has_moment { Some(store.timeline().now()) } else { None };
+
+        // The preview draws the stage whenever that can show the run.
+        let mut options = vec![("speed", "auto")];
+        if Plan::of(&store.scenario()).is_some() {
+            options.insert(0, ("panels", "stage"));
+        }
+        let attributes: String =
+            options.iter().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
+
         Self {
             opens: match start {
                 Some(time) => say!(language, "share-opens-at", clock = clock(time)),
@@ -154,9 +165,9 @@ impl Exports {
             markdown: format!("[{label}]({url})"),
             animation: format!("[![{label}]({})]({url})", picture_file(store)),
             html: format!(
-                r#"<script defer src="{folder}embed.js"></script> <raft-playground src="{address}#{link}" title="{quoted}" speed="auto"></raft-playground>"#
+                r#"<script defer src="{folder}embed.js"></script> <raft-playground src="{address}#{link}" title="{quoted}"{attributes}></raft-playground>"#
             ),
-            block: code_block(store, text, start),
+            block: code_block(text, &options, start),
             page: page(store),
             url,
             folder,
@@ -201,15 +212,14 @@ pub fn is_local(url: &str) -> bool {
         || rest.starts_with("[::1]")
 }
 
-/// The scenario in a fenced block, with the options that show this moment.
-fn code_block(store: &Store, text: &str, start: Option<Time>) -> String {
-    let mut options = Vec::new();
-    if Plan::of(&store.scenario()).is_some() {
-        options.push("panels=stage".to_owned());
+/// The scenario in a fenced block. Unlike a link, its text has no moment, so that is one more option.
+fn code_block(text: &str, options: &[(&str, &str)], start: Option<Time>) -> String {
+    let mut words: Vec<String> =
+        options.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    if let Some(time) = start {
+        words.insert(words.len() - 1, format!("start={time}"));
     }
-    options.extend(start.map(|time| format!("start={time}")));
-    options.push("speed=auto".to_owned());
-    format!("```raft\n# embed: {}\n{text}```", options.join(" "))
+    format!("```raft\n# embed: {}\n{text}```", words.join(" "))
 }
 
 #[cfg(test)]
