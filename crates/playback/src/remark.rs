@@ -2,7 +2,7 @@
 
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, say};
-use sim::{ENGINE_VERSION, NotActed, Refusal, Timeline};
+use sim::{Act, ENGINE_VERSION, NotActed, Refusal, Timeline};
 
 /// Something that the user should know about what they asked for.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,7 +47,16 @@ impl Remark {
 /// The reason of a refusal as a sentence of its own.
 #[must_use]
 pub fn refusal(refusal: &Refusal, language: Language) -> String {
-    let mut why = scenario::why_not(refusal, language);
+    capitalized(scenario::why_not(refusal, language))
+}
+
+/// The same for the refusal of an action. An edit gives a [`Refusal`] a meaning of its own.
+#[must_use]
+pub fn refusal_of(act: &Act, refusal: &Refusal, language: Language) -> String {
+    capitalized(scenario::internal::why_not_act(act, refusal, language))
+}
+
+fn capitalized(mut why: String) -> String {
     // The capitals of every script are a table of twelve kilobytes, and no language here has others.
     if let Some(first) = why.get_mut(..1) {
         first.make_ascii_uppercase();

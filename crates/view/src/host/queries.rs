@@ -6,7 +6,6 @@ use crate::state::embed::Embed;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::decimal::decimal;
-use crate::text::words;
 use report::ServerSummary;
 use scenario::limits::LATEST;
 use scenario::{described, say};
@@ -104,8 +103,9 @@ impl Asked {
         let world = store.timeline().world();
         let act = scenario::act(&self.with, world.all())
             .map_err(|error| error.say_in_full(store.language))?;
-        let allowed = world.allows(&act);
-        allowed.map_err(|refusal| words::refusal(&refusal, store.language))?;
+        world
+            .allows(&act)
+            .map_err(|why| playback::internal::refusal_of(&act, &why, store.language))?;
         Ok(Msg::Act(act))
     }
 

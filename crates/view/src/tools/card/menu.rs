@@ -69,7 +69,8 @@ impl Offer<'_> {
     pub(super) fn item(&self, label: String, key: &'static str, act: impl Into<Act>) -> Item {
         let act = act.into();
         let refusal = self.store.timeline().world().allows(&act).err();
-        let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
+        let refusal =
+            refusal.map(|why| scenario::internal::why_not_act(&act, &why, self.store.language));
         let message = Msg::Act(act);
         Item { label, key, message, refusal, is_harm: false, is_on: false }
     }
