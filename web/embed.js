@@ -5,8 +5,10 @@
   // Imported by another module it cannot know where it came from.
   const HOME = own && new URL('.', own.src).href;
   const VERSION = 1;
-  // The time after which a silent player of another origin counts as failed.
+  // The time after which a silent player counts as failed.
   const PATIENCE_MS = 30_000;
+  // The time within which a player says that it is loading, once its document is there.
+  const ANNOUNCEMENT_MS = 1500;
   // What an option is without its attribute; those of null matter at the start alone.
   const OPTIONS = {
     panels: 'cluster', controls: 'true', theme: 'auto', loop: 'false', readonly: 'false',
@@ -76,12 +78,22 @@
     #resumes = false;
     /** True while a player that is taller than its picture scrolls in the picture's place; unset before its first height. */
     #isCapped;
+    /** True once the frame's document has said that it is a player. */
+    #isPlayer = false;
+    /** The timer that ends the wait for a silent frame. */
+    #deadline;
+    /** The scenario inside, as it was read last. */
+    #inside;
 
     constructor() {
       super();
       this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [sheet];
       this.shadowRoot.append(document.createElement('slot'));
       this.#button.part = 'play';
+      new MutationObserver(() => {
+        const isChanged = this.#inside !== undefined && this.#inside !== this.#text();
+        if (isChanged && !this.getAttribute('src')) this.attributeChangedCallback('src', this.#inside);
+      }).observe(this, { childList: true, characterData: true, subtree: true });
       this.addEventListener('click', (event) => {
         if (!this.#button.isConnected || event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
@@ -132,7 +144,7 @@
       this.#alert.replaceChildren(
         create('span', { textContent: `Raft Playground: ${says}` }),
         create('button', { textContent: 'Retry', onclick: retry }),
-        create('a', { textContent: 'Open in the playground', target: '_blank', href: Object.assign(new URL(this.#frame.src), { search: '' }) }),
+        create('a', { textContent: 'Open in the playground', target: '_blank', href: Object.assign(this.#isPlayer ? new URL(this.#frame.src) : this.#address(), { search: '' }) }),
       );
       this.shadowRoot.append(this.#alert);
       this.#break(says);
@@ -218,6 +230,7 @@
     #point() {
       this.#port?.close();
       this.#port = this.#broken = undefined;
+      this.#isPlayer = false;
       if (this.#frame) this.#frame.src = this.#address() ?? 'about:blank';
       else if (this.isConnected && document.readyState !== 'loading') this.#begin();
     }
@@ -315,26 +328,7 @@
         return;
       }
       const frame = document.createElement('iframe');
-      // Only a page of the same origin can be inspected.
-      frame.onload = () => {
-        const page = frame.contentDocument;
-        const next = new URL(frame.src);
-        // A frame that the browser refuses looks like a page of another origin, but never greets.
-        const failsIfSilent = () => frame === this.#frame && !this.#port && !this.#broken
-          && this.#fail(`The player at ${next.origin}${next.pathname} did not load. Check the network, and that frame-src and X-Frame-Options allow it.`);
-        if (!page) setTimeout(failsIfSilent, next.origin === self.origin ? 0 : PATIENCE_MS);
-        // A host that drops the trailing slash breaks the player's relative URLs, and also redirects `index.html`.
-        if (page && `${page.location.pathname}/` === next.pathname.replace(/index\.html$/, '')) {
-          frame.src = Object.assign(next, { pathname: `${page.location.pathname}/index.htm` });
-          return;
-        }
-        // A presenter's keys must change slides again after a click in the player.
-        if (this.closest('.reveal, [data-marpit-svg]')) page?.addEventListener('click', (event) => event.detail && !event.target.matches('input, select, textarea') && setTimeout(() => focus()));
-        if (!page?.querySelector('html:not([data-run])') || page.URL === 'about:blank') return;
-        // Vite's development server answers a folder's URL with the site itself.
-        if (next.pathname.endsWith('/')) frame.src = Object.assign(next, { pathname: `${next.pathname}index.html` });
-        else this.#refuse(`There is no player at ${next.pathname}. Copy all of the player's files there.`);
-      };
+      frame.onload = () => this.#inspect(frame);
       Object.assign(frame, { title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });
       frame.height = this.getAttribute('height') ?? (this.#figureHeight() || this.#height);
       if (url.origin !== location.origin) {
@@ -345,14 +339,53 @@
       addEventListener('message', this.#greet);
       this.#broken = undefined;
       this.#frame = frame;
+      this.#isPlayer = false;
       slot.after(frame);
+      // A frame never loads if the host answers with a download, or not at all.
+      if (this.#waiting.length) this.#expect(frame, PATIENCE_MS);
     };
+
+    /** Looks at the document that a frame has loaded. Only one of the same origin can be inspected. */
+    #inspect(frame) {
+      const page = frame.contentDocument;
+      const next = new URL(frame.src);
+      if (page?.URL === 'about:blank') return;
+      if (!page) {
+        // A frame that the browser refuses looks like a page of another origin, but never greets.
+        const wait = next.pathname.endsWith('/') && !this.#isPlayer ? ANNOUNCEMENT_MS : PATIENCE_MS;
+        this.#expect(frame, next.origin === self.origin ? 0 : wait);
+      } else if (`${page.location.pathname}/` === next.pathname.replace(/index\.html$/, '')) {
+        // A host that drops the trailing slash breaks the player's relative URLs, and also redirects `index.html`.
+        frame.src = Object.assign(next, { pathname: `${page.location.pathname}/index.htm` });
+      } else if (page.querySelector('html[data-run]')) {
+        this.#isPlayer = true;
+        this.#expect(frame, PATIENCE_MS);
+        // A presenter's keys must change slides again after a click in the player.
+        if (this.closest('.reveal, [data-marpit-svg]')) page.addEventListener('click', (event) => event.detail && !event.target.matches('input, select, textarea') && setTimeout(() => focus()));
+      } else if (next.pathname.endsWith('/')) this.#expect(frame, 0);
+      else this.#refuse(`There is no player at ${next.pathname}. Copy all of the player's files there.`);
+    }
+
+    /** Waits for the player's greeting. Without one, it tries `index.html` in place of a folder, and then gives up. */
+    #expect(frame, ms) {
+      clearTimeout(this.#deadline);
+      this.#deadline = setTimeout(() => {
+        if (frame !== this.#frame || this.#port || this.#broken) return;
+        const next = new URL(frame.src);
+        // S3 answers a folder's URL with an error, and Vite's development server with the site itself.
+        if (next.pathname.endsWith('/') && !this.#isPlayer) {
+          frame.src = Object.assign(next, { pathname: `${next.pathname}index.html` });
+          this.#expect(frame, PATIENCE_MS);
+        } else this.#fail(`The player at ${next.origin}${next.pathname} did not load. Check the network, the player's files, and that frame-src and X-Frame-Options allow it.`);
+      }, ms);
+    }
 
     /** The playground's address, and the run: a link, a lesson, parameters, or the text inside. */
     #run() {
       const src = this.#file ? '' : this.getAttribute('src') ?? '';
       const at = src.indexOf('#');
-      const text = this.#file?.text ?? this.#text();
+      this.#inside = this.#text();
+      const text = this.#file?.text ?? this.#inside;
       return [(0 < at && src.slice(0, at)) || HOME, src.slice(at + 1) || (text && `scenario/${encodeURIComponent(text)}`)];
     }
 
@@ -396,7 +429,12 @@
       const frame = this.#frame;
       // In a page without an origin a frame may have none either.
       const isIts = origin === new URL(frame.src).origin || (self.origin === 'null' && origin === 'null');
-      if (source !== frame.contentWindow || !data?.raftPlayground) return;
+      if (source !== frame.contentWindow) return;
+      if (data?.raftPlaygroundLoading) {
+        this.#isPlayer = true;
+        this.#expect(frame, PATIENCE_MS);
+      }
+      if (!data?.raftPlayground) return;
       if (!isIts) {
         this.#fail(`The playground moved to ${origin}: write that address in src.`);
         return;
@@ -482,46 +520,91 @@
     throw new Error(`${response.url} ${found}. Check that src is relative to this page, and that the site publishes the file.`);
   }
 
-  /** Replaces the `raft` code blocks that a documentation tool has rendered. Options come from their attributes
-   * and from a line `# embed: …`. */
-  function replaceBlocks() {
+  /** The text of a code block, without what highlighters add. */
+  function textOf(block) {
+    const copy = block.cloneNode(true);
+    copy.querySelectorAll('span:is(.linenos, .lineno, .ln), button').forEach((it) => it.remove());
+    const code = copy.querySelector('pre code') ?? copy.querySelector('pre') ?? copy;
+    // Expressive Code writes a `div` for each line, without a line break.
+    code.querySelectorAll('div, tr').forEach((it) => it.querySelector('div') || it.textContent.endsWith('\n') || it.append('\n'));
+    return code.textContent;
+  }
+
+  /** The embed of a code block. Options come from its attributes and from a line `# embed: …`. */
+  function embedOf(block) {
     const names = [...RaftPlayground.observedAttributes, 'title'];
-    for (const block of document.querySelectorAll(BLOCKS)) {
-      if (!block.isConnected) continue;
-      block.querySelectorAll('span:is(.linenos, .lineno, .ln)').forEach((it) => it.remove());
-      // Expressive Code writes a `div` for each line, without a line break.
-      block.querySelectorAll('pre div').forEach((it) => it.querySelector('div') || it.textContent.endsWith('\n') || it.append('\n'));
-      const text = (block.querySelector('pre') ?? block).textContent;
-      const element = document.createElement('raft-playground');
-      for (const part of [block.closest('pre') ?? block, ...block.querySelectorAll('code'), block]) {
-        for (const name of names) {
-          // Pandoc writes unknown attributes with `data-`; Hugo's `data-lang` is the block's language.
-          const value = part.getAttribute(name) ?? (name === 'lang' ? null : part.getAttribute(`data-${name}`));
-          if (value !== null) element.setAttribute(name, value);
-        }
+    const text = textOf(block);
+    const element = document.createElement('raft-playground');
+    for (const part of [block.closest('pre') ?? block, ...block.querySelectorAll('code'), block]) {
+      for (const name of names) {
+        // Pandoc writes unknown attributes with `data-`; Hugo's `data-lang` is the block's language.
+        const value = part.getAttribute(name) ?? (name === 'lang' ? null : part.getAttribute(`data-${name}`));
+        if (value !== null) element.setAttribute(name, value);
       }
-      const [line = '', options = ''] = /^[ \t]*#[ \t]*embed:(.*)$/im.exec(text) ?? [];
-      for (const [, name, value = ''] of options.matchAll(/([^\s=]+)(?:=("[^"]*"|\S*))?/g)) {
-        if (names.includes(name)) element.setAttribute(name, value.replaceAll('"', ''));
-        else if (name !== 'moving') element.dataset.error = `Unknown option "${name}". Expected one of ${names.join(', ')}.`;
-      }
-      if (text.replace(line, '').trim()) {
-        if (element.hasAttribute('src')) element.dataset.error = 'Expected src or a scenario, found both.';
-        if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
-        element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
-      }
-      const outer = block.closest('pre') ?? block;
-      if (outer.id) element.id = outer.id;
-      outer.replaceWith(element);
     }
+    const [line = '', options = ''] = /^[ \t]*#[ \t]*embed:(.*)$/im.exec(text) ?? [];
+    for (const [, name, value = ''] of options.matchAll(/([^\s=]+)(?:=("[^"]*"|\S*))?/g)) {
+      if (names.includes(name)) element.setAttribute(name, value.replaceAll('"', ''));
+      else if (name !== 'moving') element.dataset.error = `Unknown option "${name}". Expected one of ${names.join(', ')}.`;
+    }
+    if (text.replace(line, '').trim()) {
+      if (element.hasAttribute('src')) element.dataset.error = 'Expected src or a scenario, found both.';
+      if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
+      element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
+    }
+    return element;
+  }
+
+  /** The embed of each code block, by the block's outermost element. */
+  const shown = new Map();
+  const changes = new MutationObserver(followBlocks);
+
+  /** Shows an embed after each `raft` code block. The block is only hidden, because a framework may own it. */
+  function followBlocks() {
+    const present = [];
+    for (const block of document.querySelectorAll(BLOCKS)) {
+      if (present.at(-1)?.contains(block)) continue;
+      const outer = block.closest('pre') ?? block;
+      present.push(outer);
+      followBlock(block, outer);
+    }
+
+    for (const [outer, { element, display, id }] of shown) {
+      if (present.includes(outer)) continue;
+      shown.delete(outer);
+      element.remove();
+      outer.style.display = display;
+      if (id) outer.id ||= id;
+    }
+  }
+
+  function followBlock(block, outer) {
+    const state = shown.get(outer) ?? { display: outer.style.display };
+    shown.set(outer, state);
+    if (state.element?.isConnected && outer.nextElementSibling !== state.element) outer.after(state.element);
+    if (state.block === outer.outerHTML) return;
+
+    const element = embedOf(block);
+    state.id = outer.id || state.id;
+    if (state.id) element.id = state.id;
+    if (state.embed !== element.outerHTML) {
+      state.element?.remove();
+      Object.assign(state, { element, embed: element.outerHTML });
+      outer.after(element);
+    }
+
+    outer.removeAttribute('id');
+    outer.style.setProperty('display', 'none', 'important');
+    state.block = outer.outerHTML;
+    changes.observe(outer, { attributes: true, characterData: true, subtree: true });
   }
 
   if (!customElements.get('raft-playground')) {
     customElements.define('raft-playground', RaftPlayground);
     // Sites with client-side navigation add blocks later. A block that is still being parsed is incomplete.
     const watch = () => {
-      replaceBlocks();
-      new MutationObserver(replaceBlocks).observe(document.documentElement, { childList: true, subtree: true });
+      followBlocks();
+      changes.observe(document.documentElement, { childList: true, subtree: true });
     };
     if (document.readyState === 'loading') addEventListener('DOMContentLoaded', watch);
     else watch();

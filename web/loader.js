@@ -23,6 +23,8 @@ if (run && location.hash.length < 2 && !history.state) location.replace(`#${run}
 const query = new URLSearchParams(location.search);
 const isFramed = window.parent !== window;
 if (query.has('embed')) root.dataset.embed = '';
+// From another origin, `embed.js` cannot otherwise tell a slow player from a host's error page.
+if (isFramed) window.parent.postMessage({ raftPlaygroundLoading: true }, '*');
 // A host's own policy may have blocked the inline script, which sets this too.
 if (!/^#?(start\b(?!\/)|$)/.test(location.hash) || isFramed) root.dataset.waits ??= '';
 
