@@ -78,6 +78,7 @@ pub use compat::{asked, told};
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::update::recent::{RecentRun, RunKeeper};
     /// The panels as shapes.
     pub mod drawing {
         pub use crate::drawing::*;

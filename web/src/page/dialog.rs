@@ -183,6 +183,7 @@ fn menu(props: &Props) -> Html {
                     <a class="choice" href="#start">{ say!(language, "new-here") }</a>
                 </li>
             </ul>
+            { super::recent_runs::list(*language) }
             <p class="hint">
                 { ports::VERSION }
                 { " · " }

@@ -45,7 +45,7 @@ impl App {
             Request::Remember(..) if self.page.frame.embed.is_some() => {}
             Request::Remember(language, theme) => ports::remember(language, theme),
             Request::Keep(_) if self.is_embedded => {}
-            Request::Keep(learned) => ports::keep_learned(&learned),
+            Request::Keep(_) => self.stored.keep_learned(&mut self.store),
             // The tools have performed these.
             Request::Search(_) | Request::SaveLog => {}
             Request::Save(name, text) => ports::save(&name, &text, "text/plain"),
@@ -53,7 +53,7 @@ impl App {
                 self.follow = None;
                 if let Some(before) = before {
                     let kept = ports::replace_visit(before);
-                    if !(ports::push_visit(&self.save_visit()) && kept) {
+                    if !(ports::push_visit(&self.store.visit()) && kept) {
                         self.follow_in(ctx, AGAIN_MS);
                     }
                 }
@@ -73,19 +73,15 @@ impl App {
         }
     }
 
-    /// Returns the current visit, and stores it as the last run if it holds the user's work.
-    fn save_visit(&self) -> Visit {
-        let visit = self.store.visit();
-        if self.store.has_work() {
-            ports::keep_last_run(&visit);
-        }
-        visit
-    }
-
     /// Updates the address, and tries again later if the browser refuses.
     pub(super) fn follow_now(&mut self, ctx: &Context<Self>) {
         self.follow = None;
-        if !self.is_embedded && !ports::replace_visit(&self.save_visit()) {
+        if self.is_embedded {
+            return;
+        }
+
+        self.stored.keep_run(&self.store, false);
+        if !ports::replace_visit(&self.store.visit()) {
             self.follow_in(ctx, AGAIN_MS);
         }
     }

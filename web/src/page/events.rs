@@ -102,7 +102,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
         }
         let (_, fragment) = ports::address();
         let msg = match opening::visit_at(&fragment) {
-            Some(visit) if fragment == ports::CONTINUE => Msg::Reload(Box::new(visit)),
+            Some(visit) if opening::is_recent_run(&fragment) => Msg::Reload(Box::new(visit)),
             Some(visit) => Msg::Return(Box::new(visit)),
             None => Msg::Fragment(opening::run_at(&fragment).to_owned()),
         };

@@ -37,7 +37,7 @@ impl App {
             is_violated: self.page.is_violated,
             is_foreign: self.page.annex.is_foreign,
             can_redo: self.page.can_redo,
-            offers_last_run: self.last_run.is_offered,
+            offers_last_run: self.stored.offers_last_run,
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };

@@ -8,28 +8,41 @@ use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::visit::Visit;
 
-/// The visit that belongs to this address: the last run, or the one in this entry of the browser's
+/// The visit that belongs to this address: a recent run, or the one in this entry of the browser's
 /// history. A link wins over what was kept beside another.
 pub(super) fn visit_at(fragment: &str) -> Option<Visit> {
-    if fragment != ports::CONTINUE || ports::is_embedded() {
+    if !is_recent_run(fragment) || ports::is_embedded() {
         return ports::kept_visit().filter(|visit| visit.fragment == fragment);
     }
 
+    let mut runs = ports::recent_runs().into_iter();
+    let mut visit = match fragment.split_once('/') {
+        Some((_, id)) => runs.find(|run| run.id.to_string() == id)?.visit,
+        None => runs.next()?.visit,
+    };
+    if let Some(view) = &mut visit.view {
+        view.dialog = None;
+    }
+
     // The run gets its own address, because another may be the last one by the next reload.
-    let visit = ports::last_run()?;
     ports::replace_visit(&visit);
     Some(visit)
 }
 
+/// True if a fragment asks for one of the recent runs.
+pub(super) fn is_recent_run(fragment: &str) -> bool {
+    fragment.split('/').next() == Some(ports::CONTINUE)
+}
+
 /// The run of an address without a visit. Without a last run, a new cluster opens.
 pub(super) fn run_at(fragment: &str) -> &str {
-    if fragment == ports::CONTINUE { "" } else { fragment }
+    if is_recent_run(fragment) { "" } else { fragment }
 }
 
 /// True if the lessons must be there before the lab opens at the present address.
 pub(crate) fn needs_lessons() -> bool {
     let (_, fragment) = ports::address();
-    ports::has_kept() || fragment == ports::CONTINUE || names_lesson(&fragment)
+    ports::has_kept() || is_recent_run(&fragment) || names_lesson(&fragment)
 }
 
 /// True if a run is a lesson of the course, or a share link into one.

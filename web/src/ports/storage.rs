@@ -1,13 +1,15 @@
-//! The reader's preferences, progress and last run, which last between visits.
+//! The reader's preferences, progress and recent runs, which last between visits.
+//!
+//! Invariant: all tabs share these, so each change starts from what is stored now (`web/tests/tabs.test.mjs`).
 
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use view::choice::Theme;
 use view::frame::Frame;
+use view::internal::RecentRun;
 use view::learned::Learned;
-use view::visit::Visit;
 use view::words::{self, Language};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
 
 const LANGUAGE: &str = "raft-playground.language";
@@ -15,9 +17,11 @@ const THEME: &str = "raft-playground.theme";
 const LEARNED: &str = "raft-playground.lessons";
 /// The screen that was left last, which the page asks for before it draws anything.
 const PLACE: &str = "raft-playground.place";
+const RECENT_RUNS: &str = "raft-playground.runs";
+/// The one run that earlier releases store. It moves into the recent runs at their next change.
 const LAST_RUN: &str = "raft-playground.run";
 
-/// The fragment of the address that opens the last run.
+/// The fragment of the address that opens the latest run. `continue/ID` opens an earlier one.
 pub(crate) const CONTINUE: &str = "continue";
 
 /// The language chosen at the last visit, or the browser's first one, which an embed always takes.
@@ -38,12 +42,16 @@ pub(crate) fn theme() -> Theme {
     }
 }
 
-/// Keeps both for the next visit.
+/// Keeps whichever of the two the reader has just changed. The document must not have it yet.
 pub(crate) fn remember(language: Language, theme: Theme) {
-    if let Some(storage) = storage() {
-        // A full or forbidden storage forgets, and that is all.
-        drop(storage.set_item(LANGUAGE, language.code()));
-        drop(storage.set_item(THEME, theme_name(theme)));
+    let (Some(storage), Some(root)) = (storage(), document().document_element()) else { return };
+    for (key, attribute, value) in
+        [(LANGUAGE, "lang", language.code()), (THEME, "data-theme", theme_name(theme))]
+    {
+        if root.get_attribute(attribute).as_deref() != Some(value) {
+            // A full or forbidden storage forgets, and that is all.
+            drop(storage.set_item(key, value));
+        }
     }
 }
 
@@ -72,24 +80,34 @@ pub(crate) fn keep_learned(learned: &Learned) {
 
 /// True if a run is stored. The first screen has no code to read it.
 pub(crate) fn has_last_run() -> bool {
-    recall_json(LAST_RUN).is_some_and(|value| value.is_object())
+    recall(RECENT_RUNS).is_some_and(|list| list.starts_with("[{"))
+        || recall_json(LAST_RUN).is_some_and(|value| value.is_object())
 }
 
-/// The run that the user changed last, in any tab.
-pub(crate) fn last_run() -> Option<Visit> {
-    let mut visit: Visit = serde_wasm_bindgen::from_value(recall_json(LAST_RUN)?).ok()?;
-    if let Some(view) = &mut visit.view {
-        view.dialog = None;
-    }
-    Some(visit)
-}
-
-/// Keeps a run for the next visit, unless it is longer than a link can hold.
-pub(crate) fn keep_last_run(visit: &Visit) {
-    if !visit.fragment.is_empty()
-        && let Ok(value) = serde_wasm_bindgen::to_value(visit)
+/// The runs that the user has changed in any tab, the latest first.
+pub(crate) fn recent_runs() -> Vec<RecentRun> {
+    let mut runs: Vec<RecentRun> = Vec::new();
+    if let Some(list) = recall_json(RECENT_RUNS).and_then(|it| it.dyn_into::<js_sys::Array>().ok())
     {
-        keep_json(LAST_RUN, &value);
+        runs.extend(list.iter().filter_map(|run| serde_wasm_bindgen::from_value(run).ok()));
+    }
+
+    if let Some(visit) =
+        recall_json(LAST_RUN).and_then(|it| serde_wasm_bindgen::from_value(it).ok())
+    {
+        let id = runs.iter().map(|run| run.id + 1).max().unwrap_or_default();
+        runs.insert(0, RecentRun { id, changed_at: 0, visit });
+    }
+    runs
+}
+
+/// Keeps the runs for the next visit.
+pub(crate) fn keep_recent_runs(runs: &[RecentRun]) {
+    if let Ok(value) = serde_wasm_bindgen::to_value(runs)
+        && keep_json(RECENT_RUNS, &value)
+        && let Some(storage) = storage()
+    {
+        drop(storage.remove_item(LAST_RUN));
     }
 }
 
@@ -97,11 +115,12 @@ fn recall_json(key: &str) -> Option<JsValue> {
     js_sys::JSON::parse(&recall(key)?).ok()
 }
 
-fn keep_json(key: &str, value: &JsValue) {
-    if let (Some(storage), Ok(text)) = (storage(), js_sys::JSON::stringify(value)) {
-        // A full storage keeps the previous value.
-        drop(storage.set_item(key, &String::from(text)));
-    }
+/// Stores a value. True if that worked; a full storage keeps the previous one.
+fn keep_json(key: &str, value: &JsValue) -> bool {
+    let (Some(storage), Ok(text)) = (storage(), js_sys::JSON::stringify(value)) else {
+        return false;
+    };
+    storage.set_item(key, &String::from(text)).is_ok()
 }
 
 /// Sets the document's language, colour theme and title.

@@ -5,8 +5,8 @@ use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
 use crate::state::pair::SavedPair;
 use crate::state::undo::{Deeds, SavedActions};
-use scenario::Pin;
 use scenario::link::{self, Reached, ShareLink};
+use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::{Branch, BranchId, ENGINE_VERSION, Kept, Time, Timeline};
 
@@ -146,6 +146,22 @@ impl Visit {
             self.is_foreign,
             self.progress.is_closed,
         )
+    }
+
+    /// The script of the shown branch, with the title and the notes. The run is not played for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn scenario(&self) -> Option<Scenario> {
+        let script = self.branches.get(self.current)?.kept()?.script;
+        let lesson = match (&self.lesson, &self.written) {
+            (Some((name, _)), _) => Lesson::open(name, 0),
+            (None, Some((words, _))) => {
+                Lesson::written(words, &self.branches.get(self.home)?.kept()?.script, 0)
+            }
+            (None, None) => None,
+        };
+        let texts = lesson.map(|lesson| Scenario::clone(&lesson.scenario)).unwrap_or_default();
+        Some(Scenario { script, ..texts })
     }
 
     /// True if it, or a state that Undo returns to, is in a lesson of the course.

@@ -17,6 +17,9 @@ pub struct Learned {
     /// True if the browser does not have it yet.
     #[serde(skip)]
     pub(crate) is_new: bool,
+    /// The own lessons that this tab is not editing, although they may have the same title as one that it is.
+    #[serde(skip)]
+    other_versions: Vec<String>,
 }
 
 impl Learned {
@@ -50,14 +53,59 @@ impl Learned {
         if scenario.title.is_empty() || scenario.notes.is_empty() {
             return;
         }
-        let title = |text: &str| scenario::parse(text).map(|it| it.title).unwrap_or_default();
-        match self.own.iter().position(|own| title(own) == scenario.title) {
-            Some(place) => self.own[place] = text,
-            None => self.own.push(text),
+
+        let mut versions = self.versions(scenario);
+        versions.retain(|place| !self.other_versions.contains(&self.own[*place]));
+        if !self.own.contains(&text) {
+            match versions[..] {
+                [place] => self.own[place].clone_from(&text),
+                _ => self.own.push(text.clone()),
+            }
         }
+        self.select(scenario, &text);
+
         self.is_new = true;
         let surplus = self.own.len().saturating_sub(Self::MAX);
         self.own.drain(..surplus);
+    }
+
+    /// Makes this text the version of its lesson that the next change replaces.
+    pub(crate) fn select(&mut self, scenario: &Scenario, text: &str) {
+        for place in self.versions(scenario) {
+            if !self.other_versions.contains(&self.own[place]) {
+                self.other_versions.push(self.own[place].clone());
+            }
+        }
+        self.other_versions.retain(|other| other != text);
+    }
+
+    /// The positions of the own lessons with this scenario's title.
+    fn versions(&self, scenario: &Scenario) -> Vec<usize> {
+        (0..self.own.len())
+            .filter(|place| {
+                scenario::parse(&self.own[*place]).is_ok_and(|it| it.title == scenario.title)
+            })
+            .collect()
+    }
+
+    /// Takes over what other tabs have changed between `base`, which this tab read last, and `stored`.
+    pub(crate) fn merge(&mut self, base: &Self, stored: &Self) {
+        for name in &stored.finished {
+            if !self.has_finished(name) {
+                self.finished.push(name.clone());
+            }
+        }
+        if self.reading == base.reading {
+            self.reading.clone_from(&stored.reading);
+        }
+
+        self.own.retain(|text| stored.own.contains(text) || !base.own.contains(text));
+        for (place, text) in stored.own.iter().enumerate() {
+            if !base.own.contains(text) && !self.own.contains(text) {
+                self.own.insert(place.min(self.own.len()), text.clone());
+                self.other_versions.push(text.clone());
+            }
+        }
     }
 
     /// The titles of the reader's own lessons, with their minutes.
@@ -67,5 +115,43 @@ impl Learned {
             (scenario.title.read(language).to_owned(), scenario.teaching.minutes)
         };
         self.own.iter().map(describe).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn write(learned: &mut Learned, title: &str, note: &str) -> String {
+        let text = format!("raft-scenario 1\ntitle {title}\nnote {note}\n");
+        learned.keep(&scenario::parse(&text).unwrap(), text.clone());
+        text
+    }
+
+    #[test]
+    fn a_lesson_that_two_tabs_edit_keeps_both_versions() {
+        let mut base = Learned::default();
+        write(&mut base, "Week 1", "Draft");
+        let mut ours = base.clone();
+        let mut stored = base.clone();
+        let theirs = write(&mut stored, "Week 1", "Theirs");
+
+        ours.merge(&base, &stored);
+        write(&mut ours, "Week 1", "Ours");
+        let latest = write(&mut ours, "Week 1", "Ours again");
+        assert_eq!(ours.own, [theirs, latest]);
+    }
+
+    #[test]
+    fn a_lesson_that_either_tab_has_removed_stays_removed() {
+        let mut base = Learned::default();
+        let texts = ["A", "B", "C"].map(|title| write(&mut base, title, "Text"));
+        let mut ours = base.clone();
+        let mut stored = base.clone();
+        ours.own.remove(0);
+        stored.own.remove(2);
+
+        ours.merge(&base, &stored);
+        assert_eq!(ours.own, texts[1..2]);
     }
 }

@@ -199,6 +199,13 @@ impl Store {
         Self { learned, ..self }
     }
 
+    /// Takes over what other tabs have stored since `base` was read, and returns the result.
+    #[doc(hidden)]
+    pub fn merge_learned(&mut self, base: &Learned, stored: &Learned) -> &Learned {
+        self.learned.merge(base, stored);
+        &self.learned
+    }
+
     /// True if the run is playing or seeking.
     #[must_use]
     pub const fn is_moving(&self) -> bool {

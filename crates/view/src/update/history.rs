@@ -96,6 +96,9 @@ impl Store {
         // All typing between two other changes is one step.
         let continues_typing = cause == Cause::Typing && self.past.is_typing;
         change.label = core::mem::take(&mut self.past.label);
+        if matches!(change.label, Label::Run | Label::Answer) && !continues_typing {
+            self.past.run_number += 1;
+        }
         if is_changed && !matches!(cause, Cause::Undo | Cause::Redo) {
             self.past.has_work = self.is_work(cause, &change.label);
         }
@@ -142,7 +145,7 @@ impl Store {
     }
 
     /// True if a change leaves a run of the user's own. A link, a lesson and a new cluster can be opened
-    /// again, so they must not replace the last run.
+    /// again, so they are not among the recent runs.
     fn is_work(&self, cause: Cause, label: &Label) -> bool {
         let script = self.timeline().branch().script();
         let is_empty = script.acts.is_empty()

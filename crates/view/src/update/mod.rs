@@ -14,6 +14,7 @@ mod menu;
 mod notes;
 mod pair;
 mod play;
+pub(crate) mod recent;
 pub(crate) mod runs;
 mod stage;
 mod toolbox;

@@ -1,0 +1,140 @@
+// Tabs share the browser's storage, and none erases the work of another.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { ELECTED, settles, together } from './support/browser.mjs';
+import { editorOf } from './support/editor.mjs';
+import { click } from './support/lab.mjs';
+import { bePatient } from './support/patient.mjs';
+
+const here = together();
+
+/** A new browser, as a function that opens a tab in it. */
+async function browser(t) {
+  const context = await here.browser.newContext({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
+  t.after(() => context.close());
+  return async (address) => {
+    const tab = await context.newPage();
+    bePatient(tab);
+    tab.on('pageerror', assert.ifError);
+    await tab.goto(here.dist.url + address);
+    await tab.locator('.stage .server, .telling, .own-code').first().waitFor();
+    return tab;
+  };
+}
+
+async function addNote(tab, text) {
+  await click(tab, 'Add note');
+  await tab.locator('.note-form textarea').fill(text);
+  await tab.locator('.note-form .primary').click();
+  await settles(tab);
+}
+
+async function recentRuns(tab) {
+  await tab.locator('[data-name=main-menu]').click();
+  await tab.locator('.is-menu').waitFor();
+  return tab.locator('.recent-runs a');
+}
+
+const names = async (tab) => (await recentRuns(tab)).locator('span').allTextContents();
+
+test('own lessons and progress survive a key in an older tab, and a removed lesson stays removed', async (t) => {
+  const open = await browser(t);
+  const reader = await open('#lesson/three-roles');
+  const teachers = [await open(`${ELECTED};text`), await open(`${ELECTED};text`)];
+  for (const [week, tab] of teachers.entries()) {
+    await editorOf(tab).fill(`raft-scenario 1\ntitle Week ${week}\nnote 재고 15\n`);
+    await click(tab, 'Run');
+  }
+  const finisher = await open('#lesson/old-entry;step.6');
+  await finisher.keyboard.press('Escape');
+  await settles(finisher);
+
+  await click(teachers[0], 'Lessons');
+  await teachers[0].locator('.is-own li', { hasText: 'Week 1' }).locator('.icon').click();
+  await reader.keyboard.press('ArrowRight');
+  await settles(reader);
+
+  await click(teachers[1], 'Lessons');
+  await teachers[1].locator('.is-own').waitFor();
+  assert.deepEqual(await teachers[1].locator('.is-own li .choice').allTextContents(), ['Week 0']);
+  assert.equal(await teachers[1].locator('.unit .is-done').count(), 1);
+});
+
+test('the colours of one tab do not reset the language of another', async (t) => {
+  const open = await browser(t);
+  const tabs = [await open('#lesson/three-roles'), await open(ELECTED)];
+  await tabs[1].locator('header select').selectOption('ko');
+  await tabs[1].locator('html[lang=ko]').waitFor();
+  await tabs[0].locator('.colours').click();
+  await tabs[0].reload();
+  await tabs[0].locator('html[lang=ko][data-theme=dark]').waitFor();
+});
+
+test('a run that two tabs continue keeps both versions, and Undo in a third erases neither', async (t) => {
+  const open = await browser(t);
+  const third = await open('#servers=3&at=1s');
+  await click(third, 'Crash the leader');
+  const first = await open(ELECTED);
+  await click(first, 'Crash the leader');
+  const second = await open('#continue');
+
+  await addNote(second, 'From the second tab');
+  await addNote(first, 'From the first tab');
+  await click(third, 'Undo');
+  await second.reload();
+  assert.deepEqual(await names(third), ['From the first tab', 'From the second tab']);
+});
+
+test('the drafts of two tabs are both kept, each as one run', async (t) => {
+  const open = await browser(t);
+  const tabs = [await open(`${ELECTED};text`), await open(`${ELECTED};text`)];
+  for (const text of ['unfinished', 'still unfinished']) {
+    for (const [place, tab] of tabs.entries()) {
+      await editorOf(tab).fill(`${text} ${place}`);
+      await settles(tab);
+    }
+  }
+
+  const later = await open(ELECTED);
+  const runs = await recentRuns(later);
+  assert.equal(await runs.count(), 2);
+  await runs.last().click();
+  assert.equal(await editorOf(later).text(), 'still unfinished 0');
+});
+
+test('the last five runs are kept, and each opens from the menu', async (t) => {
+  const tab = await (await browser(t))(ELECTED);
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    await tab.goto(`${here.dist.url}#servers=3&seed=${seed}&at=1s`);
+    await click(tab, 'Crash the leader');
+    await addNote(tab, `Run ${seed}`);
+  }
+  await tab.reload();
+  await tab.locator('.stage .server').first().waitFor();
+  await tab.keyboard.press('2');
+  await tab.keyboard.press('c');
+  assert.deepEqual(await names(tab), ['Run 6', 'Run 5', 'Run 4', 'Run 3', 'Run 2']);
+
+  await tab.getByRole('link', { name: 'Run 2' }).click();
+  await tab.locator('.lesson .note', { hasText: 'Run 2' }).waitFor();
+  await tab.goBack();
+  await tab.locator('.lesson .note', { hasText: 'Run 6' }).waitFor();
+});
+
+test('the run that release eb15225b stored opens whole, also after a newer one', async (t) => {
+  const { stored, digest } = JSON.parse(readFileSync(new URL('last-run-1.json', import.meta.url), 'utf8'));
+  const open = await browser(t);
+  const tab = await open(ELECTED);
+  await tab.evaluate((run) => window.localStorage.setItem('raft-playground.run', JSON.stringify(run)), stored);
+  const continued = await open('#continue');
+
+  await click(tab, 'Crash the leader');
+  await (await recentRuns(tab)).last().click();
+  for (const page of [continued, tab]) {
+    await page.locator('.lesson .note', { hasText: '재고 15 was never sent.' }).waitFor();
+    await page.getByRole('button', { name: '2 branches' }).waitFor();
+    assert.equal(await page.locator('.bar .badge').getAttribute('data-engine'), digest);
+  }
+});
