@@ -3,6 +3,7 @@
 
 pub(crate) mod agreement;
 pub(crate) mod durability;
+mod histories;
 pub(crate) mod liveness;
 pub(crate) mod once;
 pub(crate) mod properties;

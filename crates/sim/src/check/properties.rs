@@ -1,14 +1,13 @@
 //! The properties of Figure 3, and those of one server's successive states. They are checked after
 //! every action, at a cost that depends on the changes alone.
 
+use crate::check::histories::{Conflict, Lineages};
 use crate::check::once::Once;
 use crate::machine::state::Asked;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
-use diverged::Conflict;
-use lineage::Lineages;
 use raft::{Body, Chunked, Entries, Index, Log, LogPosition, Message, Node, NodeId, Payload, Term};
 
 /// A property that must hold.

@@ -1,22 +1,12 @@
 //! The checks of histories that have diverged, in which an index can have several committed entries.
 
 use super::{Checks, Committed, Property, Violation, place};
+use crate::check::histories::Conflict;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use alloc::vec::Vec;
 use raft::internal::persistent;
-use raft::{Configuration, Entry, Index, Node, NodeId, Term};
-
-/// A further commit at an index: of another entry, or in an initial state also in an earlier term.
-#[derive(Clone, Debug)]
-pub(crate) struct Conflict {
-    pub(crate) index: Index,
-    pub(crate) entry: Entry,
-    /// The configuration of the server that applied it.
-    pub(crate) configuration: Configuration,
-    learned_in: Term,
-    pub(crate) by: NodeId,
-}
+use raft::{Entry, Index, Node, NodeId};
 
 impl Checks {
     /// True if the last entry of a log no longer speaks for those before it.

@@ -4,25 +4,9 @@
 //! cover an index without containing the entry that was first committed there.
 
 use super::{Checks, place};
+use crate::check::histories::Lineage;
 use crate::sorted::Sorted;
-use raft::{Chunked, Entry, Index, Log, LogPosition, Node, NodeId, Persistent};
-
-/// The entries of one state, as its differences from those that were committed first.
-#[derive(Clone, Debug, Default)]
-struct Lineage {
-    /// The last index whose effect an edited snapshot has erased.
-    erased_through: Index,
-    /// The other entries that were applied, ascending.
-    deviations: Chunked<(Index, Entry)>,
-}
-
-/// The lineages that are not simply the committed entries.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Lineages {
-    machines: Sorted<NodeId, Lineage>,
-    /// Older snapshots stay, because they may still be on a disk or in flight.
-    snapshots: Sorted<(NodeId, LogPosition), Lineage>,
-}
+use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Persistent};
 
 /// Stores a lineage, or removes the old one if there is none.
 fn assign<K: Ord>(lineages: &mut Sorted<K, Lineage>, key: K, lineage: Option<Lineage>) {
