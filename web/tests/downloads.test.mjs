@@ -93,7 +93,7 @@ test('a link plays without the lessons, and one into a lesson waits for them', a
   await page.evaluate(() => { location.hash = 'lesson/cut-off-leader;lab'; });
   await page.getByRole('status').getByText('Loading…').waitFor();
   answer();
-  await page.locator('.lesson .name').getByText('A cut-off leader').waitFor();
+  await page.locator('.lesson', { hasText: 'A cut-off leader' }).waitFor();
 
   await button(page, 'Share').click();
   const received = await open(t, await page.locator('dialog input[type=text]').first().inputValue());
