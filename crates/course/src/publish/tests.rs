@@ -173,6 +173,7 @@ fn every_word_is_published_and_every_comment_is_hidden() {
         ("> Quoted\n> <!-- SECRET\n> SECRET --> too", "too"),
         ("<!-- SECRET --> It *waits*. <!-- SECRET -->", "<p>It <em>waits</em>.</p>"),
         ("Before <!-- SECRET\n\n{{step 9}} SECRET --> after", "Before after"),
+        ("```raft\nraft-scenario 1\n# SECRET\nservers 3 # SECRET\n```", "servers%203"),
         ("<div>Kept <!-- SECRET --></div>", "Kept"),
         ("<!-- SECRET --> `<!-- code -->`", "<code>&lt;!-- code --&gt;</code>"),
         (

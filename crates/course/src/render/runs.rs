@@ -6,6 +6,7 @@ use crate::files::{checked_scenario, read_text};
 use crate::lesson::{self, Lesson};
 use figure::internal::{Figure, Source};
 use maud::{Markup, PreEscaped};
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use scenario::{Claim, Language};
 use std::path::Path;
 use view::msg::Msg;
@@ -46,8 +47,17 @@ pub(super) fn embed(
     if has_scenario {
         checked_scenario(text, article.path(), line)?;
     }
-    let start_tag = figure.start_tag(&figure.src);
+    let start_tag = figure.start_tag(&without_comments(&figure.src));
     Ok(PreEscaped(format!("{start_tag}{}</raft-playground>", figure.picture)))
+}
+
+/// An embed's `src` with its scenario in canonical form, which leaves out the author's comments.
+fn without_comments(src: &str) -> String {
+    let Some(encoded) = src.strip_prefix("scenario/") else { return src.to_owned() };
+    let Ok(scenario) = scenario::parse(&percent_decode_str(encoded).decode_utf8_lossy()) else {
+        return src.to_owned();
+    };
+    format!("scenario/{}", utf8_percent_encode(&scenario::print(&scenario), NON_ALPHANUMERIC))
 }
 
 /// The fragment that opens a scenario file at its first note, or else at its last expected violation or its end.
