@@ -17,9 +17,9 @@ pub struct Learned {
     /// True if the browser does not have it yet.
     #[serde(skip)]
     pub(crate) is_new: bool,
-    /// The own lessons that this tab is not editing, although they may have the same title as one that it is.
+    /// The own lesson that this tab is editing. No other is ever replaced, whatever its title.
     #[serde(skip)]
-    other_versions: Vec<String>,
+    pub(crate) edited: Option<String>,
 }
 
 impl Learned {
@@ -48,44 +48,36 @@ impl Learned {
         }
     }
 
-    /// Keeps a lesson of the reader's own as it was typed, in the place of an earlier one with this title.
+    /// Keeps a lesson of the reader's own as it was typed, in the place of the edited one if that has its title.
     pub(crate) fn keep(&mut self, scenario: &Scenario, text: String) {
         if scenario.title.is_empty() || scenario.notes.is_empty() {
             return;
         }
 
-        let mut versions = self.versions(scenario);
-        versions.retain(|place| !self.other_versions.contains(&self.own[*place]));
+        let previous = self.own.iter().position(|own| {
+            self.edited.as_ref() == Some(own)
+                && scenario::parse(own).is_ok_and(|it| it.title == scenario.title)
+        });
         if !self.own.contains(&text) {
-            match versions[..] {
-                [place] => self.own[place].clone_from(&text),
-                _ => self.own.push(text.clone()),
+            match previous {
+                Some(place) => self.own[place].clone_from(&text),
+                None => self.own.push(text.clone()),
             }
         }
-        self.select(scenario, &text);
+        self.edited = Some(text);
 
         self.is_new = true;
         let surplus = self.own.len().saturating_sub(Self::MAX);
         self.own.drain(..surplus);
     }
 
-    /// Makes this text the version of its lesson that the next change replaces.
-    pub(crate) fn select(&mut self, scenario: &Scenario, text: &str) {
-        for place in self.versions(scenario) {
-            if !self.other_versions.contains(&self.own[place]) {
-                self.other_versions.push(self.own[place].clone());
-            }
+    /// Makes the own lesson with this content the edited one, if there is one.
+    pub(crate) fn select(&mut self, scenario: &Scenario) {
+        let found =
+            self.own.iter().find(|own| scenario::parse(own).is_ok_and(|it| it == *scenario));
+        if let Some(text) = found {
+            self.edited = Some(text.clone());
         }
-        self.other_versions.retain(|other| other != text);
-    }
-
-    /// The positions of the own lessons with this scenario's title.
-    fn versions(&self, scenario: &Scenario) -> Vec<usize> {
-        (0..self.own.len())
-            .filter(|place| {
-                scenario::parse(&self.own[*place]).is_ok_and(|it| it.title == scenario.title)
-            })
-            .collect()
     }
 
     /// Takes over what other tabs have changed between `base`, which this tab read last, and `stored`.
@@ -103,7 +95,6 @@ impl Learned {
         for (place, text) in stored.own.iter().enumerate() {
             if !base.own.contains(text) && !self.own.contains(text) {
                 self.own.insert(place.min(self.own.len()), text.clone());
-                self.other_versions.push(text.clone());
             }
         }
     }
@@ -140,6 +131,18 @@ mod tests {
         write(&mut ours, "Week 1", "Ours");
         let latest = write(&mut ours, "Week 1", "Ours again");
         assert_eq!(ours.own, [theirs, latest]);
+    }
+
+    #[test]
+    fn a_later_visit_replaces_a_lesson_only_if_it_edits_that_lesson() {
+        let mut earlier = Learned::default();
+        let first = write(&mut earlier, "Week 1", "Elections");
+        let mut later = Learned { own: earlier.own, ..Learned::default() };
+        let second = write(&mut later, "Week 1", "Logs");
+
+        later.select(&scenario::parse(&first).unwrap());
+        let revised = write(&mut later, "Week 1", "Elections, revised");
+        assert_eq!(later.own, [revised, second]);
     }
 
     #[test]

@@ -14,7 +14,7 @@ pub(super) fn go_on_with(store: &mut Store, name: &'static str) {
 pub(super) fn open_own(store: &mut Store, place: usize) {
     let Some(text) = store.learned.own.get(place).cloned() else { return };
     if let Ok(scenario) = scenario::parse(&text) {
-        store.learned.select(&scenario, &text);
+        store.learned.edited = Some(text.clone());
         store.open_chosen(Opening::scenario(scenario));
         store.scenario.written = Some(text);
     }

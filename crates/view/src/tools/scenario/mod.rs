@@ -36,7 +36,8 @@ impl Handler for Scenario {
             DrawerMsg::Run => update::run(store),
             DrawerMsg::Correct(place) => update::correct(store, place),
             DrawerMsg::NewLesson => {
-                update::write(store, scenario::template(store.language), String::new())
+                store.learned.edited = None;
+                update::write(store, scenario::template(store.language), String::new());
             }
             DrawerMsg::Reread => store.scenario.draft = None,
             DrawerMsg::Save => return Some(update::saved(store)),

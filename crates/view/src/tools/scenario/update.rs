@@ -18,6 +18,14 @@ pub(super) fn write(store: &mut Store, text: String, line: String) {
 
 /// Changes the text, which stays outdated if it was.
 pub(super) fn edit_text(store: &mut Store, text: String, line: String) {
+    // After a reload, only its content tells which own lesson is shown.
+    if store.scenario.draft.is_none()
+        && store.learned.edited.is_none()
+        && let Ok(shown) = scenario::parse(&editor_text(store))
+    {
+        store.learned.select(&shown);
+    }
+
     let is_outdated = store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated);
     write(store, text, line);
     if let Some(it) = &mut store.scenario.draft {
