@@ -247,6 +247,11 @@ pub fn committed_entry(world: &World, index: raft::Index) -> Option<raft::Entry>
     world.cluster.checks.committed_entry(index)
 }
 
+/// The entries that were committed at an index that had another committed entry before.
+pub fn conflicting_commits(world: &World) -> impl Iterator<Item = &raft::Entry> {
+    world.cluster.checks.conflicts().iter().map(|conflict| &conflict.entry)
+}
+
 /// The entry at an index of a server's log, or the one whose effect its snapshot has in that place.
 #[must_use]
 pub fn entry_at(world: &World, server: raft::NodeId, index: raft::Index) -> Option<raft::Entry> {

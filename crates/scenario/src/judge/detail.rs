@@ -101,6 +101,7 @@ fn committed(write: &str, world: &World) -> Result<String, String> {
     let mut running = world.servers().iter().filter_map(Server::running);
 
     if entries.any(|entry| is_put(&entry.payload, key, value))
+        || sim::internal::conflicting_commits(world).any(|entry| is_put(&entry.payload, key, value))
         || running.any(|server| server.store().get(key).as_deref() == Some(value))
     {
         return Ok(write.into());

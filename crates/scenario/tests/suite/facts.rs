@@ -262,6 +262,24 @@ fn a_log_that_ends_before_the_snapshots_of_the_others_is_not_equal_to_theirs() {
 }
 
 #[test]
+fn a_write_is_committed_whichever_of_two_histories_has_it() {
+    let recovered = "at 0us timeout S1; at 500ms crash S3; at 600ms put x 1; at 610ms put y 3; \
+        at 620ms put y 4; at 630ms put y 5; at 800ms crash S1; at 800ms crash S2; \
+        at 1s force-recovery S3 etcd; at 1.5s put x 2; at 1.6s put x 4";
+    let initial =
+        "log S1 1:x=1 1:x=3; log S2 2:x=2 2:x=4; log S3 2 2; commit S1 2; commit S2 2; end 1ms";
+    for lines in [recovered, initial] {
+        for (value, is_committed) in [(1, true), (2, true), (9, false)] {
+            let text = format!(
+                "raft-scenario 1; servers 3; {lines}; expect finally x = {value} committed"
+            );
+            let failures = scenario::check(&scenario::parse(&text.replace("; ", "\n")).unwrap());
+            assert_eq!(failures.is_empty(), is_committed, "{text}");
+        }
+    }
+}
+
+#[test]
 fn an_expectation_takes_the_words_of_the_page() {
     for (written, canonical) in [
         ("always Durable acknowledged writes", "always acknowledged-is-kept"),
