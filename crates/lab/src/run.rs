@@ -12,7 +12,10 @@ use scenario::internal::typography::join;
 use scenario::internal::{Circumstances, full_state};
 use scenario::{Language, Played, described};
 use sim::internal::recoveries;
-use sim::{Outcome as Ended, Property, RequestLife, RequestStatus, Response, World};
+use sim::{
+    ClientOperation, Command, Outcome as Ended, Property, RequestLife, RequestStatus, Response,
+    World,
+};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::process::ExitCode;
@@ -137,6 +140,9 @@ const STEPS: usize = 30_000;
 /// The judgement of what clients saw, without a look into the servers.
 fn clients(world: &World, language: Language) -> String {
     match history::judge_all(world, STEPS) {
+        Verdict::Linearizable if has_query(world) => {
+            "history of the keys is linearizable; that of the journal was not checked".to_owned()
+        }
         Verdict::Linearizable => "history is linearizable".to_owned(),
         Verdict::Impossible(request) => {
             let answer = format!("history is not linearizable: see the reply to request {request}");
@@ -156,6 +162,11 @@ fn clients(world: &World, language: Language) -> String {
                 .to_owned()
         }
     }
+}
+
+fn has_query(world: &World) -> bool {
+    let mut requests = world.ended_from(0);
+    requests.any(|request| matches!(request.wish, ClientOperation::Command(Command::Query { .. })))
 }
 
 /// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
