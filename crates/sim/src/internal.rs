@@ -31,6 +31,7 @@ pub mod story {
     };
     pub use crate::records::story::index::MAX_EVENTS;
     pub use crate::records::story::rows::{Row, Story};
+    pub use crate::records::story::write::WriteHistory;
 }
 
 /// A table of logs, and the check that it can occur.

@@ -40,6 +40,11 @@ impl Links {
         self.cut.is_empty() && self.own.is_empty()
     }
 
+    /// True if some link has settings of its own.
+    pub(crate) fn has_overrides(&self) -> bool {
+        !self.own.is_empty()
+    }
+
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cut.get(&from).is_some_and(|cut| cut.contains(to))
     }

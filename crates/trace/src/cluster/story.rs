@@ -76,6 +76,7 @@ impl Line<'_> {
 
     fn action(&mut self, act: ServerAct) {
         let action = Performed {
+            resets_links: false,
             edit: None,
             act: act.into(),
             is_random: false,

@@ -36,6 +36,78 @@ fn a_crash_and_the_election_after_it_are_still_told_much_later() {
 }
 
 #[test]
+fn different_outcomes_do_not_share_a_row() {
+    let reads: Vec<String> = (1..=5).map(|n| format!("at 1300ms read x local to S{n}\n")).collect();
+    let run = "seed 72\nat 400ms put x 1\nat 700ms partition S1 S2 | S3 S4 S5\nat 1100ms put x 9\n";
+    let told = sentences(&played(&(run.to_owned() + &reads.concat().repeat(2)), 1_400));
+    assert_eq!(told.iter().filter(|it| it.contains("” with 1")).count(), 4, "{told:?}");
+    assert!(told.last().is_some_and(|it| it.starts_with("S3, S4 and S5 answered 6 reads.")));
+
+    let failures = "servers 3\nat 0ms timeout S1\nat 400ms restart S2\nat 410ms cas x 5 6\n\
+        at 500ms put y 1 to S2\nat 510ms wipe S3\nat 520ms edit S2 role leader\nat 600ms put z 1 to S3";
+    let told = sentences(&played(failures, 1_000));
+    assert!(told.iter().all(|it| !it.contains("more like it")), "{told:?}");
+}
+
+#[test]
+fn a_joint_membership_commits_before_the_new_one_is_appended() {
+    let told = sentences(&played("at 0ms timeout S1\nat 300ms members S1 S4 S5", 400));
+    let joint = told.iter().position(|it| it.contains("committed the joint"));
+    let new = told.iter().position(|it| it.contains("the membership S1 S4 S5"));
+    assert!(joint.is_some() && joint < new, "{told:?}");
+}
+
+#[test]
+fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
+    use sim::internal::{Recovery, RecoveryStyle};
+
+    let mut totals = [0, 0];
+    for case in 0..48_u64 {
+        let survivor = server(1 + (case % 3) as u8);
+        let style = [RecoveryStyle::Etcd, RecoveryStyle::Hashicorp][(case % 2) as usize];
+        let snapshots = if case % 5 == 0 { "raft snapshot-every 2" } else { "" };
+        let mut actions = [
+            (0, "timeout S1"),
+            (200, "put stock 15"),
+            (240, "put stock 14"),
+            (280, "put owner kim"),
+            (320, "put stock 13"),
+            (190 + 2 * case, "crash S3"),
+            (390 - 3 * case, "crash S2"),
+            (400, "crash S1"),
+        ];
+        actions.sort_unstable();
+        let actions = actions.map(|(ms, action)| format!("at {ms}ms {action}")).join("\n");
+        let lines = format!("servers 3\nseed {case}\n{snapshots}\n{actions}");
+        let mut store = played(&lines, 500);
+        let recovery = Recovery { server: survivor, style };
+        let cost = recovery.cost(store.timeline().world()).expect("a cost");
+        store.dispatch(Msg::Act(recovery.act()));
+
+        let told = sentences(&store);
+        let kinds = [(cost.lost, " was acknowledged at 0."), (cost.forced, "The recovery of")];
+        for ((writes, words), total) in kinds.into_iter().zip(&mut totals) {
+            let rows: Vec<&String> = told.iter().filter(|row| row.contains(words)).collect();
+            assert_eq!(rows.len(), writes.len(), "case {case}: {told:?}");
+            for (row, write) in rows.into_iter().zip(writes) {
+                let sim::Command::Put { key, value } = write.command else { panic!("no put") };
+                assert!(row.contains(&format!("{key} = {value}")), "{row}");
+                *total += 1;
+            }
+        }
+    }
+    assert!(totals[0] > 5 && totals[1] > 5, "{totals:?}");
+}
+
+#[test]
+fn heal_says_when_it_resets_link_settings() {
+    for (fault, resets) in [("link all network latency 50ms", true), ("partition S1", false)] {
+        let told = sentences(&played(&format!("at 1ms {fault}\nat 2ms heal"), 3));
+        assert_eq!(told[1].contains("reset the settings"), resets, "{told:?}");
+    }
+}
+
+#[test]
 fn every_row_and_reason_of_every_lesson_is_worded_in_every_language() {
     let mut count = 0;
     for lesson in scenario::lessons::ALL {

@@ -7,7 +7,7 @@ use scenario::internal::did_in;
 use scenario::{key, say};
 use sim::internal::ActKind;
 use sim::internal::story::{EventKind, MAX_EVENTS, Performed, Request, Row, Step};
-use sim::{MessageAct, Outcome, Response, ServerAct};
+use sim::{LinkAct, MessageAct, Outcome, Response, ServerAct};
 
 impl Narrator<'_> {
     /// The sentence of a row.
@@ -58,6 +58,17 @@ impl Narrator<'_> {
                     servers = servers,
                     count = count,
                     entry = entry
+                )
+            }
+            // Reads return different values, so none is “like” the last.
+            Some(Step::Answered(_, outcome)) if is_value(outcome) => {
+                let last = self.single(row);
+                say!(
+                    language,
+                    "story-reads-many",
+                    servers = servers,
+                    count = count,
+                    sentence = last
                 )
             }
             Some(_) | None => {
@@ -111,6 +122,9 @@ impl Narrator<'_> {
             }
             ActKind::Message(MessageAct::Deliver(id)) => {
                 say!(language, "story-delivered", from = id.from, to = id.to)
+            }
+            ActKind::Link(LinkAct::Heal()) if action.resets_links => {
+                say!(language, "story-healed-links").to_owned()
             }
             ActKind::Member(_) => {
                 say!(language, "story-asked-change", act = scenario::mark(act, language))
@@ -167,6 +181,15 @@ impl Narrator<'_> {
                 key!("story-overwritten")
             }
             Step::LostEntry(_) => key!("story-lost-entry"),
+            Step::LostInRecovery(entry) => match self.story.write(entry).acknowledged {
+                // The old cluster may still acknowledge it after the recovery.
+                Some(reply) if reply.record < row.event.record => {
+                    other = crate::clock::brief(reply.time);
+                    key!("story-recovery-lost-acknowledged")
+                }
+                Some(_) | None => key!("story-recovery-lost"),
+            },
+            Step::CommittedByRecovery(_) => key!("story-recovery-committed"),
             Step::SavedSnapshot(index) => {
                 other = index.to_string();
                 key!("story-saved")
@@ -220,4 +243,13 @@ impl Narrator<'_> {
         let request = self.request(&request.operation);
         self.language.say_of(line, &[("server", &id), ("request", &request), ("value", &value)])
     }
+}
+
+/// True for the answer to a read.
+const fn is_value(outcome: &Outcome) -> bool {
+    matches!(
+        outcome,
+        Outcome::Read { .. }
+            | Outcome::Acknowledged { response: Response::Value(_) | Response::Found { .. }, .. }
+    )
 }

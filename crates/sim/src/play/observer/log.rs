@@ -6,6 +6,7 @@ use crate::client::request::ClientOperation;
 use crate::records::story::event::{Content, Entry, Overwrite, Step, Subject};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
+use alloc::vec::Vec;
 use raft::{Fired, Index, Log, LogPosition, NodeId, NodeSet, Payload, RequestId};
 
 /// Reports the changes since `previous`, and makes them in its log too.
@@ -26,14 +27,25 @@ pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &
 
     report_overwritten(previous, server, first, report);
 
+    // The commit of an older entry can cause an append, as that of a joint membership does (§6).
+    // A single voter also commits new entries in the record that appends them.
+    let commit = commit_as_leader(previous, server, report);
+    let committed = was.commit.next().0..commit.map_or(0, |last| last.next().0);
+    if commit.is_some() {
+        report.step(previous.id, Step::AdvancedCommit);
+    }
+    let (old, new): (Vec<Index>, Vec<Index>) = committed.map(Index).partition(|index| {
+        *index <= previous.log.last_index()
+            && log.entry(*index).is_none_or(|entry| previous.log.entry(*index) == Some(entry))
+    });
+    report_committed(previous, server, &old, report);
+
     // A leader that commits its own removal steps down in the same record.
     let is_same_term = was.term == server.node().current_term();
     if role == RoleKind::Leader || was.standing == RoleKind::Leader && is_same_term {
         report_appended(server, first, report);
     }
-    if let Some(last) = commit_as_leader(previous, server, report) {
-        report_committed(previous, server, last, report);
-    }
+    report_committed(previous, server, &new, report);
 
     if log.compacted() == previous.log.compacted() {
         previous.log.delete_from(first);
@@ -177,10 +189,13 @@ fn commit_as_leader(previous: &Previous, server: &Server, report: &Report<'_>) -
     })
 }
 
-fn report_committed(previous: &Previous, server: &Server, last: Index, report: &mut Report<'_>) {
-    report.step(previous.id, Step::AdvancedCommit);
-
-    for index in (previous.summary.commit.next().0..=last.0).map(Index) {
+fn report_committed(
+    previous: &Previous,
+    server: &Server,
+    indexes: &[Index],
+    report: &mut Report<'_>,
+) {
+    for &index in indexes {
         // The same record may have compacted the entry.
         let Some(stored) = server.node().log().entry(index).or(previous.log.entry(index)) else {
             continue;

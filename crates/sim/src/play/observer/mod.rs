@@ -5,6 +5,7 @@
 
 mod log;
 mod previous;
+mod recovery;
 mod report;
 
 use crate::act::action::Action;
@@ -18,18 +19,25 @@ use report::Report;
 #[derive(Clone, Debug)]
 pub(super) struct Observer {
     servers: Vec<Previous>,
+    has_link_settings: bool,
 }
 
 impl Observer {
     pub(super) fn new(world: &World) -> Self {
-        Self { servers: world.servers().iter().map(Previous::of).collect() }
+        Self {
+            servers: world.servers().iter().map(Previous::of).collect(),
+            has_link_settings: world.cluster.links.has_overrides(),
+        }
     }
 
     /// Adds the events of the world's last record to a history, causes before their effects.
     pub(super) fn observe(&mut self, world: &World, history: &mut History) {
+        let had_link_settings = self.has_link_settings;
+        self.has_link_settings = world.cluster.links.has_overrides();
+
         let record = world.record();
         let mut report = Report { world, record, history };
-        report.action();
+        report.action(had_link_settings && !self.has_link_settings);
         report.request();
         report.decisions();
 
@@ -43,6 +51,7 @@ impl Observer {
             match self.servers.get_mut(slot) {
                 Some(previous) if previous.id == id => {
                     previous.report_election(server, &mut report);
+                    recovery::report_writes(previous, server, &mut report);
                     log::report_changes(previous, server, &mut report);
                     previous.follow(server, &record.followed);
                 }

@@ -68,7 +68,7 @@ impl Report<'_> {
         self.add(EventKind::Server(id, term, step));
     }
 
-    pub(super) fn action(&mut self) {
+    pub(super) fn action(&mut self, resets_links: bool) {
         let record = self.record;
         if let (Action::Act(act), Some(refusal)) = (&record.action, record.refused) {
             return self.add(EventKind::Refused(Arc::new(act.clone()), refusal));
@@ -93,6 +93,7 @@ impl Report<'_> {
         }
         self.add(EventKind::Action(Arc::new(Performed {
             edit,
+            resets_links,
             act: act.clone(),
             is_random: record.did.is_some(),
             is_implied,

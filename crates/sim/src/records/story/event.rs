@@ -50,6 +50,8 @@ pub struct Performed {
     pub record: Option<Arc<Record>>,
     /// The edit with its old value, if the action is one.
     pub edit: Option<PastEdit>,
+    /// True if links had settings of their own before it, and have none after it.
+    pub resets_links: bool,
 }
 
 /// A step of a server.
@@ -83,6 +85,10 @@ pub enum Step {
     Overwrote(Entry, Overwrite),
     /// Crashed before the only copy of an entry was on its disk.
     LostEntry(Entry),
+    /// Was recovered by force without this committed entry.
+    LostInRecovery(Entry),
+    /// Was recovered by force with this entry, which no leader had committed.
+    CommittedByRecovery(Entry),
     /// Saved a snapshot up to this index.
     SavedSnapshot(Index),
     /// Installed the leader's snapshot up to this index.
@@ -184,7 +190,9 @@ impl Event {
         let (Step::Appended(entry, _)
         | Step::Committed(entry, _)
         | Step::Overwrote(entry, _)
-        | Step::LostEntry(entry)) = self.step()?
+        | Step::LostEntry(entry)
+        | Step::LostInRecovery(entry)
+        | Step::CommittedByRecovery(entry)) = self.step()?
         else {
             return None;
         };

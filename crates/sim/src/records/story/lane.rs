@@ -1,4 +1,4 @@
-//! The kinds of rows. Events of one kind can fold into one row.
+//! The kinds of rows. Events of one kind can fold into one row, so each outcome has its own kind.
 
 use super::event::{Content, Event, EventKind, Step};
 use crate::client::request::{ClientOperation, Outcome};
@@ -16,18 +16,25 @@ pub(super) enum Lane {
     Request,
     Retry,
     Read,
-    Failure,
+    StaleRead,
+    /// A command that was committed but changed nothing, such as a failed compare-and-set.
+    NoEffect,
+    Rejected,
+    Unanswered,
+    ImpossibleAction,
     Append,
     Commit,
     Overwrite,
     LostEntry,
+    LostInRecovery,
+    CommittedByRecovery,
     SavedSnapshot,
     InstalledSnapshot,
     Decision,
 }
 
 impl Lane {
-    pub(super) const ALL: [Self; 15] = [
+    pub(super) const ALL: [Self; 21] = [
         Self::TurningPoint,
         Self::Campaign,
         Self::LostElection,
@@ -35,11 +42,17 @@ impl Lane {
         Self::Request,
         Self::Retry,
         Self::Read,
-        Self::Failure,
+        Self::StaleRead,
+        Self::NoEffect,
+        Self::Rejected,
+        Self::Unanswered,
+        Self::ImpossibleAction,
         Self::Append,
         Self::Commit,
         Self::Overwrite,
         Self::LostEntry,
+        Self::LostInRecovery,
+        Self::CommittedByRecovery,
         Self::SavedSnapshot,
         Self::InstalledSnapshot,
         Self::Decision,
@@ -50,14 +63,13 @@ impl Lane {
         match &event.kind {
             EventKind::Action(action) if action.is_implied => None,
             EventKind::Action(_) | EventKind::Violation(_) => Some(Self::TurningPoint),
-            EventKind::Refused(..) => Some(Self::Failure),
+            EventKind::Refused(..) => Some(Self::ImpossibleAction),
             EventKind::Server(_, _, step) => Self::of_step(step),
         }
     }
 
     fn of_step(step: &Step) -> Option<Self> {
         match step {
-            Step::Voted(_) | Step::Denied(..) | Step::AdvancedCommit => None,
             Step::Won(_) | Step::Stopped(_) => Some(Self::TurningPoint),
             Step::Campaigned => Some(Self::Campaign),
             Step::LostElection => Some(Self::LostElection),
@@ -71,20 +83,32 @@ impl Lane {
             Step::Overwrote(..) => Some(Self::Overwrite),
             Step::LostEntry(entry) if is_bookkeeping(&entry.content) => None,
             Step::LostEntry(_) => Some(Self::LostEntry),
+            Step::LostInRecovery(_) => Some(Self::LostInRecovery),
+            Step::CommittedByRecovery(entry)
+                if Self::of_commit(&entry.content) == Some(Self::Commit) =>
+            {
+                Some(Self::CommittedByRecovery)
+            }
             Step::SavedSnapshot(_) => Some(Self::SavedSnapshot),
             Step::InstalledSnapshot(_) => Some(Self::InstalledSnapshot),
             Step::SteppedDown(_) | Step::Decided(..) => Some(Self::Decision),
+            Step::Voted(_)
+            | Step::Denied(..)
+            | Step::AdvancedCommit
+            | Step::CommittedByRecovery(_) => None,
         }
     }
 
     fn of_answer(operation: &ClientOperation, outcome: &Outcome) -> Option<Self> {
         let reads = matches!(operation, ClientOperation::Command(command) if is_read(command));
         match outcome {
+            Outcome::Read { is_stale: true, .. } => Some(Self::StaleRead),
             Outcome::Read { .. } => Some(Self::Read),
             Outcome::Acknowledged { .. } if reads => Some(Self::Read),
-            Outcome::Acknowledged { response, .. } if response.is_failure() => Some(Self::Failure),
+            Outcome::Acknowledged { response, .. } if response.is_failure() => Some(Self::NoEffect),
             Outcome::Acknowledged { .. } | Outcome::Closed(_) => None,
-            Outcome::Failed { .. } | Outcome::Refused | Outcome::Unknown => Some(Self::Failure),
+            Outcome::Failed { .. } | Outcome::Refused => Some(Self::Rejected),
+            Outcome::Unknown => Some(Self::Unanswered),
         }
     }
 

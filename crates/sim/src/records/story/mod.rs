@@ -11,3 +11,4 @@ pub(crate) mod event;
 pub(crate) mod index;
 mod lane;
 pub(crate) mod rows;
+pub(crate) mod write;

@@ -138,11 +138,10 @@ impl<'a> Story<'a> {
         if matches!(last.step(), Some(Step::Overwrote(..))) { Some(position) } else { None }
     }
 
-    /// True if a leader has committed this entry.
-    #[must_use]
-    pub fn is_committed(self, entry: &Entry) -> bool {
-        let mut events = self.about(Subject::Index(entry.index));
-        events.any(|(_, event)| matches!(event.step(), Some(Step::Committed(it, _)) if it == entry))
+    /// The entries of the writes that leaders have committed, in order.
+    pub(crate) fn committed_writes(self) -> impl DoubleEndedIterator<Item = &'a Entry> {
+        let positions = within(&self.events.lanes[Lane::Commit as usize], &(0..self.end));
+        positions.iter().filter_map(|position| self.events.all[*position].event.entry())
     }
 
     /// The decisions, and the events in which a leader stepped down, in order.
