@@ -62,7 +62,7 @@ use view::geometry::text_width;
 use view::intent::Intent;
 use view::internal::drawing::{Font, LogsDrawing};
 use view::internal::measures::figure;
-use view::internal::{Facts, Headline, Pinned, Table};
+use view::internal::{Facts, Headline, Pinned, StoryView, Table};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -162,13 +162,13 @@ impl Picture {
             store.dispatch(Msg::Fit);
         }
         let mut frame = view::internal::panels(&store);
-        if let Some(headline) = Headline::of_embed(&store) {
+        if let Some(headline) = caption(&store) {
             let term = frame.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
             frame.why = vec![Why {
                 record: store.timeline().record(),
                 time: String::new(),
                 term,
-                headline: headline.sentence,
+                headline,
                 reasons: Vec::new(),
                 detail: String::new(),
             }];
@@ -244,6 +244,23 @@ impl Picture {
     }
 }
 
+/// The words of the player: the last rows of its story, if it shows them, and the state of the cluster. None where
+/// it lists single records instead.
+fn caption(store: &Store) -> Option<String> {
+    const ROWS: usize = 2;
+    if let Some(headline) = Headline::of_embed(store) {
+        return Some(headline.sentence);
+    }
+    if store.playback().log().is_some() {
+        return None;
+    }
+
+    let newest = StoryView::of(store)?.rows.into_iter().take(ROWS);
+    let mut sentences: Vec<String> = newest.rev().map(|row| row.sentence).collect();
+    sentences.push(Headline::of(store).sentence);
+    Some(scenario::internal::typography::join(sentences))
+}
+
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
 fn heading(sheet: &mut Pen, frame: &Frame, (title, when): (&str, &str), width: f64) {
     let palette = sheet.palette();
@@ -312,7 +329,7 @@ fn in_words(frame: &Frame) -> String {
     why.into_iter().chain(servers.map(|text| format!("{text}."))).collect::<Vec<_>>().join(" ")
 }
 
-/// Writes the last event, in as many lines as it needs.
+/// Writes the caption or the last event, in as many lines as it needs.
 fn why(pen: &mut Pen, frame: &Frame, width: f64) {
     let Some(why) = frame.why.first() else { return };
     paragraph(pen, &why.headline, pen.palette().term(why.term).line, width);

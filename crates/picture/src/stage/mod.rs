@@ -32,7 +32,7 @@ pub(crate) struct Staged {
 
 impl Staged {
     pub(crate) fn of(store: &Store, plan: Plan) -> Self {
-        let (scene, sentence) = captioned(store.playback(), plan, store.language());
+        let (scene, sentence) = captioned(store, plan);
         Self { annotations: Annotations::of_figure(store, &scene), scene, sentence }
     }
 

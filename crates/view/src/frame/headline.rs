@@ -44,7 +44,9 @@ impl Headline {
         Some(Self::of(store))
     }
 
-    pub(crate) fn of(store: &Store) -> Self {
+    /// The sentence about the shown moment of a simulated run.
+    #[must_use]
+    pub fn of(store: &Store) -> Self {
         if let Some(held) = &store.held_health {
             return Self {
                 is_outdated: held.is_outdated,

@@ -52,10 +52,7 @@ impl Narration {
         let play = &store.play;
         let language = store.language;
         let (scene, large) = match frame.embed {
-            Some(_) if current_note(play).is_none() => {
-                (Scene::of(play, plan, language), Headline::of(store).sentence)
-            }
-            Some(_) => captioned(play, plan, language),
+            Some(_) => captioned(store, plan),
             None => (Scene::of(play, plan, language), String::new()),
         };
         let scene = Scene { is_free: store.takes_faults(), ..scene };
@@ -234,13 +231,17 @@ fn leadership(stage: &Stage, language: Language) -> String {
 
 /// The stage of an embed or a picture, and its caption. The entries that the caption names are highlighted.
 #[must_use]
-pub fn captioned(play: &Playback, plan: Plan, language: Language) -> (Scene, String) {
+pub fn captioned(store: &Store, plan: Plan) -> (Scene, String) {
+    let play = &store.play;
+    let language = store.language;
     let mut scene = Scene::of(play, plan, language);
+    let Some((lesson, note)) = current_note(play) else {
+        return (scene, Headline::of(store).sentence);
+    };
+
     let caption = caption(play, &scene.stage, language);
-    if let Some((lesson, note)) = current_note(play) {
-        light(&mut scene.stage, &caption, language);
-        mark(&mut scene.stage, lesson, note, play.timeline().world());
-    }
+    light(&mut scene.stage, &caption, language);
+    mark(&mut scene.stage, lesson, note, play.timeline().world());
     (scene, caption)
 }
 
