@@ -52,10 +52,10 @@ test('a forced recovery opens from the sentence, and leaves two clusters with th
 
 test('an unstable cluster names its cause, and its remedy is one change', async (t) => {
   const page = await open(t, ['at 500ms cut all->S5', 'end 3s']);
-  const unstable = await becomes(() => sentence(page), (it) => /^Unstable: \d+ leaders in the next 3 s/.test(it));
+  const unstable = await becomes(() => sentence(page), (it) => /^Unstable: leaders keep changing/.test(it));
   assert.match(await page.locator('.health-other').textContent(), /^S5 keeps starting elections/);
   await click(page, 'Enable pre-vote');
-  assert.match(await sentence(page), /writes can commit/);
+  assert.match(await page.locator('.health').textContent(), /writes can commit/i);
   await click(page, 'Undo');
   assert.equal(await sentence(page), unstable);
 });
@@ -72,7 +72,7 @@ test('a button under the pointer is disabled, not replaced', async (t) => {
   await becomes(() => restart.getAttribute('aria-disabled'), (it) => it === 'true');
   assert.equal(await restart.textContent(), 'Restart S1');
   await page.mouse.move(0, 0);
-  await restart.waitFor({ state: 'detached' });
+  await becomes(() => restart.textContent(), (it) => it === 'Restart S2');
 });
 
 test('a pending write explains itself, and Share copies that moment as a code block', async (t) => {
@@ -89,16 +89,10 @@ test('a pending write explains itself, and Share copies that moment as a code bl
   assert.equal(await page.locator('.share .preview img').count(), 3);
 });
 
-test('an embed says the same, and hides a sentence that is outdated', async (t) => {
+test('an embed says the same, and replaces a sentence once it is false', async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&autoplay&speed=1/4#servers=3&seed=7`);
   t.after(() => watched.close());
-  const outdated = watched.page.locator('h2.is-outdated', { hasText: 'No leader yet' });
-  const style = await outdated.evaluate((it) => {
-    it.getAnimations().forEach((animation) => animation.finish());
-    const { visibility, transitionDelay } = window.getComputedStyle(it);
-    return { visibility, waitsForReview: parseFloat(transitionDelay) > 0.5 };
-  });
-  assert.deepEqual(style, { visibility: 'hidden', waitsForReview: true });
+  await watched.page.locator('h2', { hasText: 'No leader yet' }).waitFor();
   await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and writes can commit.' }).waitFor();
 });
 

@@ -5,13 +5,13 @@ use crate::input::Source;
 use crate::judge::{Examined, examine};
 use crate::{FAILED, Outcome, own, say};
 use explore::history::{self, Verdict};
-use playback::internal::{Forecast, Health, StateReport};
+use playback::internal::{Forecast, Health, StateReport, fault_label};
 use playback::{Destination, Playback};
 use report::{ClusterState, ServerState};
 use scenario::internal::typography::join;
 use scenario::internal::{Circumstances, full_state};
 use scenario::{Language, Played, described};
-use sim::internal::recoveries;
+use sim::internal::{ServerFault, past_departures};
 use sim::{
     ClientOperation, Command, Outcome as Ended, Property, RequestLife, RequestStatus, Response,
     World,
@@ -89,14 +89,17 @@ fn summary(
     if let Some(list) = scenario::internal::modifications(world, language) {
         row("modified Raft", list);
     }
-    row("state", join([&report.sentence, &report.other]));
+    row("state", join([&report.sentence, &report.second_line()]));
     for (label, acts) in &report.remedies {
         let lines: Vec<String> = acts.iter().map(scenario::written).collect();
         row("remedy", format!("{label}: {}", lines.join("; ")));
     }
     row("leader", leaders(state, world));
-    for (id, server) in world.all().iter().zip(&state.servers) {
-        row(&server.id, server_line(server, world.members().contains(id)));
+    for (server, shown) in world.servers().iter().zip(&state.servers) {
+        let mut parts = vec![server_line(shown, world.members().contains(server.node().id()))];
+        parts
+            .extend(ServerFault::of(server).into_iter().filter_map(|it| fault_label(it, language)));
+        row(&shown.id, parts.join(", "));
     }
     row("requests", requests(world));
     for request in world.pending().filter(|it| it.life == RequestStatus::Pending).take(MAX_PENDING)
@@ -120,8 +123,7 @@ fn summary(
 fn leaders(state: &ClusterState, world: &World) -> String {
     let all = state.servers.iter().filter(|it| it.standing == "leader");
     let all: Vec<&str> = all.map(|it| it.id.as_str()).collect();
-    let may_be_split = !recoveries(world).is_empty() || !sim::internal::edits(world).is_empty();
-    if all.len() > 1 && may_be_split {
+    if all.len() > 1 && past_departures(world).may_be_split() {
         return all.join(", ");
     }
     state.leader.clone().unwrap_or_else(|| "none".to_owned())

@@ -11,6 +11,7 @@ pub use crate::cluster::initial::{missing_revision, revised};
 pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use crate::play::departures::PastDepartures;
+pub use crate::play::faults::{NetworkFault, ServerFault};
 pub use crate::play::figures::Disruptions;
 pub use crate::play::recovery_cost::{AffectedWrite, NoCost, RecoveryCost};
 pub use crate::records::mark::is_routine;
@@ -107,10 +108,14 @@ pub fn has_unknown_logs(world: &World) -> bool {
     !world.settings().start.unknown().and(world.all()).without(stay_down(world)).is_empty()
 }
 
-/// The variants and the disk faults of a run so far, also those that have ended.
+/// The departures from Raft of a run so far, also those that have ended.
 #[must_use]
 pub fn past_departures(world: &World) -> PastDepartures {
-    world.departures.with_present(&world.cluster)
+    PastDepartures {
+        has_edits: !edits(world).is_empty(),
+        has_recoveries: !recoveries(world).is_empty(),
+        ..world.departures.with_present(&world.cluster)
+    }
 }
 
 /// The edits so far, in order.

@@ -208,3 +208,18 @@ fn the_label_of_simultaneous_faults_counts_the_others() {
         assert!(shown.iter().any(|it| it == label), "{shown:?}");
     }
 }
+
+#[test]
+fn a_picture_has_the_story_and_the_forecast_of_its_player() {
+    let picture = Picture { width: Picture::WIDEST, ..Picture::default() };
+    let failover = "raft-scenario 1\nseed 7\nat 400ms crash S1";
+    let store = open(failover, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
+    let svg = picture.draw(&store).unwrap();
+    assert!(svg.contains(">S1 crashed. S") && svg.contains("and writes can commit.</text>"));
+
+    let unstable = "raft-scenario 1\nheartbeat 400ms";
+    let store = open(unstable, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
+    let stage = Picture { panels: vec![Panel::Cluster], ..picture };
+    let svg = stage.draw_on(&store, Some(view::stage::Plan::small(5))).unwrap();
+    assert!(svg.contains(">Unstable: leaders"));
+}

@@ -46,8 +46,8 @@ pub enum Condition {
     Apart { leader: NodeId, servers: NodeSet },
     /// A leader reaches a majority.
     Leads { leader: NodeId, term: Term, up: Count },
-    /// The voters that are down or frozen.
-    Absent(NodeSet),
+    /// The voters that are down, and those that are frozen.
+    Absent { down: NodeSet, frozen: NodeSet },
 }
 
 impl Condition {
@@ -73,7 +73,7 @@ impl Condition {
             | Self::Leaderless(_)
             | Self::Apart { .. }
             | Self::Leads { .. }
-            | Self::Absent(_) => false,
+            | Self::Absent { .. } => false,
         }
     }
 }

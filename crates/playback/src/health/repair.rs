@@ -58,6 +58,7 @@ impl Repair {
             | Condition::Split
             | Condition::Emptied(_)
             | Condition::Outdated(_) => [Some(Self::Heal), revive()],
+            Condition::Absent { .. } => [revive(), None],
             Condition::Stalled(servers) => [servers.iter().next().map(Self::Disk), None],
             Condition::Manual(_) => {
                 let oldest = world.messages().min_by_key(|it| (it.sent_at, it.id));
@@ -68,8 +69,7 @@ impl Repair {
             | Condition::Joint { .. }
             | Condition::Leaderless(_)
             | Condition::StillHeard
-            | Condition::Leads { .. }
-            | Condition::Absent(_) => [None, None],
+            | Condition::Leads { .. } => [None, None],
         };
         repairs.into_iter().flatten().filter(is_possible).collect()
     }

@@ -2,8 +2,8 @@
 
 use raft::{LogPosition, Node, NodeId, NodeSet, Role, Rule};
 use sim::internal::quorum::{Count, servers_where};
-use sim::internal::{committed_term, edits, recoveries};
-use sim::{ClientOperation, DiskState, RequestLife, Server, World};
+use sim::internal::{ServerFault, committed_term, past_departures};
+use sim::{ClientOperation, RequestLife, Server, World};
 
 /// The position of a pending request, and what it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,12 +101,7 @@ impl Wait {
 /// leader then lacks it (§5.4.3). Paxos may still adopt it, and a run outside Raft promises nothing.
 pub(super) fn is_doomed(world: &World, request: &RequestLife) -> bool {
     let Some(entry) = request.entry else { return false };
-    let raft = &world.settings().raft;
-    if raft.paxos
-        || !raft.off.is_empty()
-        || !recoveries(world).is_empty()
-        || !edits(world).is_empty()
-    {
+    if world.settings().raft.paxos || !past_departures(world).has_followed_rules() {
         return false;
     }
 
@@ -123,5 +118,5 @@ pub(super) fn copies(world: &World, entry: LogPosition) -> NodeSet {
 
 /// True if the server's disk takes no writes.
 pub(super) fn is_stalled(server: &Server) -> bool {
-    matches!(server.disk().state(), DiskState::Stalled | DiskState::Full)
+    ServerFault::of(server).into_iter().any(ServerFault::blocks_disk)
 }

@@ -121,14 +121,14 @@ impl<'a> Survey<'a> {
 
         let up = self.count(self.running);
         if !up.is_majority() {
-            return vec![Condition::NoQuorum(up), Condition::Absent(self.absent())];
+            return vec![Condition::NoQuorum(up), self.absence()];
         }
         let mut conditions = match self.leader {
             Some(leader) => self.with_leader(leader),
             None => self.without_leader(),
         };
         if !self.absent().is_empty() {
-            conditions.push(Condition::Absent(self.absent()));
+            conditions.push(self.absence());
         }
         conditions
     }
@@ -262,6 +262,11 @@ impl<'a> Survey<'a> {
     /// The voters that are down or frozen.
     pub(super) fn absent(&self) -> NodeSet {
         self.voters().without(self.running)
+    }
+
+    fn absence(&self) -> Condition {
+        let frozen = servers_where(self.world, Server::is_frozen).and(self.absent());
+        Condition::Absent { down: self.absent().without(frozen), frozen }
     }
 
     fn voters(&self) -> NodeSet {

@@ -58,7 +58,7 @@ impl BrokenView {
             told: say!(language, "broke-steps", steps = steps.len(), records = account.broke),
             steps,
             can_play_again: playback.edit_count() > 0
-                || !playback.timeline().world().settings().raft.off.is_empty(),
+                || !sim::internal::past_departures(world).disabled_rules.is_empty(),
             cause: None,
             next: None,
         })

@@ -1,19 +1,18 @@
-//! A forecast in words: the outcome first, then its reason, and the tested remedies.
+//! A forecast in words: the situation first, then its reason, its numbers and the tested remedies.
 
-use super::health::{list, with_and};
+use super::fault::{phrases, remedy_label};
+use super::health::list;
 use super::report::{MAX_BUTTONS, StateReport};
-use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Remedy};
-use crate::health::{Condition, Health, Repair};
+use super::situation::Situation;
+use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES};
+use crate::health::{Condition, Health};
 use raft::{NodeSet, RequestId};
-use scenario::internal::counts::share;
-use scenario::internal::typography::{comma, join};
-use scenario::{Language, say, say_amount};
-use sim::internal::quorum::runs;
-use sim::internal::{Field, edits};
-use sim::{Amount, Span, World};
+use scenario::internal::Circumstances;
+use scenario::internal::typography::join;
+use scenario::{Language, say};
+use sim::internal::{Field, NetworkFault, ServerFault, edits};
+use sim::{Span, World};
 
-/// The maximum number of faults that a sentence names.
-const MAX_FAULTS: usize = 3;
 /// The number of the oldest, and of the newest, pending requests that get a fate.
 const MAX_FATES: usize = 24;
 
@@ -27,17 +26,33 @@ impl Forecast {
             return report;
         }
 
-        let wording = Wording { forecast: self, world, health, language };
-        (report.sentence, report.other) = match self.seen.outcome {
-            Outcome::Works => wording.working(),
-            Outcome::Unstable => (wording.unstable(), wording.reason()),
-            Outcome::Stuck => (wording.stuck(), wording.reason()),
-        };
+        let situation = Situation::of(world, health, self.seen.outcome);
+        let wording = Wording { forecast: self, world, health, situation, language };
+        match self.seen.outcome {
+            Outcome::Works => wording.describe_working(&mut report),
+            Outcome::Unstable => wording.describe_unstable(&mut report),
+            Outcome::Stuck => wording.describe_stuck(&mut report),
+        }
         report.outcome = Some(self.seen.outcome);
         report.fates = wording.fates();
 
+        if let Some((record, violation)) = world.broken().first() {
+            let property = language.part("property", violation.property.id(), 0);
+            let violated = say!(language, "health-violated", property = property);
+            let present = std::mem::replace(&mut report.sentence, violated);
+
+            // The cause of a stall, or its remedy, would pass for that of the violation.
+            let origin = Circumstances::of(world, *record).origin(violation, language);
+            report.other = join([origin, say!(language, "forecast-now", sentence = present)]);
+            report.figures.clear();
+            if !violation.property.is_of_time() {
+                report.repairs.retain(|repair| repair.act().is_none());
+                return report;
+            }
+        }
+
         for remedy in self.repair.iter().chain(&self.extension) {
-            report.remedies.push((wording.label(remedy), remedy.acts.clone()));
+            report.remedies.push((remedy_label(remedy, language), remedy.acts.clone()));
         }
         if !report.remedies.is_empty() {
             // An untested action beside a tested one would pass for a remedy too.
@@ -52,48 +67,50 @@ struct Wording<'a> {
     forecast: &'a Forecast,
     world: &'a World,
     health: &'a Health,
+    situation: Situation,
     language: Language,
 }
 
 impl Wording<'_> {
-    fn working(&self) -> (String, String) {
+    fn describe_working(&self, report: &mut StateReport) {
+        const SECOND: u64 = 1_000_000;
         let language = self.language;
         let seen = &self.forecast.seen;
-        let leader = self.world.leader().and_then(|id| self.world.server(id)).filter(|it| runs(it));
+        report.other = self.harmless_faults();
 
-        // A leader without a disk can still commit, and its probes have shown whether it does.
-        let is_blocked = self.obstacle().is_some_and(|it| {
-            !matches!(it, Condition::Stalled(_) | Condition::Emptied(_) | Condition::Disagree(_))
-        });
         let has_failure_ahead = seen.last_failure.is_some_and(|time| time >= self.world.now());
-        let time = self.seconds(seen.recovery);
-        let sentence = match (leader, self.health.violated()) {
-            (None, _) => say!(language, "forecast-elects", time = time),
-            (Some(_), _) if is_blocked || has_failure_ahead => {
-                say!(language, "forecast-recovers", time = time)
-            }
-            (Some(_), Some(property)) => {
-                let property = language.part("property", property.id(), 0);
-                let sentence = say!(language, "forecast-violated", property = property);
-                return (sentence, self.harmless_faults());
-            }
-            (Some(leader), None) => {
-                let node = leader.node();
-                say!(language, "forecast-works", leader = node.id(), term = node.current_term())
-            }
-        };
-        (sentence, self.violation().unwrap_or_else(|| self.harmless_faults()))
+        let lacks_voters = matches!(self.obstacle(), Some(Condition::Wiped(_)));
+        if let Situation::Leads(leader, term) = self.situation
+            && !has_failure_ahead
+            && !lacks_voters
+        {
+            report.sentence = say!(language, "forecast-works", leader = leader, term = term);
+            return;
+        }
+
+        // A bound in whole seconds does not count down while it is read.
+        let bound = Span(seen.recovery.0.max(1).next_multiple_of(SECOND));
+        report.sentence = self.situation.interrupted(language);
+        report.figures = say!(language, "forecast-recovers", time = self.seconds(bound));
     }
 
-    fn unstable(&self) -> String {
+    fn describe_unstable(&self, report: &mut StateReport) {
         let language = self.language;
         let seen = &self.forecast.seen;
         let time = self.seconds(seen.horizon);
         let leaders = seen.leaders;
-        match seen.failed {
-            0 if leaders > 1 => say!(language, "forecast-leaders", time = time, leaders = leaders),
-            0 => say!(language, "forecast-loses-leader", time = self.seconds(seen.idle_horizon)),
-            failed if leaders > 1 => {
+
+        let (sentence, figures) = match seen.failed {
+            0 if leaders > 1 => (
+                say!(language, "unstable-leaders"),
+                say!(language, "forecast-leaders", time = time, leaders = leaders),
+            ),
+            0 => (
+                say!(language, "unstable-at-risk"),
+                say!(language, "forecast-loses-leader", time = self.seconds(seen.idle_horizon)),
+            ),
+            failed if leaders > 1 => (
+                say!(language, "unstable-flaps"),
                 say!(
                     language,
                     "forecast-flaps",
@@ -101,38 +118,31 @@ impl Wording<'_> {
                     leaders = leaders,
                     failed = failed,
                     of = PROBES
-                )
-            }
-            failed => say!(language, "forecast-fails", time = time, failed = failed, of = PROBES),
+                ),
+            ),
+            failed => (
+                say!(language, "unstable-fails"),
+                say!(language, "forecast-fails", time = time, failed = failed, of = PROBES),
+            ),
+        };
+        sentence.clone_into(&mut report.sentence);
+        report.other = self.reason();
+        report.figures = figures;
+    }
+
+    fn describe_stuck(&self, report: &mut StateReport) {
+        let seen = &self.forecast.seen;
+        report.sentence = self.situation.stuck(seen, self.language);
+        report.other = self.reason();
+
+        // Without an obstacle, the experiment is the only evidence, so its length matters.
+        if self.obstacle().is_none() {
+            report.figures =
+                say!(self.language, "forecast-stuck", time = self.seconds(seen.horizon));
         }
     }
 
-    fn stuck(&self) -> String {
-        let language = self.language;
-        match self.obstacle() {
-            Some(Condition::NoQuorum(up)) if up.have == 1 => {
-                say!(
-                    language,
-                    "forecast-no-quorum-one",
-                    count = share(*up, language),
-                    needed = up.needed()
-                )
-            }
-            Some(Condition::NoQuorum(up)) if up.have > 1 => {
-                say!(
-                    language,
-                    "forecast-no-quorum",
-                    count = share(*up, language),
-                    needed = up.needed()
-                )
-            }
-            Some(_) | None => {
-                say!(language, "forecast-stuck", time = self.seconds(self.forecast.seen.horizon))
-            }
-        }
-    }
-
-    /// A violation, or else the count or the server that explains the trouble. Its cause follows.
+    /// The count or the server that explains why writes fail. The cause follows.
     fn reason(&self) -> String {
         let language = self.language;
         let seen = &self.forecast.seen;
@@ -140,25 +150,27 @@ impl Wording<'_> {
 
         let mechanism = match self.obstacle() {
             // The first sentence has the count, and no single crash is more to blame than the others.
-            Some(Condition::NoQuorum(up)) if is_stuck && up.have > 0 => {
+            Some(Condition::NoQuorum(_)) if is_stuck => {
                 let repair = self.forecast.repair.as_ref().filter(|it| it.faults.len() > 1);
-                let faults = if repair.is_some() { Some(self.cause()) } else { self.absent() };
-                return join(self.violation().or(self.disagreement()).into_iter().chain(faults));
+                let faults = match repair {
+                    Some(_) => self.cause(),
+                    None => join([self.absent().unwrap_or_default(), self.faults_beside_absence()]),
+                };
+                return join([self.disagreement().unwrap_or_default(), faults]);
             }
             // Those servers are needed only because others are missing.
             Some(obstacle @ (Condition::Stalled(_) | Condition::Wiped(_))) if is_stuck => {
-                join([obstacle.sentence(language), self.absent().unwrap_or_default()])
+                join([self.situation.detail(obstacle, language), self.absent().unwrap_or_default()])
             }
-            Some(obstacle) if is_stuck => obstacle.sentence(language),
+            Some(obstacle) if is_stuck => self.situation.detail(obstacle, language),
             Some(_) | None => self.candidates(seen.candidates),
         };
 
         // There is room for two sentences.
-        match self.violation() {
-            Some(violation) if self.forecast.repair.is_some() => join([violation, self.cause()]),
-            Some(violation) => join([violation, mechanism]),
-            None if mechanism.is_empty() => join([self.cause(), self.other_faults()]),
-            None => join([mechanism, self.cause()]),
+        if mechanism.is_empty() {
+            join([self.cause(), self.other_faults()])
+        } else {
+            join([mechanism, self.cause()])
         }
     }
 
@@ -187,7 +199,11 @@ impl Wording<'_> {
     fn cause(&self) -> String {
         match &self.forecast.repair {
             Some(repair) => {
-                say!(self.language, "forecast-cause", faults = self.faults(&repair.faults))
+                say!(
+                    self.language,
+                    "forecast-cause",
+                    faults = phrases(&repair.faults, self.language)
+                )
             }
             None => self.active_faults(Fault::all(self.world)),
         }
@@ -197,11 +213,23 @@ impl Wording<'_> {
     fn other_faults(&self) -> String {
         let Some(repair) = &self.forecast.repair else { return String::new() };
         let mut faults = Fault::all(self.world);
-        faults.retain(|fault| fault.is_injected() && !repair.faults.contains(fault));
+        faults.retain(|fault| !repair.faults.contains(fault));
+        self.further_faults(faults)
+    }
+
+    /// The faults beside the voters that are down or frozen.
+    fn faults_beside_absence(&self) -> String {
+        let mut faults = Fault::all(self.world);
+        faults.retain(|fault| !self.health.conditions.iter().any(|it| implies(it, *fault)));
+        self.further_faults(faults)
+    }
+
+    fn further_faults(&self, mut faults: Vec<Fault>) -> String {
+        faults.retain(|fault| fault.is_injected());
         if faults.is_empty() {
             return String::new();
         }
-        say!(self.language, "forecast-other-faults", faults = self.faults(&faults))
+        say!(self.language, "forecast-other-faults", faults = phrases(&faults, self.language))
     }
 
     /// The most important condition, and the faults that it does not name.
@@ -219,7 +247,7 @@ impl Wording<'_> {
             Some(Condition::Deposed { stale, .. }) => {
                 say!(self.language, "forecast-stale", servers = list(*stale, self.language))
             }
-            Some(condition) => condition.sentence(self.language),
+            Some(condition) => self.situation.detail(condition, self.language),
             None => String::new(),
         };
         join([sentence, self.active_faults(faults)])
@@ -230,7 +258,7 @@ impl Wording<'_> {
         if faults.is_empty() {
             return String::new();
         }
-        say!(self.language, "forecast-faults", faults = self.faults(&faults))
+        say!(self.language, "forecast-faults", faults = phrases(&faults, self.language))
     }
 
     fn obstacle(&self) -> Option<&Condition> {
@@ -238,81 +266,9 @@ impl Wording<'_> {
     }
 
     fn absent(&self) -> Option<String> {
-        let absent = self.health.conditions.iter().find(|it| matches!(it, Condition::Absent(_)))?;
+        let absent =
+            self.health.conditions.iter().find(|it| matches!(it, Condition::Absent { .. }))?;
         Some(absent.sentence(self.language))
-    }
-
-    fn violation(&self) -> Option<String> {
-        self.health.violated()?;
-        Some(self.health.conditions.first()?.sentence(self.language))
-    }
-
-    fn faults(&self, faults: &[Fault]) -> String {
-        let mut names: Vec<String> =
-            faults.iter().take(MAX_FAULTS).map(|it| self.fault(*it)).collect();
-        if faults.len() > MAX_FAULTS {
-            names.push(say!(self.language, "fault-more", count = faults.len() - MAX_FAULTS));
-        }
-        names.join(comma(self.language))
-    }
-
-    fn fault(&self, fault: Fault) -> String {
-        let language = self.language;
-        match fault {
-            Fault::Partition => say!(language, "fault-partition").to_owned(),
-            Fault::Cuts(ends) => match ends.len() {
-                0 => say!(language, "fault-cuts").to_owned(),
-                1 => say!(language, "fault-cuts-of", server = ends),
-                _ => say!(language, "fault-cut-between", servers = list(ends, language)),
-            },
-            Fault::Links => say!(language, "fault-links").to_owned(),
-            Fault::Down(id) => say!(language, "fault-down", server = id),
-            Fault::Frozen(id) => say!(language, "fault-frozen", server = id),
-            Fault::Disk(id, state) => {
-                say!(
-                    language,
-                    "fault-disk",
-                    server = id,
-                    state = language.part("choice", state.id(), 0)
-                )
-            }
-            Fault::Clock(id, rate) => {
-                say!(language, "fault-clock", server = id, rate = say_amount(Amount::Share(rate)))
-            }
-            Fault::Rule(rule) => format!("{} off", rule.id()),
-            Fault::Setting(setting, amount) => scenario::setting(setting, amount),
-        }
-    }
-
-    /// The label of a remedy's button.
-    fn label(&self, remedy: &Remedy) -> String {
-        let language = self.language;
-        let enabled = remedy.faults.iter().map(|fault| {
-            let Fault::Setting(setting, Amount::Switch(false)) = fault else { return None };
-            Some(self.setting(setting))
-        });
-        if let Some(names) = enabled.collect() {
-            return say!(language, "repair-enable", name = with_and(names, language));
-        }
-
-        let [fault] = remedy.faults[..] else {
-            return say!(language, "repair-several", count = remedy.faults.len());
-        };
-        match fault {
-            Fault::Partition | Fault::Cuts(_) | Fault::Links => Repair::Heal.label(language),
-            Fault::Down(id) => Repair::Restart(id).label(language),
-            Fault::Frozen(id) => Repair::Unfreeze(id).label(language),
-            Fault::Disk(id, _) => Repair::Disk(id).label(language),
-            Fault::Clock(id, _) => say!(language, "repair-clock", server = id),
-            Fault::Rule(_) => say!(language, "repair-rule").to_owned(),
-            Fault::Setting(setting, _) => {
-                say!(language, "repair-reset", name = self.setting(setting))
-            }
-        }
-    }
-
-    fn setting(&self, setting: &sim::Setting) -> String {
-        self.language.part("setting", &setting.id(), 0).to_ascii_lowercase()
     }
 
     fn fates(&self) -> Vec<(RequestId, String)> {
@@ -356,11 +312,16 @@ impl Wording<'_> {
 /// True if the sentence about a condition tells of this fault.
 fn implies(condition: &Condition, fault: Fault) -> bool {
     match (condition, fault) {
-        (Condition::Absent(servers), Fault::Down(id) | Fault::Frozen(id))
-        | (Condition::Stalled(servers), Fault::Disk(id, _)) => servers.contains(id),
+        (
+            Condition::Absent { down, frozen },
+            Fault::Server(id, ServerFault::Down | ServerFault::Frozen),
+        ) => down.or(*frozen).contains(id),
+        (Condition::Stalled(servers), Fault::Server(id, fault)) => {
+            fault.blocks_disk() && servers.contains(id)
+        }
         (
             Condition::Apart { .. } | Condition::CutOff { .. } | Condition::Deaf { .. },
-            Fault::Partition | Fault::Cuts(_),
+            Fault::Network(NetworkFault::Partition | NetworkFault::Cuts(_)),
         ) => true,
         (_, _) => false,
     }

@@ -3,7 +3,7 @@
 use crate::health::{Condition, Repair, Wait};
 use raft::{NodeId, NodeSet, Term};
 use scenario::internal::counts::{group, share};
-use scenario::internal::typography::comma;
+use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use sim::internal::quorum::{Count, Group};
 
@@ -102,7 +102,7 @@ impl Condition {
                     count = share(*up, language)
                 )
             }
-            Self::Absent(servers) => say!(language, "health-absent", servers = list(servers)),
+            Self::Absent { down, frozen } => absent(*down, *frozen, language),
         }
     }
 }
@@ -155,6 +155,20 @@ fn no_quorum(up: Count, language: Language) -> String {
         1 => say!(language, "health-no-quorum-one", count = count, needed = up.needed()),
         _ => say!(language, "health-no-quorum", count = count, needed = up.needed()),
     }
+}
+
+fn absent(down: NodeSet, frozen: NodeSet, language: Language) -> String {
+    let down = match down.len() {
+        0 => String::new(),
+        1 => say!(language, "health-down-one", servers = down),
+        _ => say!(language, "health-down", servers = list(down, language)),
+    };
+    let frozen = match frozen.len() {
+        0 => String::new(),
+        1 => say!(language, "health-frozen-one", servers = frozen),
+        _ => say!(language, "health-frozen", servers = list(frozen, language)),
+    };
+    join([down, frozen])
 }
 
 fn deposed(leader: NodeId, term: Term, stale: NodeSet, language: Language) -> String {

@@ -3,6 +3,7 @@
 use crate::health::forecast::Outcome;
 use crate::health::{Health, Repair, Wait};
 use raft::RequestId;
+use scenario::internal::typography::join;
 use scenario::{Language, say};
 use sim::{Act, RequestLife, World};
 
@@ -16,6 +17,8 @@ pub struct StateReport {
     pub sentence: String,
     /// Its reason, or other facts. May be empty.
     pub other: String,
+    /// The numbers of the forecast, which differ a little from moment to moment. May be empty.
+    pub figures: String,
     /// The label and the actions of each remedy that was tested. Their buttons come first.
     pub remedies: Vec<(String, Vec<Act>)>,
     /// Further actions that could help.
@@ -34,11 +37,18 @@ impl StateReport {
         Self {
             sentence: sentences.next().unwrap_or_default(),
             other: sentences.next().unwrap_or_default(),
+            figures: String::new(),
             remedies: Vec::new(),
             repairs: health.repairs.iter().copied().take(MAX_BUTTONS).collect(),
             outcome: None,
             fates: Vec::new(),
         }
+    }
+
+    /// The text below the main sentence.
+    #[must_use]
+    pub fn second_line(&self) -> String {
+        join([&self.other, &self.figures])
     }
 
     /// The reason why a request is pending, and its fate if that is known.

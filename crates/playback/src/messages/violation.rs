@@ -20,7 +20,7 @@ pub struct BrokenView {
     pub told: String,
     /// The records that decided it.
     pub steps: Vec<StepView>,
-    /// True if rules are off, so that the run can be repeated with all of them on.
+    /// True if rules are or were off, so that the run can be repeated with all of them on.
     pub can_play_again: bool,
     /// In a log: a mistake that often has this effect, and its section.
     pub cause: Option<(&'static str, &'static str)>,

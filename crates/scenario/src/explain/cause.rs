@@ -83,6 +83,18 @@ impl Circumstances {
         join([sentence, self.cause(violation.property, language).unwrap_or_default()])
     }
 
+    /// One sentence about a violation: the run's departures from Raft, or else the violation itself.
+    #[must_use]
+    pub fn origin(&self, violation: &Violation, language: Language) -> String {
+        if let Some(cause) = self.cause(violation.property, language) {
+            return cause;
+        }
+        if self.disabled_rules.is_empty() {
+            return explain_violation(violation, language);
+        }
+        say!(language, "non-standard", list = self.list(language))
+    }
+
     /// The sentence about the cause alone. It is the only place that blames a forced recovery or an edit.
     #[must_use]
     pub fn cause(&self, property: Property, language: Language) -> Option<String> {

@@ -4,7 +4,7 @@ use crate::cluster::state::Cluster;
 use raft::internal::Variants;
 use raft::{NodeSet, RuleSet};
 
-/// The disabled rules, the variants and the disk faults of a run so far.
+/// The ways in which a run has left Raft so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PastDepartures {
     /// The rules that are or were off.
@@ -13,9 +13,25 @@ pub struct PastDepartures {
     pub variants: Variants,
     /// The servers whose disks were wiped or corrupted.
     pub damaged_disks: NodeSet,
+    /// True if a server or a message was edited.
+    pub has_edits: bool,
+    /// True if a recovery was forced.
+    pub has_recoveries: bool,
 }
 
 impl PastDepartures {
+    /// True if the servers may form separate clusters, each with its own leader and history.
+    #[must_use]
+    pub const fn may_be_split(self) -> bool {
+        self.has_edits || self.has_recoveries
+    }
+
+    /// True if every step so far followed Raft's rules. Damage outlasts the rule that allowed it.
+    #[must_use]
+    pub fn has_followed_rules(self) -> bool {
+        self.disabled_rules.is_empty() && !self.may_be_split()
+    }
+
     /// These, and those of the cluster as it is now.
     pub(crate) fn with_present(mut self, cluster: &Cluster) -> Self {
         // A rule that the first action enables at once was never off for any server.

@@ -8,6 +8,7 @@ pub(crate) mod comparison;
 pub(crate) mod cost;
 pub(crate) mod departures;
 pub(crate) mod divergence;
+pub(crate) mod faults;
 pub(crate) mod figures;
 mod observer;
 pub(crate) mod quorum;

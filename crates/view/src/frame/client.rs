@@ -308,10 +308,8 @@ fn is_overwritten(store: &Store, request: &RequestLife) -> bool {
 /// committed the entry.
 fn is_in_one_history(store: &Store, request: &RequestLife) -> bool {
     let world = store.timeline().world();
-    let may_be_split =
-        !sim::internal::recoveries(world).is_empty() || !sim::internal::edits(world).is_empty();
     let mut committed = committed_at(world, request);
-    may_be_split
+    sim::internal::past_departures(world).may_be_split()
         && is_overwritten(store, request)
         && committed.any(|(server, is_same)| is_same && server.running().is_some())
 }

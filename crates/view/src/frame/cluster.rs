@@ -254,6 +254,8 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     let configuration = node.configuration().0;
     // After a forced recovery each server is a member of its own cluster.
     let is_divided = !sim::internal::recoveries(world).is_empty();
+    let queued = waiting_for(world, server).unwrap_or_default();
+    let faults = marks::ServerMarks::of(server, queued, store.language);
     let members = if is_divided { *configuration } else { world.configuration().0 };
     ServerView {
         cut_off: playback::internal::is_cut_off(world, server),
@@ -264,9 +266,9 @@ fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
             .filter(|it| *it != (false, false)),
         votes_needed: quorum::votes_needed(configuration, seen.votes) as u32,
         frozen: waiting_for(world, server),
-        disk: marks::disk(server),
-        clock: marks::clock(server),
-        troubles: marks::troubles(server, waiting_for(world, server), store.language),
+        disk: faults.disk,
+        clock: faults.clock,
+        troubles: faults.labels,
         refuses: matches!(server.status(), Status::Refuses(_)) || sim::internal::is_stopped(server),
         hands_over: match node.role() {
             Role::Leader(leader) => leader.transfer.map(|transfer| transfer.target),

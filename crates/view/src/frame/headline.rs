@@ -25,7 +25,7 @@ pub struct Headline {
     pub kind: (Option<Outcome>, Option<Discriminant<Condition>>),
     /// True if it names a violation.
     pub is_violation: bool,
-    /// True if the run has played on, and the next sentence waits until this one has been read.
+    /// True if the run has played on, and the next look ahead is still to come.
     pub is_outdated: bool,
 }
 
@@ -90,7 +90,7 @@ impl Headline {
             if is_unstable { None } else { health.conditions.first().map(discriminant) };
         Self {
             sentence,
-            other: report.other.clone(),
+            other: report.second_line(),
             repairs,
             fates: fates.collect(),
             kind: (report.outcome, condition),

@@ -2,11 +2,11 @@
 
 use crate::state::store::Store;
 use crate::text::words::Language;
+use playback::internal::fault_label;
 use raft::{NodeId, NodeSet};
 use scenario::{say, say_amount};
-use sim::{
-    Amount, Clock, DiskState, Link, Section, Server, Setting, Settings, Span, Status, World,
-};
+use sim::internal::ServerFault;
+use sim::{Amount, Clock, Link, Section, Server, Setting, Settings, World};
 
 /// A mark on a server or a link. A healthy one has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,57 +73,51 @@ impl Mark {
     }
 }
 
-/// The mark of a server's disk.
-pub(crate) fn disk(server: &Server) -> Option<Mark> {
-    let disk = server.disk();
-    if disk.corrupt().is_some() {
-        return Some(Mark::DiskCorrupt);
-    }
-    match disk.state() {
-        DiskState::Slow => Some(Mark::DiskSlow),
-        DiskState::Stalled => Some(Mark::DiskStalled),
-        DiskState::Full => Some(Mark::DiskFull),
-        DiskState::Fine if disk.is_torn() => Some(Mark::DiskTorn),
-        DiskState::Fine if disk.durable().replaced => Some(Mark::DiskWiped),
-        DiskState::Fine => disk.is_syncing().then_some(Mark::DiskWriting),
-    }
+/// The marks and the words for the faults of a server.
+#[derive(Debug, Default)]
+pub(crate) struct ServerMarks {
+    pub(crate) disk: Option<Mark>,
+    pub(crate) clock: Option<Mark>,
+    pub(crate) labels: Vec<String>,
 }
 
-/// The mark of a server's clock.
-pub(crate) fn clock(server: &Server) -> Option<Mark> {
-    let clock = server.clock();
-    match clock.rate_ppm().cmp(&Clock::USUAL) {
-        core::cmp::Ordering::Greater => Some(Mark::ClockFast),
-        core::cmp::Ordering::Less => Some(Mark::ClockSlow),
-        core::cmp::Ordering::Equal => (clock.jumped() != 0).then_some(Mark::ClockJumped),
-    }
-}
+impl ServerMarks {
+    /// `queued` is the number of messages that wait for a frozen server.
+    pub(crate) fn of(server: &Server, queued: usize, language: Language) -> Self {
+        let mut marks = Self::default();
+        for fault in ServerFault::of(server) {
+            marks.add_mark(fault);
+            if fault == ServerFault::Frozen && queued > 0 {
+                marks.labels.push(say!(language, "frozen-with", count = queued));
+            } else {
+                marks.labels.extend(fault_label(fault, language));
+            }
+        }
 
-/// The faults of a server, in words.
-pub(crate) fn troubles(server: &Server, waiting: Option<usize>, language: Language) -> Vec<String> {
-    let mut lines = Vec::new();
-    match waiting {
-        Some(0) => lines.push(say!(language, "frozen").to_owned()),
-        Some(count) => lines.push(say!(language, "frozen-with", count = count)),
-        None => {}
+        if marks.disk.is_none() && server.disk().is_syncing() {
+            marks.disk = Some(Mark::DiskWriting);
+        }
+        marks
     }
-    let disk_mark = disk(server).filter(|mark| *mark != Mark::DiskWriting);
-    if let Status::Refuses(index) = server.status() {
-        lines.push(say!(language, "corrupt-at", index = index));
-    } else if let Some(mark) = disk_mark {
-        lines.push(language.part("mark", mark.id(), 0).to_owned());
+
+    /// The disk and the clock each have room for one mark, which their worst fault takes.
+    fn add_mark(&mut self, fault: ServerFault) {
+        let (place, mark) = match fault {
+            ServerFault::Down | ServerFault::Frozen => return,
+            ServerFault::CorruptDisk(_) => (&mut self.disk, Mark::DiskCorrupt),
+            ServerFault::SlowDisk => (&mut self.disk, Mark::DiskSlow),
+            ServerFault::StalledDisk => (&mut self.disk, Mark::DiskStalled),
+            ServerFault::FullDisk => (&mut self.disk, Mark::DiskFull),
+            ServerFault::TornWrite => (&mut self.disk, Mark::DiskTorn),
+            ServerFault::WipedDisk => (&mut self.disk, Mark::DiskWiped),
+            ServerFault::ClockRate(rate) if rate > Clock::USUAL => {
+                (&mut self.clock, Mark::ClockFast)
+            }
+            ServerFault::ClockRate(_) => (&mut self.clock, Mark::ClockSlow),
+            ServerFault::ClockJump(_) => (&mut self.clock, Mark::ClockJumped),
+        };
+        place.get_or_insert(mark);
     }
-    let clock = server.clock();
-    if clock.rate_ppm() != Clock::USUAL {
-        let rate = say_amount(Amount::Share(clock.rate_ppm()));
-        lines.push(say!(language, "clock-rate", rate = rate));
-    }
-    if clock.jumped() != 0 {
-        let sign = if clock.jumped() < 0 { "−" } else { "+" };
-        let by = Span(clock.jumped().unsigned_abs());
-        lines.push(say!(language, "clock-jump", sign = sign, by = by));
-    }
-    lines
 }
 
 /// A link that is not as most are.

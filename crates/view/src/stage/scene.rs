@@ -9,11 +9,12 @@ use crate::state::plan::{Plan, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
 use playback::Playback;
+use playback::internal::fault_label;
 use raft::{Index, NodeId};
 use scenario::{key, say};
-use sim::RoleKind;
 use sim::internal::quorum::passes;
-use sim::internal::{EditTarget, edits_of};
+use sim::internal::{EditTarget, ServerFault, edits_of, recoveries};
+use sim::{RoleKind, World};
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -95,41 +96,26 @@ impl Scene {
     pub fn of(play: &Playback, plan: Plan, language: Language) -> Self {
         let mut stage = Stage::planned(play, plan);
         let world = play.timeline().world();
-        let members = world.configuration().0.members();
-        let has_several_clusters = !sim::internal::recoveries(world).is_empty();
         let has_borders = cuts(world).is_some();
         let led = stage.leader().map(|leader| leader.term);
         let terms: Vec<u64> = stage.servers.iter().map(|it| it.term.0).collect();
-        for actor in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
-            let id = actor.id;
-            let is_alone = !world.all().iter().any(|to| to != id && passes(world, id, to));
-            let note = if !members.contains(id) && !has_several_clusters {
-                language.part("standing", "no-member", 0)
-            } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
-                language.part("standing", actor.standing.id(), 0)
-            } else if world
-                .server(id)
-                .is_some_and(|it| it.disk().state() == sim::DiskState::Stalled)
-            {
-                say!(language, "mark.disk-stalled")
-            } else if !has_borders && is_alone {
-                say!(language, "stage-cut-off")
-            } else if edits_of(world, EditTarget::Server(id)).next().is_some() {
-                say!(language, "edited")
-            } else {
-                ""
-            };
-            note.clone_into(&mut actor.note);
-            let is_ahead = led.is_some_and(|led| led < actor.term);
+
+        for actor in &mut stage.servers {
+            let faults = world.server(actor.id).map(ServerFault::of).unwrap_or_default();
+            let mut notes: Vec<String> =
+                faults.into_iter().filter_map(|fault| fault_label(fault, language)).collect();
+            notes.extend(remark(world, actor, has_borders, language).map(str::to_owned));
+
+            let is_ahead = led.is_some_and(|led| actor.term > led);
             let has_ambiguous_colour = terms.iter().any(|term| {
                 *term != actor.term.0 && *term % TERM_COLOURS == actor.term.0 % TERM_COLOURS
             });
             if actor.lane == Lane::Candidate
                 || actor.lane == Lane::Follower && (is_ahead || has_ambiguous_colour)
             {
-                let term = say!(language, "scene.term", term = actor.term.0);
-                actor.note = if note.is_empty() { term } else { format!("{note} · {term}") };
+                notes.push(say!(language, "scene.term", term = actor.term.0));
             }
+            actor.note = notes.join(" · ");
         }
 
         for flight in &mut stage.flights {
@@ -239,5 +225,31 @@ impl Scene {
     pub fn has_wide_entries(&self) -> bool {
         let mut entries = self.stage.servers.iter().flat_map(|actor| &actor.log);
         entries.any(|entry| entry.text_width() > WIDE_COMMAND)
+    }
+}
+
+/// The most important fact about a running server that is no fault of its own, and that its lane omits.
+fn remark(
+    world: &World,
+    actor: &Actor,
+    has_borders: bool,
+    language: Language,
+) -> Option<&'static str> {
+    let id = actor.id;
+    let is_member = world.configuration().0.members().contains(id);
+    let is_alone = !world.all().iter().any(|to| to != id && passes(world, id, to));
+
+    if actor.lane == Lane::Down {
+        None
+    } else if !is_member && recoveries(world).is_empty() {
+        Some(language.part("standing", "no-member", 0))
+    } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
+        Some(language.part("standing", actor.standing.id(), 0))
+    } else if !has_borders && is_alone {
+        Some(say!(language, "stage-cut-off"))
+    } else if edits_of(world, EditTarget::Server(id)).next().is_some() {
+        Some(say!(language, "edited"))
+    } else {
+        None
     }
 }

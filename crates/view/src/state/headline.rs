@@ -1,4 +1,4 @@
-//! The sentence about the cluster, which stays long enough to be read while the run plays.
+//! The sentence about the cluster, which holds still while the run plays and it is true.
 
 use crate::text::reading_time;
 use playback::internal::{Health, Outcome, StateReport};
@@ -6,6 +6,8 @@ use playback::internal::{Health, Outcome, StateReport};
 /// The least real time between two looks ahead while the run plays, in milliseconds. At a high speed,
 /// every frame would have a new origin.
 const REVIEW_MS: f64 = 500.0;
+/// The same for those that changes of the cluster cause. A change after a calm time does not wait.
+const URGENT_REVIEW_MS: f64 = 200.0;
 
 /// The state that is shown while the run plays.
 #[derive(Clone, Debug)]
@@ -14,7 +16,7 @@ pub(crate) struct HeldHealth {
     pub(crate) report: StateReport,
     /// True if the cluster has changed since.
     pub(crate) is_outdated: bool,
-    /// The real time for which it has been shown, in milliseconds.
+    /// The real time for which it has been shown with these facts, in milliseconds.
     age: f64,
     /// The real time since the last review.
     unreviewed: f64,
@@ -36,25 +38,30 @@ impl HeldHealth {
     /// True if the current report is needed. A violation does not wait.
     pub(crate) fn needs_review(&self, current: &Health) -> bool {
         self.unreviewed >= REVIEW_MS
-            || self.is_outdated && self.is_read()
+            || self.is_outdated && self.age >= URGENT_REVIEW_MS
             || current.violated() != self.health.violated()
     }
 
-    /// Shows the current report, unless that has another sentence and the shown one is still being read.
-    pub(crate) fn review(&mut self, health: Health, report: StateReport) {
-        if report.sentence == self.report.sentence {
+    /// Shows the current report. The numbers of a forecast stay as long as its words do.
+    pub(crate) fn review(&mut self, health: Health, mut report: StateReport) {
+        let has_same_words =
+            report.sentence == self.report.sentence && report.other == self.report.other;
+        if has_same_words && !self.is_outdated {
+            report.figures = core::mem::take(&mut self.report.figures);
             *self = Self { age: self.age, ..Self::new(health, report) };
-        } else if self.is_read() || health.violated() != self.health.violated() {
-            *self = Self::new(health, report);
-        } else {
-            // Other counts of the same trouble leave its buttons valid.
-            self.is_outdated |= report.outcome != self.report.outcome;
+            return;
+        }
+
+        // Each look at an unstable cluster finds other details, which leave the shown ones true.
+        let stays_unstable = self.report.outcome == Some(Outcome::Unstable)
+            && report.outcome == self.report.outcome
+            && report.remedies == self.report.remedies
+            && health.violated() == self.health.violated();
+        if stays_unstable && self.age < reading_time(&self.report.sentence) {
             self.report.fates = report.fates;
             self.unreviewed = 0.0;
+            return;
         }
-    }
-
-    fn is_read(&self) -> bool {
-        self.age >= reading_time(&self.report.sentence)
+        *self = Self::new(health, report);
     }
 }

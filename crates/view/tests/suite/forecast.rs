@@ -12,14 +12,14 @@ use view::store::Store;
 use view::words::Language;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Truth {
+pub(crate) enum Truth {
     Works,
     Unstable,
     Stuck,
 }
 
 /// Sends 30 writes in 100 election timeouts. The cluster works if one leader commits the last ten.
-fn truth(world: &World) -> Truth {
+pub(crate) fn truth(world: &World) -> Truth {
     let mut world = world.clone();
     let timeout_ms = (world.settings().election_timeout.most.0 / 1_000).max(300);
     let mut writes = Vec::new();
@@ -48,7 +48,7 @@ fn truth(world: &World) -> Truth {
 }
 
 /// A run at its end. Semicolons separate its lines.
-fn at_end(lines: &str) -> Store {
+pub(crate) fn at_end(lines: &str) -> Store {
     let text = format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n"));
     let mut store = open(&text);
     store.dispatch(Msg::Seek(scenario::parse(&text).expect("a scenario").end));
@@ -68,7 +68,8 @@ fn cluster(name: &str) -> Store {
 }
 
 fn is_called_healthy(store: &mut Store) -> bool {
-    headline(store).sentence.to_lowercase().contains("writes can commit")
+    let shown = headline(store);
+    format!("{} {}", shown.sentence, shown.other).to_lowercase().contains("writes can commit")
 }
 
 /// The outcome after a click on the first button, if there is one.
@@ -88,7 +89,10 @@ fn no_odd_cluster_misleads_and_the_first_button_repairs_most() {
         assert_eq!(truth(store.timeline().world()) == Truth::Works, works, "the oracle on {name}");
         assert_eq!(is_called_healthy(&mut store), works, "{name}: {:?}", headline(&mut store));
         if expected == "stuck" {
-            assert!(headline(&mut store).sentence.contains(" write commits"), "{name}");
+            // A violation takes the first line.
+            let shown = headline(&mut store);
+            let state = if shown.is_violation { shown.other } else { shown.sentence };
+            assert!(state.contains(" write commits"), "{name}");
         }
         if !works && after_first_button(&mut store) != Some(Truth::Works) {
             unrepaired.push(name);
@@ -110,7 +114,7 @@ const FAULTS: &str = "crash A, crash A, crash A, pause A, partition A, partition
     set disk sync 100ms..200ms, put y 1, put y 2 to A, edit A members A B, edit A currentTerm 9, \
     edit A votedFor B, edit A->B term 7, crash A+edit A lastLogIndex 1+restart A";
 
-fn random_cluster(seed: u64) -> String {
+pub(crate) fn random_cluster(seed: u64) -> String {
     let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
     let servers = [3, 3, 4, 5, 5, 7][rng.random_range(0..6)];
     let mut lines = format!("servers {servers}; seed {seed}; ");
@@ -165,10 +169,9 @@ fn clusters_that_are_called_healthy_work_and_those_that_work_are_called_healthy(
 #[test]
 fn a_disruptive_server_is_named_and_both_remedies_work() {
     let shown = headline(&mut cluster("deaf-follower"));
-    assert!(
-        shown.sentence.starts_with("Unstable: ") && shown.sentence.ends_with("of 20 writes fail.")
-    );
-    assert_eq!(shown.other, "S5 keeps starting elections. Cause: the cut links of S5.");
+    assert_eq!(shown.sentence, "Unstable: leaders keep changing, and writes fail.");
+    let reason = "S5 keeps starting elections. Cause: the cut links of S5. Next 3 s: ";
+    assert!(shown.other.starts_with(reason) && shown.other.ends_with("of 20 writes fail."));
 
     let labels: Vec<_> = shown.repairs.iter().map(|it| it.0.as_str()).collect();
     assert_eq!(labels, ["Heal the network", "Enable pre-vote"]);
@@ -220,7 +223,7 @@ fn a_cluster_that_is_only_slow_is_not_called_stuck() {
 fn the_reason_names_a_removal_and_the_servers_that_make_a_disk_matter() {
     assert!(headline(&mut cluster("removed-disrupts")).other.starts_with("S4 was removed"));
     assert!(
-        headline(&mut cluster("down-stalled-frozen")).other.contains("Down or frozen: S2 and S3.")
+        headline(&mut cluster("down-stalled-frozen")).other.contains("S2 is down. S3 is frozen.")
     );
 }
 

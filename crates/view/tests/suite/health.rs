@@ -219,8 +219,10 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         ("manual", world.settings().manual && world.messages().count() == waiting)
     } else if has("No server leads") {
         ("leaderless", is_leaderless && is_share(numbers[0], numbers[1], &is_up))
-    } else if has("Down or frozen") {
-        ("absent", !named.is_empty() && !named.iter().any(|it| is_up(it)))
+    } else if has(" down.") || has(" frozen.") {
+        let down = sentence.split_once(" down.").map_or(0, |(names, _)| names.matches('S').count());
+        let are_down = named[..down].iter().all(|it| it.standing() == RoleKind::Down);
+        ("absent", !named.is_empty() && are_down && named[down..].iter().all(|it| it.is_frozen()))
     } else {
         let is_counted = numbers.len() == 1 || is_share(numbers[1], numbers[2], &is_up);
         ("leads", leads(named[0]) && term_is(named[0], numbers[0]) && is_counted)
@@ -306,7 +308,7 @@ fn without_a_forecast_each_stuck_cluster_says_why_and_offers_its_repairs() {
         (
             "at 400ms set network.latency 200ms\nat 400ms crash S1",
             "No server leads. Up: 4 of 5 servers.",
-            "",
+            "Restart S1",
         ),
         ("at 400ms disk S1 stalled", "S1 cannot write to disk.", "Repair S1’s disk"),
         (
@@ -335,8 +337,9 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
         ("at 400ms crash S1\nat 400ms set network.loss 99%", "Cause: network loss 99%."),
     ] {
         let shown = headline(&mut open(&format!("{FIVE}{faults}\nend 6s"), 5_000));
-        assert_eq!(shown.sentence, "No new write commits in the next 3 s.");
-        assert!(shown.other.ends_with(other), "{shown:?}");
+        assert!(shown.sentence.ends_with(" no write commits."), "{shown:?}");
+        let second_line = format!("{other} Next 3 s: no new write commits.");
+        assert!(shown.other.ends_with(&second_line), "{shown:?}");
     }
 }
 
@@ -344,7 +347,10 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
 fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
     let shown = headline(&mut open(&isolated, 5_010));
-    assert!(shown.sentence.starts_with("No leader yet; writes can commit within 0."), "{shown:?}");
+    assert_eq!(shown.sentence, "No leader yet, so no write commits for now.");
+    assert!(shown.other.starts_with("S1 is down."), "{shown:?}");
+    assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
+    assert_eq!(shown.repairs[0].0, "Restart S1");
 }
 
 #[test]
@@ -424,7 +430,7 @@ fn a_pending_request_says_where_its_entry_is() {
 
 #[test]
 #[ignore = "slow"]
-fn while_a_run_plays_a_sentence_stays_until_it_has_been_read() {
+fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
     const FRAME_MS: f64 = 100.0;
     let mut changes = 0;
     for lesson in scenario::lessons::ALL {
@@ -441,19 +447,16 @@ fn while_a_run_plays_a_sentence_stays_until_it_has_been_read() {
                 store.dispatch(Msg::PlayOrPause);
             }
             let mut shown = headline(&mut store);
-            let mut age = 0.0;
             for _ in 0..40 {
                 store.dispatch(Msg::Tick(FRAME_MS));
-                age += FRAME_MS;
                 let now = headline(&mut store);
                 if let Some((leads, _)) = now.sentence.split_once(", and writes can commit")
                     && !now.is_outdated
                 {
                     judge(leads, store.timeline().world());
                 }
-                if now.sentence != shown.sentence && store.is_moving() && !now.is_violation {
-                    assert!(2_600.0 <= age, "{}: {} after {age} ms", lesson.name, now.sentence);
-                    age = 0.0;
+                assert!(!(shown.is_outdated && now.is_outdated), "{}: {now:?}", lesson.name);
+                if now.sentence != shown.sentence {
                     changes += 1;
                 }
                 shown = now;
@@ -464,16 +467,29 @@ fn while_a_run_plays_a_sentence_stays_until_it_has_been_read() {
 }
 
 #[test]
-fn an_action_or_a_pause_replaces_the_sentence_at_once() {
+fn an_action_or_an_election_replaces_the_sentence_at_once() {
     let mut store = open(&format!("{FIVE}end 2s"), 400);
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
     assert!(headline(&mut store).sentence.starts_with("No leader yet"));
     store.dispatch(Msg::Speed(30));
     store.dispatch(Msg::Tick(900.0));
-    assert!(headline(&mut store).is_outdated);
-    store.dispatch(Msg::PlayOrPause);
+    assert!(store.is_moving());
     assert!(headline(&mut store).sentence.ends_with("and writes can commit."));
+}
+
+#[test]
+fn the_numbers_of_an_unstable_cluster_hold_still() {
+    let mut store = open(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
+    store.dispatch(Msg::PlayOrPause);
+    let first = headline(&mut store);
+    assert!(store.is_moving() && first.other.contains("of 20 writes fail"), "{first:?}");
+
+    for _ in 0..40 {
+        store.dispatch(Msg::Tick(250.0));
+        let now = headline(&mut store);
+        assert_eq!((&now.sentence, &now.other), (&first.sentence, &first.other));
+    }
 }
 
 #[test]

@@ -2,8 +2,10 @@
 
 mod annotations;
 mod card;
+mod causes;
 mod drafts;
 mod edits;
+mod faults;
 mod find;
 mod forecast;
 mod health;

@@ -146,11 +146,16 @@ impl Experiments {
         })
     }
 
-    /// True if the outcome is [`Outcome::Works`], and the budget suffices to see that.
-    pub(super) fn works(&mut self, world: &World) -> bool {
-        self.play_with_probes(world).is_some_and(|probed| probed.commits_steadily())
-            && self.play_idle(world).and_then(|mut idle| self.keeps_a_leader(&mut idle))
-                == Some(true)
+    /// True if the outcome is [`Outcome::Works`] without a new violation of safety, and the budget
+    /// suffices to see that.
+    pub(super) fn works_safely(&mut self, repaired: &World, origin: &World) -> bool {
+        let Some(probed) = self.play_with_probes(repaired) else { return false };
+        if !probed.commits_steadily() || probed.violates_safety_since(origin) {
+            return false;
+        }
+
+        let Some(mut idle) = self.play_idle(repaired) else { return false };
+        self.keeps_a_leader(&mut idle) == Some(true) && !idle.violates_safety_since(origin)
     }
 
     pub(super) const fn is_spent(&self) -> bool {
@@ -266,6 +271,11 @@ impl Future {
         }
     }
 
+    fn violates_safety_since(&self, origin: &World) -> bool {
+        let mut new = self.world.broken().iter().skip(origin.broken().len());
+        new.any(|(_, violation)| !violation.property.is_of_time())
+    }
+
     fn commits_steadily(&self) -> bool {
         self.acknowledged[EARLY_PROBES..].iter().all(Option::is_some) && !self.has_late_win()
     }
@@ -290,10 +300,10 @@ impl Future {
     /// The fates of the requests that are pending at the origin.
     fn fates(&self, origin: &World) -> Vec<(RequestId, Fate)> {
         let requests = self.world.ended_from(origin.ended()).chain(self.world.pending());
-        requests.map(|request| (request.id, self.fate(request))).collect()
+        requests.map(|request| (request.id, self.fate(origin, request))).collect()
     }
 
-    fn fate(&self, request: &RequestLife) -> Fate {
+    fn fate(&self, origin: &World, request: &RequestLife) -> Fate {
         if let RequestStatus::Settled { outcome, .. } = &request.life {
             match outcome {
                 sim::Outcome::Acknowledged { .. } | sim::Outcome::Read { .. } => {
@@ -306,10 +316,24 @@ impl Future {
 
         if self.world.committed(request).is_some() {
             Fate::CommitsUnanswered
-        } else if is_doomed(&self.world, request) {
+        } else if is_doomed(&self.world, request) || self.has_overwritten(origin, request) {
             Fate::Overwritten
         } else {
             Fate::Unanswered
         }
+    }
+
+    /// True if a request's entry was in its server's log at the origin, and is in no log of this copy.
+    fn has_overwritten(&self, origin: &World, request: &RequestLife) -> bool {
+        let Some(position) = request.entry else { return false };
+        let Some(server) = origin.server(request.server) else { return false };
+        let Some(entry) = server.node().log().entry(position.index) else { return false };
+
+        // Paxos keeps an entry under a later term, so the payload identifies it. A snapshot may hold it.
+        self.world.servers().iter().all(|server| {
+            let log = server.node().log();
+            position.index > log.compacted().index
+                && log.entry(position.index).is_none_or(|it| it.payload != entry.payload)
+        })
     }
 }

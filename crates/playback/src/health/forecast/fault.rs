@@ -1,25 +1,17 @@
-//! The active faults and unusual settings of a cluster, each with the action that ends it.
+//! The active faults and unusual settings of a cluster, each with the actions that end it.
 
-use raft::{NodeId, NodeSet, Rule};
-use sim::internal::{set, stay_down};
-use sim::{
-    Act, Amount, Clock, ClockAct, DiskAct, DiskState, LinkAct, Mutability, Section, ServerAct,
-    Setting, SettingAct, World,
-};
+use crate::health::clusters::founder;
+use raft::{NodeId, Rule};
+use sim::internal::{NetworkFault, ServerFault, past_departures, set, stay_down};
+use sim::{Act, Amount, Mutability, Section, Setting, SettingAct, Span, SpanRange, World};
 
-/// A difference from a healthy cluster with the default settings. Wipes and removals cannot be undone.
+/// A difference from a healthy cluster with the default settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
-    Partition,
-    /// Cut links, without a partition, and the servers that are an end of each.
-    Cuts(NodeSet),
-    /// Links with settings of their own, of which none is cut.
-    Links,
-    Down(NodeId),
-    Frozen(NodeId),
-    Disk(NodeId, DiskState),
-    /// A clock, with its rate in parts per million.
-    Clock(NodeId, u32),
+    Network(NetworkFault),
+    Server(NodeId, ServerFault),
+    /// An election timeout without a range, with which split votes can repeat forever (§5.2).
+    FixedTimeout(Span),
     Rule(Rule),
     /// A setting, with its current value.
     Setting(&'static Setting, Amount),
@@ -30,21 +22,17 @@ impl Fault {
     pub(crate) fn all(world: &World) -> Vec<Self> {
         let settings = world.settings();
         let mut faults: Vec<Self> = settings.raft.off.iter().map(Self::Rule).collect();
-        faults.extend(Self::of_network(world));
+        faults.extend(NetworkFault::of(world).into_iter().map(Self::Network));
 
         for server in world.servers() {
-            let id = server.node().id();
-            if server.is_frozen() {
-                faults.push(Self::Frozen(id));
-            } else if server.running().is_none() && !stay_down(world).contains(id) {
-                faults.push(Self::Down(id));
+            for fault in ServerFault::of(server) {
+                faults.push(Self::Server(server.node().id(), fault));
             }
-            if server.disk().state() != DiskState::Fine {
-                faults.push(Self::Disk(id, server.disk().state()));
-            }
-            if server.clock().rate_ppm() != Clock::USUAL {
-                faults.push(Self::Clock(id, server.clock().rate_ppm()));
-            }
+        }
+
+        let timeout = settings.election_timeout;
+        if timeout.least == timeout.most {
+            faults.push(Self::FixedTimeout(timeout.least));
         }
 
         for section in [
@@ -64,27 +52,15 @@ impl Fault {
         faults
     }
 
-    fn of_network(world: &World) -> Option<Self> {
-        world.allows(&LinkAct::Heal().into()).ok()?;
-
-        if !world.groups().is_empty() {
-            return Some(Self::Partition);
-        }
-
-        let mut common_ends = None;
-        for from in world.all().iter() {
-            for to in world.all().iter().filter(|to| world.is_cut(from, *to)) {
-                let ends = NodeSet::from_iter([from, to]);
-                common_ends = Some(common_ends.map_or(ends, |common| ends.and(common)));
-            }
-        }
-        Some(common_ends.map_or(Self::Links, Self::Cuts))
-    }
-
     /// True for a fault that is worth naming even while it does no harm, unlike a setting of Raft or a
     /// network that is faster than the default.
     pub(crate) fn is_injected(self) -> bool {
-        let Self::Setting(setting, amount) = self else { return !matches!(self, Self::Rule(_)) };
+        let (setting, amount) = match self {
+            Self::Network(_) | Self::Server(..) => return true,
+            Self::FixedTimeout(_) | Self::Rule(_) => return false,
+            Self::Setting(setting, amount) => (setting, amount),
+        };
+
         let is_faster = matches!(
             (amount, setting.unsaid),
             (Amount::Range(range), Amount::Range(usual)) if range.most <= usual.most
@@ -92,14 +68,16 @@ impl Fault {
         matches!(setting.section, Section::Network | Section::Disk) && !is_faster
     }
 
-    /// The action that ends it in this world.
-    pub(super) fn repair(self, world: &World) -> Option<Act> {
-        Some(match self {
-            Self::Partition | Self::Cuts(_) | Self::Links => LinkAct::Heal().into(),
-            Self::Down(id) => ServerAct::Restart(id).into(),
-            Self::Frozen(id) => ServerAct::Resume(id).into(),
-            Self::Disk(id, _) => DiskAct::Becomes(id, DiskState::Fine).into(),
-            Self::Clock(id, _) => ClockAct::Rate(id, Clock::USUAL).into(),
+    /// The actions that end it, and nothing else. None if it cannot or must not be undone.
+    pub(super) fn repair(self, world: &World) -> Option<Vec<Act>> {
+        let act = match self {
+            Self::Network(fault) => return Some(fault.repair(world)),
+            Self::Server(id, _) if is_abandoned(world, id) => return None,
+            Self::Server(id, fault) => fault.repair(id)?,
+            Self::FixedTimeout(least) => {
+                let range = SpanRange { least, most: Span(2 * least.0) };
+                set("election timeout", Amount::Range(range))?
+            }
             Self::Rule(rule) => {
                 set("rules off", Amount::Rules(world.settings().raft.off.without(rule)))?
             }
@@ -107,6 +85,14 @@ impl Fault {
                 SettingAct::Set((setting, Amount::Switch(!is_on))).into()
             }
             Self::Setting(setting, _) => SettingAct::Set((setting, setting.unsaid)).into(),
-        })
+        };
+        Some(vec![act])
     }
+}
+
+/// True if a server stays down for good, or a forced recovery has left it behind.
+fn is_abandoned(world: &World, id: NodeId) -> bool {
+    let is_of_old_cluster = past_departures(world).has_recoveries
+        && world.server(id).is_some_and(|server| founder(world, server).is_none());
+    is_of_old_cluster || stay_down(world).contains(id)
 }

@@ -3,6 +3,7 @@
 use super::experiment::Experiments;
 use super::fault::Fault;
 use crate::health::survey::Survey;
+use sim::internal::NetworkFault;
 use sim::{Act, Amount, Setting, World};
 
 /// The number of faults up to which every subset is tried, the smallest first.
@@ -26,7 +27,9 @@ pub(crate) struct Remedy {
 
 /// The repair of the fewest faults. Of many faults, it is a set from which none can be left out.
 pub(super) fn smallest_repair(world: &World, experiments: &mut Experiments) -> Option<Remedy> {
-    let faults = Fault::all(world);
+    let mut faults = Fault::all(world);
+    faults.retain(|fault| fault.repair(world).is_some());
+
     for fault in &faults {
         if let Some(remedy) = try_out(world, &[*fault], experiments) {
             return Some(remedy);
@@ -77,23 +80,32 @@ pub(super) fn extension(world: &World, experiments: &mut Experiments) -> Option<
     })
 }
 
-/// Ends these faults in a copy. None if that is impossible, does not help, or exceeds the budget.
+/// Ends these faults in a copy. None if that is impossible, does not help, violates a safety property,
+/// or exceeds the budget.
 fn try_out(world: &World, faults: &[Fault], experiments: &mut Experiments) -> Option<Remedy> {
     if experiments.is_spent() {
         return None;
     }
 
+    // A partition ends last, so that its repair does not restore links that the others reset.
+    let partition = Fault::Network(NetworkFault::Partition);
+    let others = faults.iter().filter(|fault| **fault != partition);
+    let ordered = others.chain(faults.iter().find(|fault| **fault == partition));
+
     let mut repaired = world.clone();
     let mut acts = Vec::new();
-    for fault in faults {
-        let act = fault.repair(&repaired)?;
-        repaired.allows(&act).ok()?;
-        repaired.step(act.clone());
-        acts.push(act);
+    for fault in ordered {
+        for act in fault.repair(&repaired)? {
+            repaired.allows(&act).ok()?;
+            repaired.step(act.clone());
+            acts.push(act);
+        }
     }
 
     // Counting is cheaper than playing, and rejects most attempts at a lost quorum.
-    if !Survey::of(&repaired).has_connected_majority() || !experiments.works(&repaired) {
+    if !Survey::of(&repaired).has_connected_majority()
+        || !experiments.works_safely(&repaired, world)
+    {
         return None;
     }
     Some(Remedy { faults: faults.to_vec(), acts })

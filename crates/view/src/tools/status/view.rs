@@ -2,14 +2,16 @@
 
 use crate::frame::clock::span;
 use crate::frame::cluster::{role, waiting_for};
-use crate::frame::marks::{self, Mark};
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
+use playback::internal::fault_label;
 use playback::messages::entry;
 use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::internal::counts::share;
+use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, say};
+use sim::internal::ServerFault;
 use sim::internal::quorum::{Count, reached_by, runs, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, Time, World};
 
@@ -128,9 +130,26 @@ fn server_status(server: &Server) -> (NodeId, RoleKind, Term) {
     (server.node().id(), server.standing(), server.node().current_term())
 }
 
-/// The server's main fault. None if it heard from its leader, or as a leader from a majority,
-/// within one election timeout.
+/// The server's symptom and its faults; none if it is healthy.
 fn fault(world: &World, server: &Server, language: Language) -> Option<String> {
+    // The symptom of a frozen server says that it is.
+    let faults = ServerFault::of(server).into_iter().filter(|fault| *fault != ServerFault::Frozen);
+    let labels: Vec<String> = faults.filter_map(|fault| fault_label(fault, language)).collect();
+    let symptom = symptom(world, server, language);
+    if labels.is_empty() {
+        return symptom;
+    }
+
+    let faults = labels.join(comma(language));
+    Some(match symptom {
+        Some(symptom) => parenthesized(&symptom, &faults, language),
+        None => say!(language, "ill.faults", faults = faults),
+    })
+}
+
+/// The reason why a server does not take part. None if it heard from its leader, or as a leader from a
+/// majority, within one election timeout.
+fn symptom(world: &World, server: &Server, language: Language) -> Option<String> {
     let node = server.node();
     let within = world.settings().election_timeout.least;
     let heard = servers_where(world, |other| {
@@ -174,7 +193,7 @@ fn leader_fault(
         return Some(say!(language, "ill.silent", count = count, needed = contact.needed()));
     }
 
-    if matches!(marks::disk(server), Some(Mark::DiskStalled | Mark::DiskFull)) {
+    if ServerFault::of(server).into_iter().any(ServerFault::blocks_disk) {
         return Some(say!(language, "ill.disk").to_owned());
     }
     None

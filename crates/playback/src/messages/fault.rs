@@ -1,0 +1,138 @@
+//! The words for faults and for their remedies.
+
+use super::health::{list, with_and};
+use crate::health::Repair;
+use crate::health::forecast::{Fault, Remedy};
+use raft::NodeId;
+use scenario::internal::typography::comma;
+use scenario::{Language, say, say_amount};
+use sim::internal::{NetworkFault, ServerFault};
+use sim::{Amount, DiskState, LinkAct, Setting, Span};
+
+/// The maximum number of faults that a sentence names.
+const MAX_FAULTS: usize = 3;
+
+/// A fault beside its server's name: `disk full`. None for a crash, which takes the place of the role.
+#[must_use]
+pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
+    Some(match fault {
+        ServerFault::Down => return None,
+        ServerFault::Frozen => say!(language, "frozen").to_owned(),
+        ServerFault::CorruptDisk(index) => say!(language, "corrupt-at", index = index),
+        ServerFault::SlowDisk => say!(language, "mark.disk-slow").to_owned(),
+        ServerFault::StalledDisk => say!(language, "mark.disk-stalled").to_owned(),
+        ServerFault::FullDisk => say!(language, "mark.disk-full").to_owned(),
+        ServerFault::TornWrite => say!(language, "mark.disk-torn").to_owned(),
+        ServerFault::WipedDisk => say!(language, "mark.disk-wiped").to_owned(),
+        ServerFault::ClockRate(rate) => {
+            say!(language, "clock-rate", rate = say_amount(Amount::Share(rate)))
+        }
+        ServerFault::ClockJump(by) => {
+            say!(language, "clock-jump", sign = sign(by), by = Span(by.unsigned_abs()))
+        }
+    })
+}
+
+/// Faults in a sentence: `the partition, S1 is down`.
+pub(super) fn phrases(faults: &[Fault], language: Language) -> String {
+    let mut names: Vec<String> =
+        faults.iter().take(MAX_FAULTS).map(|fault| phrase(*fault, language)).collect();
+    if faults.len() > MAX_FAULTS {
+        names.push(say!(language, "fault-more", count = faults.len() - MAX_FAULTS));
+    }
+    names.join(comma(language))
+}
+
+fn phrase(fault: Fault, language: Language) -> String {
+    match fault {
+        Fault::Network(NetworkFault::Partition) => say!(language, "fault-partition").to_owned(),
+        Fault::Network(NetworkFault::Cuts(ends)) => match ends.len() {
+            0 => say!(language, "fault-cuts").to_owned(),
+            1 => say!(language, "fault-cuts-of", server = ends),
+            _ => say!(language, "fault-cut-between", servers = list(ends, language)),
+        },
+        Fault::Network(NetworkFault::LinkSettings) => say!(language, "fault-links").to_owned(),
+        Fault::Server(id, fault) => server_phrase(id, fault, language),
+        Fault::FixedTimeout(timeout) => say!(language, "fault-fixed-timeout", timeout = timeout),
+        Fault::Rule(rule) => format!("{} off", rule.id()),
+        Fault::Setting(setting, amount) => scenario::setting(setting, amount),
+    }
+}
+
+fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
+    match fault {
+        ServerFault::Down => say!(language, "fault-down", server = id),
+        ServerFault::Frozen => say!(language, "fault-frozen", server = id),
+        ServerFault::CorruptDisk(_) => say!(language, "fault-corrupt", server = id),
+        ServerFault::SlowDisk => disk_phrase(id, DiskState::Slow, language),
+        ServerFault::StalledDisk => disk_phrase(id, DiskState::Stalled, language),
+        ServerFault::FullDisk => disk_phrase(id, DiskState::Full, language),
+        ServerFault::TornWrite => say!(language, "fault-torn", server = id),
+        ServerFault::WipedDisk => say!(language, "fault-wiped", server = id),
+        ServerFault::ClockRate(rate) => {
+            say!(language, "fault-clock", server = id, rate = say_amount(Amount::Share(rate)))
+        }
+        ServerFault::ClockJump(by) => {
+            say!(language, "fault-jump", server = id, sign = sign(by), by = Span(by.unsigned_abs()))
+        }
+    }
+}
+
+fn disk_phrase(id: NodeId, state: DiskState, language: Language) -> String {
+    say!(language, "fault-disk", server = id, state = language.part("choice", state.id(), 0))
+}
+
+const fn sign(number: i64) -> &'static str {
+    if number < 0 { "−" } else { "+" }
+}
+
+/// The label of a remedy's button.
+pub(super) fn remedy_label(remedy: &Remedy, language: Language) -> String {
+    let enabled = remedy.faults.iter().map(|fault| {
+        let Fault::Setting(setting, Amount::Switch(false)) = fault else { return None };
+        Some(setting_name(setting, language))
+    });
+    if let Some(names) = enabled.collect() {
+        return say!(language, "repair-enable", name = with_and(names, language));
+    }
+
+    let is_of_network = remedy.faults.iter().all(|fault| matches!(fault, Fault::Network(_)));
+    if is_of_network && remedy.acts.last() == Some(&LinkAct::Heal().into()) {
+        return Repair::Heal.label(language);
+    }
+
+    let [fault] = remedy.faults[..] else {
+        return say!(language, "repair-several", count = remedy.faults.len());
+    };
+    match fault {
+        Fault::Network(NetworkFault::Partition) => say!(language, "repair-partition").to_owned(),
+        Fault::Network(NetworkFault::Cuts(_)) => say!(language, "repair-cuts").to_owned(),
+        Fault::Network(NetworkFault::LinkSettings) => say!(language, "repair-links").to_owned(),
+        Fault::Server(id, fault) => server_remedy_label(id, fault, language),
+        Fault::FixedTimeout(_) => say!(language, "repair-timeout").to_owned(),
+        Fault::Rule(_) => say!(language, "repair-rule").to_owned(),
+        Fault::Setting(setting, _) => {
+            say!(language, "repair-reset", name = setting_name(setting, language))
+        }
+    }
+}
+
+fn server_remedy_label(id: NodeId, fault: ServerFault, language: Language) -> String {
+    match fault {
+        ServerFault::Down => Repair::Restart(id).label(language),
+        ServerFault::Frozen => Repair::Unfreeze(id).label(language),
+        ServerFault::CorruptDisk(_)
+        | ServerFault::SlowDisk
+        | ServerFault::StalledDisk
+        | ServerFault::FullDisk
+        | ServerFault::TornWrite
+        | ServerFault::WipedDisk => Repair::Disk(id).label(language),
+        ServerFault::ClockRate(_) | ServerFault::ClockJump(_) => {
+            say!(language, "repair-clock", server = id)
+        }
+    }
+}
+
+fn setting_name(setting: &Setting, language: Language) -> String {
+    language.part("setting", &setting.id(), 0).to_ascii_lowercase()
+}

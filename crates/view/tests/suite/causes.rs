@@ -1,0 +1,153 @@
+//! The cause that the sentence names, judged by repairing only that.
+
+use crate::forecast::{Truth, at_end, random_cluster, truth};
+use crate::health::headline;
+use sim::{Link, World};
+use view::internal::Page;
+
+const FIVE: &str = "servers 5; at 0us timeout S1";
+
+/// The actions that undo the faults of a cause, made from its words and the run's text alone. None
+/// for a cause with a setting.
+fn undo(cause: &str, lines: &str) -> Option<Vec<String>> {
+    let mut actions = Vec::new();
+    let mut kept = vec!["partition ", "cut ", "link "];
+    for fault in cause.split(", ") {
+        let server = &fault[..2];
+        match fault {
+            "the partition" => kept.retain(|verb| *verb != "partition "),
+            "degraded links" => kept.retain(|verb| *verb != "link "),
+            _ if fault.contains("cut ") => kept.retain(|verb| *verb != "cut "),
+            _ if fault.ends_with("is down") => actions.push(format!("restart {server}")),
+            _ if fault.ends_with("is frozen") => actions.push(format!("resume {server}")),
+            _ if fault.contains("’s disk") => actions.push(format!("disk {server} fine")),
+            _ if fault.contains("’s clock") => actions.push(format!("clock {server} 100%")),
+            _ => return None,
+        }
+    }
+
+    if kept.len() < 3 {
+        actions.push("heal".to_owned());
+        let past = lines.split("; ").filter_map(|line| line.strip_prefix("at ")?.split_once(' '));
+        for (_, action) in past {
+            if kept.iter().any(|verb| action.starts_with(verb)) {
+                actions.push(action.to_owned());
+            }
+        }
+    }
+    Some(actions)
+}
+
+#[test]
+#[ignore = "slow"]
+fn writes_commit_once_the_named_faults_alone_are_repaired() {
+    let extra_faults =
+        ["cut S2->S3", "partition S3", "link all network loss 90%", "link S2->S3 network loss 5%"];
+    let mut counts = [0; 3];
+    for seed in 0..scale::count(400).max(80) {
+        let extra = extra_faults[seed as usize % extra_faults.len()];
+        let lines =
+            random_cluster(seed).replace("put x 1; ", &format!("put x 1; at 400ms {extra}; "));
+
+        // A repeated `all` would also cover a server that was added in between.
+        if lines.contains(" add ") {
+            continue;
+        }
+        let shown = headline(&mut at_end(&lines));
+        let Some((_, rest)) = shown.other.split_once("Cause: ") else { continue };
+        let cause = rest.split(". ").next().expect("a cause").trim_end_matches('.');
+        let Some(actions) = undo(cause, &lines) else { continue };
+
+        let (run, end) = lines.rsplit_once("end ").expect("an end");
+        let actions = actions.join(&format!("; at {end} "));
+        let repaired = at_end(&format!("{run}at {end} {actions}; end {end}"));
+        let truth = truth(repaired.timeline().world());
+        assert_ne!(truth, Truth::Stuck, "{cause}: {lines}");
+        counts[truth as usize] += 1;
+    }
+
+    println!("works, unstable, stuck: {counts:?}");
+    assert!(counts[0] >= 15 && counts[1] * 10 <= counts[0], "{counts:?}");
+}
+
+fn links(world: &World) -> Vec<(bool, Link)> {
+    let pairs = world.all().iter().flat_map(|from| world.all().iter().map(move |to| (from, to)));
+    pairs.map(|(from, to)| (world.is_cut(from, to), *world.link(from, to))).collect()
+}
+
+#[test]
+fn a_harmless_network_fault_is_neither_blamed_nor_repaired() {
+    let distant = "cut S4->S5; at 300ms link S2<->all network latency 30ms";
+    for (harmless, harmful, cause, label) in [
+        ("cut S4->S5", "link all network loss 90%", "degraded links", "Reset the link settings"),
+        ("partition S5", "cut all", "cut links", "Restore the cut links"),
+        (distant, "partition S1 S2 | S3 S4 | S5", "the partition", "End the partition"),
+    ] {
+        let mut store = at_end(&format!("{FIVE}; at 300ms {harmless}; at 300ms {harmful}; end 2s"));
+        let mut shown = headline(&mut store);
+        assert!(shown.other.contains(&format!("Cause: {cause}.")), "{shown:?}");
+        assert_eq!(shown.repairs[0].0, label);
+
+        store.dispatch(shown.repairs.remove(0).1);
+        let world = store.timeline().world();
+        let expected = at_end(&format!("{FIVE}; at 300ms {harmless}; end 2s"));
+        assert_eq!(links(world), links(expected.timeline().world()));
+        assert_eq!(world.groups(), expected.timeline().world().groups());
+        assert_eq!(truth(world), Truth::Works);
+    }
+}
+
+#[test]
+fn a_remedy_restarts_the_recovered_cluster_and_not_the_abandoned_one() {
+    let lines = "servers 3; at 0ms timeout S1; at 300ms put x 1; at 500ms crash S1; at 500ms crash S2; \
+        at 500ms crash S3; at 600ms force-recovery S3 etcd; at 1500ms put y 2; at 1600ms add S4; \
+        at 1900ms add S5; at 2500ms crash S3; at 2500ms crash S4; at 2500ms crash S5; end 3s";
+    let shown = headline(&mut at_end(lines));
+    assert!(shown.other.contains("Cause: S3 is down, S4 is down."), "{shown:?}");
+}
+
+#[test]
+fn a_violation_comes_first_and_is_not_blamed_on_a_crash() {
+    let lines = "servers 5; seed 7; at 390ms partition S3 S5 | S1 S2 S4; at 400ms put x 1; at 480ms crash S1; \
+        at 500ms heal; at 500ms timeout S3; at 526ms edit S4->S3 voteGranted true; end 560ms";
+    let shown = headline(&mut at_end(lines));
+    assert_eq!(shown.sentence, "A property is violated: Leader Completeness.");
+    assert!(shown.other.contains("voteGranted") && !shown.other.contains("S1"), "{shown:?}");
+    assert!(shown.repairs.iter().all(|(label, _)| label == "Go there"), "{shown:?}");
+}
+
+#[test]
+fn a_timeout_without_a_range_is_named_and_keeps_its_size() {
+    let mut store =
+        at_end("servers 3; election timeout 2s; heartbeat 200ms; network latency 1ms; end 9s");
+    let mut shown = headline(&mut store);
+    assert!(
+        shown.other.contains("Cause: the election timeout of 2s is not randomized."),
+        "{shown:?}"
+    );
+
+    store.dispatch(shown.repairs.remove(0).1);
+    let timeout = store.timeline().world().settings().election_timeout;
+    assert_eq!(timeout, sim::SpanRange::ms(2_000, 4_000));
+}
+
+#[test]
+fn the_first_line_names_the_present_fact() {
+    for (fault, sentence) in [
+        ("partition S1 S2 | S3 S4 | S5", "The leader S1 is cut off, so no write commits."),
+        ("cut S1<->all", "The leader S1 is cut off, so no write commits for now."),
+        ("cut all->S1", "The leader S1 is cut off one way, so no write commits."),
+        ("pause S1", "The leader S1 is frozen, so no write commits for now."),
+    ] {
+        let mut store = at_end(&format!("{FIVE}; at 400ms {fault}; end 410ms"));
+        assert_eq!(headline(&mut store).sentence, sentence);
+    }
+}
+
+#[test]
+fn an_overwrite_is_foreseen_outside_standard_raft() {
+    let lines = "servers 5; raft paxos on; at 0ms timeout S1; at 400ms put x 1; \
+        at 700ms partition S1 S2 | S3 S4 S5; at 800ms put x 2 to S1; at 1500ms heal; end 1501ms";
+    let hint = Page::of(&mut at_end(lines), false).frame.client.requests[0].hint.clone();
+    assert!(hint.as_ref().is_some_and(|it| it.ends_with("will be overwritten")), "{hint:?}");
+}
