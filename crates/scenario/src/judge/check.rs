@@ -258,7 +258,7 @@ fn fate_of(request: &RequestLife) -> RequestFate {
 
 /// Compares the members' logs, including the entries that their snapshots have replaced.
 fn logs_equal(world: &World) -> Result<(), String> {
-    let members = world.members();
+    let members = members_of_all_clusters(world);
     let mut members =
         world.servers().iter().map(Server::node).filter(|it| members.contains(it.id()));
     let Some(first) = members.next() else { return Ok(()) };
@@ -277,6 +277,22 @@ fn logs_equal(world: &World) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// The members, with those of any other cluster that a forced recovery or an edit has left with a leader.
+fn members_of_all_clusters(world: &World) -> raft::NodeSet {
+    let mut members = world.members();
+    if !sim::internal::past_departures(world).may_be_split() {
+        return members;
+    }
+
+    for server in world.servers() {
+        let node = server.node();
+        if server.standing() == sim::RoleKind::Leader && !world.members().contains(node.id()) {
+            members = members.or(node.configuration().0.members());
+        }
+    }
+    members
 }
 
 fn describe(entry: Option<Entry>) -> String {

@@ -262,6 +262,16 @@ fn a_log_that_ends_before_the_snapshots_of_the_others_is_not_equal_to_theirs() {
 }
 
 #[test]
+fn the_logs_of_an_old_cluster_count_as_long_as_it_has_a_leader() {
+    let text = "raft-scenario 1\nservers 3\nexpect finally all logs equal\nat 0us timeout S1\n\
+        at 400ms crash S3\nat 500ms force-recovery S3 etcd\nat 1s put k new to S1\n";
+    assert_eq!(scenario::check(&scenario::parse(text).unwrap()).len(), 1);
+
+    let stopped = format!("{text}at 2s crash S1\nat 2s crash S2");
+    assert_eq!(scenario::check(&scenario::parse(&stopped).unwrap()), []);
+}
+
+#[test]
 fn a_write_is_committed_whichever_of_two_histories_has_it() {
     let recovered = "at 0us timeout S1; at 500ms crash S3; at 600ms put x 1; at 610ms put y 3; \
         at 620ms put y 4; at 630ms put y 5; at 800ms crash S1; at 800ms crash S2; \
