@@ -160,15 +160,16 @@ impl Wording<'_> {
             }
             // Those servers are needed only because others are missing.
             Some(obstacle @ (Condition::Stalled(_) | Condition::Wiped(_))) if is_stuck => {
-                join([self.situation.detail(obstacle, language), self.absent().unwrap_or_default()])
+                let detail = self.situation.detail(obstacle, language);
+                return join([detail, self.absent().unwrap_or_default(), self.cause()]);
             }
             Some(obstacle) if is_stuck => self.situation.detail(obstacle, language),
             Some(_) | None => self.candidates(seen.candidates),
         };
 
-        // There is room for two sentences.
-        if mechanism.is_empty() {
-            join([self.cause(), self.other_faults()])
+        // There is room for three sentences, and without an obstacle the figures take one.
+        if mechanism.is_empty() || is_stuck && self.obstacle().is_some() {
+            join([mechanism, self.cause(), self.other_faults()])
         } else {
             join([mechanism, self.cause()])
         }

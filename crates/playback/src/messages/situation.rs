@@ -21,7 +21,7 @@ pub(super) enum Situation {
     Deaf(NodeId, Count),
     /// No voter reaches a majority.
     Split,
-    /// These servers cannot write, and they lead or are needed for a majority.
+    /// These servers cannot write, and one of them leads.
     Stalled(NodeSet),
     FrozenLeader(NodeId),
     Leaderless,
@@ -36,7 +36,10 @@ impl Situation {
             Some(Condition::Deaf { leader, heard }) => return Self::Deaf(*leader, *heard),
             Some(Condition::Split) => return Self::Split,
             // A leader without a disk can still commit, and its probes have shown whether it does.
-            Some(Condition::Stalled(servers)) if outcome == Outcome::Stuck => {
+            Some(Condition::Stalled(servers))
+                if outcome == Outcome::Stuck
+                    && world.leader().is_some_and(|id| servers.contains(id)) =>
+            {
                 return Self::Stalled(*servers);
             }
             Some(_) | None => {}

@@ -89,7 +89,7 @@ impl Circumstances {
         if let Some(cause) = self.cause(violation.property, language) {
             return cause;
         }
-        if self.disabled_rules.is_empty() {
+        if self.disabled_rules.is_empty() && self.damaged_disks.is_empty() {
             return explain_violation(violation, language);
         }
         say!(language, "non-standard", list = self.list(language))

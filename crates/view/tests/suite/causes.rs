@@ -151,3 +151,14 @@ fn an_overwrite_is_foreseen_outside_standard_raft() {
     let hint = Page::of(&mut at_end(lines), false).frame.client.requests[0].hint.clone();
     assert!(hint.as_ref().is_some_and(|it| it.ends_with("will be overwritten")), "{hint:?}");
 }
+
+#[test]
+fn one_of_several_faults_does_not_stand_for_the_others() {
+    let slow = "at 200ms partition S4 S5; at 300ms link S1->all network latency 2s; at 500ms disk S2 stalled";
+    let shown = headline(&mut at_end(&format!("{FIVE}; {slow}; end 4s")));
+    assert!(!shown.sentence.contains("disk") && shown.other.contains("disk"), "{shown:?}");
+
+    let joining = "at 200ms crash S3; at 300ms add S4; at 300ms cut S4<->all";
+    let shown = headline(&mut at_end(&format!("servers 3; at 0us timeout S1; {joining}; end 3s")));
+    assert!(shown.other.contains("S3 is down"), "{shown:?}");
+}
