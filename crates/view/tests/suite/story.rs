@@ -100,6 +100,18 @@ fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
 }
 
 #[test]
+fn a_write_is_called_lost_only_if_no_running_server_has_it() {
+    let mut lesson = open("lesson/forced-recovery");
+    lesson.dispatch(Msg::Seek(Time::ms(710)));
+    let lost = "y = 2 was acknowledged at 0.501, and lost when S4 was recovered without it.";
+    assert_eq!(sentences(&lesson).last().map(String::as_str), Some(lost));
+
+    let split = "servers 3\nat 0ms timeout S1\nat 200ms crash S3\nat 300ms put y 2\nat 500ms force-recovery S3 etcd";
+    let told = sentences(&played(split, 510));
+    assert!(told.last().is_some_and(|it| it.ends_with("which remains on S1 and S2.")), "{told:?}");
+}
+
+#[test]
 fn heal_says_when_it_resets_link_settings() {
     for (fault, resets) in [("link all network latency 50ms", true), ("partition S1", false)] {
         let told = sentences(&played(&format!("at 1ms {fault}\nat 2ms heal"), 3));

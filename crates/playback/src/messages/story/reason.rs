@@ -227,7 +227,7 @@ impl Narrator<'_> {
             Step::Appended(..) | Step::Committed(..) | Step::LostEntry(_) => {
                 (say!(language, "story-why-commit"), Rule::Commits)
             }
-            Step::LostInRecovery(_) | Step::CommittedByRecovery(_) => {
+            Step::LostInRecovery(..) | Step::CommittedByRecovery(_) => {
                 return Some((say!(language, "story-why-recovery").to_owned(), None));
             }
             Step::SavedSnapshot(_) => (say!(language, "story-why-saved"), Rule::SavesSnapshot),

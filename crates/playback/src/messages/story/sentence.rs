@@ -181,7 +181,11 @@ impl Narrator<'_> {
                 key!("story-overwritten")
             }
             Step::LostEntry(_) => key!("story-lost-entry"),
-            Step::LostInRecovery(entry) => match self.story.write(entry).acknowledged {
+            Step::LostInRecovery(_, holders) if !holders.is_empty() => {
+                other = self.servers(*holders);
+                key!("story-recovery-without")
+            }
+            Step::LostInRecovery(entry, _) => match self.story.write(entry).acknowledged {
                 // The old cluster may still acknowledge it after the recovery.
                 Some(reply) if reply.record < row.event.record => {
                     other = crate::clock::brief(reply.time);

@@ -3,6 +3,7 @@
 use super::previous::Previous;
 use super::report::Report;
 use crate::machine::state::Asked;
+use crate::play::quorum::servers_where;
 use crate::play::world::World;
 use crate::records::story::event::{Content, Entry, Step};
 use crate::server::state::Server;
@@ -26,7 +27,9 @@ pub(super) fn report_writes(previous: &Previous, server: &Server, report: &mut R
             break;
         }
         if !is_duplicate(world, entry) {
-            steps.push(Step::LostInRecovery(entry.clone()));
+            let holders =
+                servers_where(world, |it| it.running().is_some() && is_kept(world, it, entry));
+            steps.push(Step::LostInRecovery(entry.clone(), holders));
         }
     }
     steps.reverse();

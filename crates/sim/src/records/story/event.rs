@@ -85,8 +85,8 @@ pub enum Step {
     Overwrote(Entry, Overwrite),
     /// Crashed before the only copy of an entry was on its disk.
     LostEntry(Entry),
-    /// Was recovered by force without this committed entry.
-    LostInRecovery(Entry),
+    /// Was recovered by force without this committed entry, which these running servers still had.
+    LostInRecovery(Entry, NodeSet),
     /// Was recovered by force with this entry, which no leader had committed.
     CommittedByRecovery(Entry),
     /// Saved a snapshot up to this index.
@@ -191,7 +191,7 @@ impl Event {
         | Step::Committed(entry, _)
         | Step::Overwrote(entry, _)
         | Step::LostEntry(entry)
-        | Step::LostInRecovery(entry)
+        | Step::LostInRecovery(entry, _)
         | Step::CommittedByRecovery(entry)) = self.step()?
         else {
             return None;

@@ -83,7 +83,7 @@ impl Lane {
             Step::Overwrote(..) => Some(Self::Overwrite),
             Step::LostEntry(entry) if is_bookkeeping(&entry.content) => None,
             Step::LostEntry(_) => Some(Self::LostEntry),
-            Step::LostInRecovery(_) => Some(Self::LostInRecovery),
+            Step::LostInRecovery(..) => Some(Self::LostInRecovery),
             Step::CommittedByRecovery(entry)
                 if Self::of_commit(&entry.content) == Some(Self::Commit) =>
             {

@@ -26,7 +26,7 @@ impl<'a> Story<'a> {
             let first = match event.step() {
                 Some(Step::Appended(..)) => &mut write.appended,
                 Some(Step::Committed(..) | Step::CommittedByRecovery(_)) => &mut write.committed,
-                Some(Step::LostEntry(_) | Step::LostInRecovery(_)) => &mut write.lost,
+                Some(Step::LostEntry(_) | Step::LostInRecovery(..)) => &mut write.lost,
                 Some(_) | None => continue,
             };
             if event.entry() == Some(entry) {
