@@ -313,7 +313,7 @@ test('a shared link opens in a fresh profile at the same moment with the same di
   await page.locator('dialog').getByRole('button', { name: 'Markdown', exact: true }).click();
   assert.equal(await said(), `[Raft Playground](${url})`);
   await page.locator('dialog').getByRole('button', { name: 'HTML', exact: true }).click();
-  assert.equal(await page.getByRole('textbox', { name: 'Embed' }).inputValue(), `<script defer src="${address}embed.js"></script> <raft-playground src="${url}" title="Raft Playground" speed="auto"></raft-playground>`);
+  assert.equal(await page.getByRole('textbox', { name: 'Embed' }).inputValue(), `<script defer src="${address}embed.js"></script> <raft-playground src="${url}" title="Raft Playground" panels="stage" speed="auto"></raft-playground>`);
   await page.locator('dialog').getByRole('button', { name: 'URL' }).click();
   assert.equal(await said(), url);
   await button('Scenario text').click();
