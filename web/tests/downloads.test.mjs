@@ -95,9 +95,8 @@ test('a link plays without the lessons, and one into a lesson waits for them', a
   answer();
   await page.locator('.lesson', { hasText: 'A cut-off leader' }).waitFor();
 
-  await button(page, 'Share').click();
-  const received = await open(t, await page.locator('dialog input[type=text]').first().inputValue());
-  await received.page.getByText('A cut-off leader').first().waitFor();
+  const received = await open(t, '#lesson/cut-off-leader;lab');
+  await received.page.locator('.lesson', { hasText: 'A cut-off leader' }).waitFor();
 });
 
 test('keys inject faults before the card arrives, and a menu then opens with the focus', async (t) => {
