@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 const LEFT_OUT: [&str; 4] = ["target", "dist", "node_modules", ".git"];
 
 /// The files of a folder by their places in it.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Tree(BTreeMap<PathBuf, Vec<u8>>);
 
 impl Tree {

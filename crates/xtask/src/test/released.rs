@@ -68,12 +68,17 @@ fn compile(mut tests: Tree, mut today: Tree, folder: &Path) -> Outcome {
 
 /// Empties the test files that use `internal` items, which may change, and the files that import those.
 fn omit_internal(tests: &mut Tree) {
+    // Nearly every test of a crate imports its common helpers, so those must keep compiling.
+    let mut helpers = tests.clone();
+    helpers.keep(|place| place.ends_with("tests/common/mod.rs"));
+
     let mut marks = vec!["::internal".to_owned()];
     while let Some(mark) = marks.pop() {
         let emptied = tests.empty_sources_with(&mark);
         let modules = emptied.iter().filter_map(|place| place.file_stem()?.to_str());
         marks.extend(modules.map(|module| format!("crate::{module}::")));
     }
+    tests.take_over(helpers);
 }
 
 /// Writes rustdoc's JSON for each library into `output`.
