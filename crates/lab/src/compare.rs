@@ -255,22 +255,18 @@ impl Pair {
         text
     }
 
-    /// The rows about deposed leaders, if there were any.
-    fn disruptions(&self) -> Vec<[String; 3]> {
+    /// The row about deposed leaders, if there were any.
+    fn disruptions(&self) -> Option<[String; 3]> {
         let runs = self.runs.each_ref().map(|run| run.disruptions);
         if runs.iter().all(|run| run.deposed == 0) {
-            return Vec::new();
+            return None;
         }
 
         let [here, there] = runs.map(|run| match run.deposed {
             0 => "0".to_owned(),
             count => format!("{count}, by {}", run.candidates),
         });
-        let mut rows = vec![["leaders deposed".to_owned(), here, there]];
-        if let [Some(here), Some(there)] = runs.map(|run| run.leaderless) {
-            rows.push(["leaderless after start".to_owned(), here.to_string(), there.to_string()]);
-        }
-        rows
+        Some(["leaders deposed".to_owned(), here, there])
     }
 
     /// The first difference, and what each server did.

@@ -13,9 +13,10 @@ pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use crate::play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use crate::play::faults::{LinkFault, NetworkFault, ServerFault};
-pub use crate::play::figures::Disruptions;
+pub use crate::play::figures::{Disruptions, leaderless};
 pub use crate::play::recovery_cost::{AffectedWrite, NoCost, RecoveryCost};
 pub use crate::play::site_folds::site_folds;
+pub use crate::play::working_leader::WorkingLeader;
 pub use crate::records::mark::is_routine;
 pub use crate::server::state::Summary;
 pub use crate::settings::initial::InitialRow;
@@ -202,6 +203,12 @@ pub const fn manual_since(world: &World) -> Option<Time> {
 #[must_use]
 pub fn steps(history: &History) -> &[(Time, u64)] {
     &history.steps
+}
+
+/// The changes of the working leader, each with its record.
+#[must_use]
+pub fn working_leads(history: &History) -> &[(u64, crate::Lead)] {
+    &history.working_leads
 }
 
 /// The contents of a message that was sent in this record, which is replayed for that.

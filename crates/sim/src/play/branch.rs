@@ -63,8 +63,10 @@ pub(super) struct ComparedPosition {
 impl Branch {
     pub(super) fn new(script: Script) -> Self {
         let run = Run::new(&script);
-        let history = History::starting_with(run.world().servers());
+        let mut history = History::starting_with(run.world().servers());
         let observer = Observer::new(run.world());
+        history.set_working_leader(run.world().record(), observer.working_leader.current());
+
         let keyframes = alloc::vec![Arc::new(Keyframe { run, recent: VecDeque::new() })];
         Self {
             parent: None,

@@ -21,7 +21,8 @@ pub struct Baseline {
 /// The figures of a run since a moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Figures {
-    /// The time without a leader.
+    /// The time without a leader that is awake and connected to a majority. The first election is left out, but a
+    /// run that has not elected anyone counts whole.
     pub leaderless: Span,
     /// The number of times that a server started an election.
     pub elections: usize,
@@ -90,28 +91,31 @@ impl Figures {
     }
 }
 
-/// The time without a leader between two moments.
-fn leaderless(branch: &Branch, from: Time, to: Time) -> Span {
-    let mut since = Some(from);
-    let mut sum = Span::ZERO;
-    for lead in branch.history().leads().iter().take_while(|lead| lead.time <= to) {
-        match (lead.leader, since) {
-            (Some(_), Some(begin)) => {
-                sum = Span(sum.0 + lead.time.max(from).since(begin).0);
-                since = None;
-            }
-            (None, None) => since = Some(lead.time.max(from)),
-            (Some(_), None) | (None, Some(_)) => {}
+/// The time without a working leader between two moments. The first election is left out, unless it has not ended.
+#[must_use]
+pub fn leaderless(branch: &Branch, from: Time, to: Time) -> Span {
+    let history = branch.history();
+    let first_election = history.leads().first().filter(|lead| lead.time <= to);
+    let from = first_election.map_or(from, |lead| lead.time.max(from));
+
+    let mut sum = 0;
+    let mut gap_start = Some(from);
+    for (_, lead) in history.working_leads.iter().take_while(|(_, lead)| lead.time <= to) {
+        if let Some(start) = gap_start {
+            sum += lead.time.since(start).0;
         }
+        gap_start = if lead.leader.is_none() { Some(lead.time.max(from)) } else { None };
     }
-    since.map_or(sum, |begin| Span(sum.0 + to.since(begin).0))
+
+    if let Some(start) = gap_start {
+        sum += to.since(start).0;
+    }
+    Span(sum)
 }
 
 /// The changes of leadership in a run since a moment, without its start-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Disruptions {
-    /// The time without a leader after the first one; none before that.
-    pub leaderless: Option<Span>,
     /// The number of times that a leader stepped down for a higher term that nobody had won.
     pub deposed: usize,
     /// The candidates of those terms.
@@ -122,14 +126,7 @@ impl Disruptions {
     /// Those of a run that is at this moment of its branch.
     #[must_use]
     pub fn of(branch: &Branch, world: &World, since: &Baseline) -> Self {
-        let now = world.now();
-        let first_leader = branch.history().leads().first().filter(|lead| lead.time <= now);
-        let mut disruptions = Self {
-            leaderless: first_leader.map(|lead| leaderless(branch, lead.time.max(since.time), now)),
-            deposed: 0,
-            candidates: NodeSet::EMPTY,
-        };
-
+        let mut disruptions = Self { deposed: 0, candidates: NodeSet::EMPTY };
         for event in branch.history().story(world.record().number).decisions() {
             if event.time < since.time || !matches!(event.step(), Some(Step::SteppedDown(_))) {
                 continue;

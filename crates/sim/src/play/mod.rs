@@ -17,4 +17,5 @@ pub(crate) mod role;
 pub(crate) mod run;
 pub(crate) mod site_folds;
 pub(crate) mod timeline;
+pub(crate) mod working_leader;
 pub(crate) mod world;

@@ -53,6 +53,8 @@ pub struct History {
     /// Places in `changes`, by edge.
     of_edge: [Vec<u32>; Edge::COUNT],
     leads: Vec<Lead>,
+    /// The changes of the working leader, each with its record.
+    pub(crate) working_leads: Vec<(u64, Lead)>,
     events: Events,
     /// The marks of those events.
     markers: Vec<Marker>,
@@ -224,6 +226,13 @@ impl History {
         self.changes.push(change);
     }
 
+    /// Notes the working leader after a record, if that has changed.
+    pub(crate) fn set_working_leader(&mut self, record: &Record, leader: Option<(NodeId, Term)>) {
+        if self.working_leads.last().and_then(|(_, lead)| lead.leader) != leader {
+            self.working_leads.push((record.number, Lead { time: record.time, leader }));
+        }
+    }
+
     fn add_marker(&mut self, marker: Marker) {
         let is_step = || self.steps.binary_search_by_key(&marker.record, |it| it.1).is_ok();
         // In manual mode a delivery or a timeout is what would have happened anyway.
@@ -289,6 +298,9 @@ impl History {
             syncs: self.syncs.clone(),
             steps: self.steps.iter().copied().take_while(|it| it.1 <= record).collect(),
             edits: self.edits[..self.edits.partition_point(|it| it.record <= record)].to_vec(),
+            working_leads: self.working_leads
+                [..self.working_leads.partition_point(|it| it.0 <= record)]
+                .to_vec(),
             events: self.events.up_to(record),
             through: record,
             ..Self::default()

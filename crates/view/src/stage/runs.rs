@@ -7,7 +7,8 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
 use scenario::say;
-use sim::{Lead, Span, Time};
+use sim::internal::{leaderless, working_leads};
+use sim::{Lead, Time};
 
 /// One side of the switch.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +43,7 @@ pub(super) fn tabs(
         let is_second = side == 1;
         let is_shown = is_second == names.is_changed;
         let is_later = is_second && !is_shown && lesson.place < first_shown_at;
-        let (mut leaders, leaderless) = leaders(branch.history().leads(), play.now());
+        let mut leaders = leaders(working_leads(branch.history()), play.now());
         let violation = step.first_violation(branch, world);
         let summary = if is_later {
             leaders.clear();
@@ -50,7 +51,11 @@ pub(super) fn tabs(
         } else if let Some(violation) = violation {
             language.part("property", violation.property.id(), 0).to_owned()
         } else {
-            say!(language, "stage-leaderless", time = span(leaderless))
+            say!(
+                language,
+                "stage-leaderless",
+                time = span(leaderless(branch, Time::ZERO, play.now()))
+            )
         };
         let is_violated = violation.is_some() && !is_later;
         RunTab { name: names.whole(side), summary, is_violated, is_shown, is_later, leaders }
@@ -58,17 +63,16 @@ pub(super) fn tabs(
     Some([tab(0), tab(1)])
 }
 
-/// The times with a leader up to `now`, and the sum of those without one.
-fn leaders(leads: &[Lead], now: Time) -> (Vec<(Term, [f32; 2])>, Span) {
+/// The times with a working leader up to `now`.
+fn leaders(leads: &[(u64, Lead)], now: Time) -> Vec<(Term, [f32; 2])> {
     let percent = |time: Time| 100.0 * time.0 as f32 / now.0.max(1) as f32;
-    let past = &leads[..leads.partition_point(|lead| lead.time <= now)];
+    let past = &leads[..leads.partition_point(|(_, lead)| lead.time <= now)];
+
     let mut bars = Vec::new();
-    let mut leaderless = now.since(Time::ZERO);
-    for (position, lead) in past.iter().enumerate() {
+    for (position, (_, lead)) in past.iter().enumerate() {
         let Some((_, term)) = lead.leader else { continue };
-        let end = past.get(position + 1).map_or(now, |next| next.time);
+        let end = past.get(position + 1).map_or(now, |(_, next)| next.time);
         bars.push((term, [percent(lead.time), percent(end)]));
-        leaderless.0 -= end.since(lead.time).0;
     }
-    (bars, leaderless)
+    bars
 }

@@ -12,6 +12,7 @@ pub(crate) mod sequel;
 mod violation;
 
 use crate::act::action::Action;
+use crate::play::working_leader::WorkingLeader;
 use crate::play::world::World;
 use crate::records::history::History;
 use alloc::vec::Vec;
@@ -23,6 +24,7 @@ use report::Report;
 pub(super) struct Observer {
     servers: Vec<Previous>,
     has_link_settings: bool,
+    pub(super) working_leader: WorkingLeader,
 }
 
 impl Observer {
@@ -30,6 +32,7 @@ impl Observer {
         Self {
             servers: world.servers().iter().map(Previous::of).collect(),
             has_link_settings: world.cluster.links.has_overrides(),
+            working_leader: WorkingLeader::new(world),
         }
     }
 
@@ -39,6 +42,9 @@ impl Observer {
         self.has_link_settings = world.cluster.links.has_overrides();
 
         let record = world.record();
+        self.working_leader.update(world);
+        history.set_working_leader(record, self.working_leader.current());
+
         let mut report = Report { world, record, history };
         report.action(had_link_settings && !self.has_link_settings);
         report.request();

@@ -180,7 +180,7 @@ impl PairView {
 
         let disruptions = runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.since));
         let costs = runs.map(|(branch, world)| Figures::of(branch, world, &pair.since));
-        let mut figures = leadership(disruptions, costs, pair, language);
+        let mut figures = leadership(disruptions, costs, language);
         figures.extend(cost_rows(costs, language));
         let violated = runs.map(|(_, world)| world.broken().first().map(|(_, it)| it.property));
         if violated != [None, None] {
@@ -219,11 +219,10 @@ fn first(found: &Difference, language: Language) -> FirstView {
     }
 }
 
-/// The rows about leaders. Start-up takes longer with pre-vote, and would hide what that saves later.
+/// The rows about leaders.
 fn leadership(
     runs: [Disruptions; 2],
     costs: [Figures; 2],
-    pair: &Pair,
     language: Language,
 ) -> Vec<(&'static str, [String; 2])> {
     let mut rows = Vec::new();
@@ -235,12 +234,7 @@ fn leadership(
         rows.push((say!(language, "figure-deposed"), texts));
     }
 
-    rows.push(match runs.map(|run| run.leaderless) {
-        [Some(one), Some(other)] if pair.comparison.from.is_none() => {
-            (say!(language, "figure-leaderless-later"), [one, other].map(clock::span))
-        }
-        _ => (say!(language, "figure-leaderless"), costs.map(|run| clock::span(run.leaderless))),
-    });
+    rows.push((say!(language, "figure-leaderless"), costs.map(|run| clock::span(run.leaderless))));
     rows
 }
 
