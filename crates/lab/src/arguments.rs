@@ -11,6 +11,10 @@ use std::path::PathBuf;
 use trace::Unit;
 use trace::internal::Assumption;
 
+const COMPARE_HELP: &str = "\
+Example: raft-lab compare split.raft --with 'raft pre-vote on'
+Example: raft-lab compare sites.raft --seeds 1000 --with 'election timeout 500ms..950ms'";
+
 const FIND_HELP: &str = "\
 Example: raft-lab find --off up-to-date-log > broken.raft
 
@@ -52,8 +56,8 @@ pub(crate) enum Command {
     /// Check the expectations and properties of scenarios.
     #[command(after_help = format!("Example: raft-lab check scenarios --junit report.xml\n\n{EXIT_CODES}"))]
     Check(Check),
-    /// Run a scenario twice, with one setting changed, and compare the runs.
-    #[command(after_help = "Example: raft-lab compare split.raft --with 'raft pre-vote on'")]
+    /// Compare a run with one setting changed, or measure its failover over many seeds.
+    #[command(after_help = COMPARE_HELP)]
     Compare(Compare),
     /// Search for a short run that violates a property.
     #[command(after_help = FIND_HELP)]
@@ -207,21 +211,40 @@ pub(crate) struct Compare {
     /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
     /// The setting to change, such as 'raft pre-vote on', 'rules off commits' or 'servers 3', or
-    /// a profile such as 'profile etcd'. Defaults to the scenario's "compare" line.
+    /// a profile such as 'profile etcd'. Defaults to the scenario's "compare" line. With --seeds, it
+    /// is optional and can be given four times.
     #[arg(long, value_name = "SETTING")]
-    pub(crate) with: Option<String>,
+    pub(crate) with: Vec<String>,
     /// Apply the change at this time, such as 400ms [default: from the start].
     #[arg(long, value_name = "TIME", requires = "with", value_parser = time)]
     pub(crate) from: Option<Time>,
-    /// Compare over N consecutive seeds, starting with the scenario's, and print medians.
-    #[arg(long, value_name = "N", conflicts_with = "json",
-        value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    /// Measure the failover with N consecutive seeds, starting with the scenario's.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub(crate) seeds: Option<u32>,
     /// Print one JSON object.
-    #[arg(long)]
+    #[arg(long, group = "format")]
     pub(crate) json: bool,
+    /// Print one CSV row for each run.
+    #[arg(long, group = "format", requires = "seeds")]
+    pub(crate) csv: bool,
+    /// Print the plot of the failover times as SVG.
+    #[arg(long, group = "format", requires = "seeds")]
+    pub(crate) svg: bool,
+    /// Number of threads, which does not change the result [default: number of CPUs].
+    #[arg(long, short, value_name = "N", requires = "seeds",
+        value_parser = clap::value_parser!(u16).range(1..))]
+    pub(crate) jobs: Option<u16>,
+    #[command(flatten)]
+    pub(crate) public: Public,
     #[command(flatten)]
     pub(crate) language: Spoken,
+}
+
+impl Compare {
+    /// True if the output is for people.
+    pub(crate) const fn is_text(&self) -> bool {
+        !(self.json || self.csv || self.svg)
+    }
 }
 
 #[derive(Debug, Args)]

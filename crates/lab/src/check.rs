@@ -4,14 +4,11 @@ use crate::arguments::Check;
 use crate::input::Source;
 use crate::judge::{Checked, examine};
 use crate::own::Server;
+use crate::parallel::Workers;
 use crate::{FAILED, Outcome, UNREADABLE, junit, own, processors, say};
 use scenario::Language;
 use std::collections::BTreeSet;
-use std::io::{IsTerminal, Write, stderr};
 use std::process::ExitCode;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
 use std::time::Instant;
 
 pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
@@ -77,33 +74,7 @@ fn remarks<'a>(all: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
 
 /// Checks all sources on so many threads. The results are in the order of the sources.
 fn in_parallel(sources: &[Source], jobs: usize, server: Option<&Server>) -> Vec<Checked> {
-    let next = AtomicUsize::new(0);
-    let done = Mutex::new(Vec::new());
-    let is_watched = stderr().is_terminal();
-    thread::scope(|scope| {
-        for _ in 0..jobs {
-            scope.spawn(|| {
-                while let Some((place, source)) = {
-                    let place = next.fetch_add(1, Ordering::Relaxed);
-                    sources.get(place).map(|source| (place, source))
-                } {
-                    let one = checked(source, server);
-                    let Ok(mut done) = done.lock() else { return };
-                    done.push((place, one));
-                    if is_watched {
-                        // Progress that cannot be shown is no error.
-                        let _ = write!(stderr(), "\r{}/{} ", done.len(), sources.len());
-                    }
-                }
-            });
-        }
-    });
-    if is_watched {
-        let _ = write!(stderr(), "\r\x1b[K");
-    }
-    let mut done = done.into_inner().unwrap_or_default();
-    done.sort_by_key(|(place, _)| *place);
-    done.into_iter().map(|(_, one)| one).collect()
+    Workers::new(jobs, sources.len()).map(sources.len(), |it| checked(&sources[it], server))
 }
 
 fn checked(source: &Source, server: Option<&Server>) -> Checked {

@@ -34,16 +34,19 @@ mod link;
 mod new;
 mod own;
 mod page;
+mod parallel;
 mod render;
 mod run;
 mod shiviz;
 mod show;
+mod table;
 mod tla;
 mod trace;
 
 use arguments::{Arguments, Command};
 use clap::Parser;
 use std::borrow::Cow;
+use std::io::{self, BufWriter, ErrorKind, Write};
 use std::process::ExitCode;
 
 /// The result of a command. An error is a sentence for the user who started it.
@@ -101,10 +104,15 @@ fn printable(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Writes to the standard output. A reader that has seen enough, such as `head`, is no error.
+/// Writes a text to the standard output.
 fn say(text: &str) -> Outcome {
-    use std::io::{ErrorKind, Write, stdout};
-    match stdout().write_all(printable(text).as_bytes()).and_then(|()| stdout().flush()) {
+    stream(|out| out.write_all(printable(text).as_bytes()))
+}
+
+/// Lets `write` fill the standard output. A reader that has seen enough, such as `head`, is no error.
+fn stream(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Outcome {
+    let mut out = BufWriter::new(io::stdout().lock());
+    match write(&mut out).and_then(|()| out.flush()) {
         Err(why) if why.kind() != ErrorKind::BrokenPipe => Err(format!("standard output: {why}")),
         Ok(()) | Err(_) => Ok(()),
     }

@@ -25,6 +25,7 @@ mod palette;
 mod parts;
 mod pen;
 mod pins;
+mod plot;
 #[cfg(feature = "png")]
 mod png;
 mod responsive;
@@ -47,6 +48,7 @@ pub mod internal {
     pub use crate::bare::{BareStage, adaptive_colours, message_symbol};
     #[cfg(feature = "command")]
     pub use crate::command::Moment;
+    pub use crate::plot::{bare_plot, plot_description, plot_file};
     #[cfg(feature = "png")]
     pub use crate::png::{Fonts, png_with_fonts};
     pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};

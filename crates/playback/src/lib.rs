@@ -8,7 +8,8 @@
 //! # Layout
 //!
 //! Its folders, from the top layer down: `update`, `messages` (sentences, also those about tables
-//! and searches, which the CLI shares), `playback` and `shown`, `state` and `health`.
+//! and searches, which the CLI shares), `playback` and `shown`, `state`, `health` and
+//! `failover`.
 //!
 //! # Invariants
 //!
@@ -19,6 +20,7 @@
 
 pub mod clock;
 mod compat;
+mod failover;
 mod health;
 pub mod messages;
 mod playback;
@@ -51,6 +53,7 @@ pub mod internal {
         Condition, Health, Repair, Wait, clusters, deciding_configuration, failed_sites, founder,
         is_cut_off,
     };
+    pub use crate::messages::change::change_names;
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::fault::{fault_label, network_labels, setting_label};
     pub use crate::messages::file::summary;
@@ -67,6 +70,11 @@ pub mod internal {
     pub use crate::state::reading::{Chunk, Reading, is_tar};
     pub use crate::update::lesson::is_harmful;
     pub use crate::update::visit::SavedView;
+    /// Failover times over many seeds.
+    pub mod failover {
+        pub use crate::failover::*;
+        pub use crate::messages::failover::*;
+    }
     /// The answers of an exhaustive search.
     pub mod search {
         pub use crate::messages::search::*;

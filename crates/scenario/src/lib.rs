@@ -103,7 +103,7 @@ pub mod internal {
     #[cfg(feature = "fetched-texts")]
     pub use crate::library::fetched::{has_lessons, install_lessons};
     pub use crate::model::require::{HANDLERS, Requirement};
-    pub use crate::open::open_built_in;
+    pub use crate::open::{is_study_option, open_built_in};
     pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
     pub use crate::syntax::group::acts;
     pub use crate::syntax::profile::etcd_differences;

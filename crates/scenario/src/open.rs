@@ -184,8 +184,18 @@ fn is_option(word: &str) -> bool {
     let first = word.split(['.', '-']).next().unwrap_or_default();
     is_word
         && (NAMES.split(' ').any(|it| it == word)
-            || ["pin.", "edit.", "entry.", "step.", "site."].iter().any(|it| word.starts_with(it))
+            || ["pin.", "edit.", "entry.", "step.", "site.", "span."]
+                .iter()
+                .any(|it| word.starts_with(it))
+            || is_study_option(word)
             || is_server(first) && !word.ends_with('.'))
+}
+
+/// True if the word is an option of the comparison over many runs, such as `seeds.1000`.
+#[must_use]
+pub fn is_study_option(word: &str) -> bool {
+    let Some((name, value)) = word.split_once('.') else { return false };
+    !value.is_empty() && ["seeds", "with", "from", "fails", "plot", "until"].contains(&name)
 }
 
 /// True if `text` is a scenario, perhaps without its first line. A line of a scenario has a space

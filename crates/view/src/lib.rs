@@ -129,6 +129,6 @@ pub mod internal {
     pub use crate::tools::table::state::{Claim, Edit, PRESETS, RowEdit};
     pub use crate::tools::table::view::{EditorRow, EditorView};
     pub use crate::tools::views::Viewers;
-    pub use playback::internal::{RowReason, RowStep};
+    pub use playback::internal::{RowReason, RowStep, failover};
     pub use trace::internal::{Limit, Note, Skipped, is_log};
 }

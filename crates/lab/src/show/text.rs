@@ -1,6 +1,7 @@
 //! The report of `raft-lab show` for people.
 
 use crate::arguments::Show;
+use crate::table::aligned;
 use playback::OpenLog;
 use playback::internal::{
     Claim, Diagnosis, Period, Quoted, checked, file_notes, guesses, noun, place, warnings, when,
@@ -11,7 +12,6 @@ use scenario::{Language, say};
 use sim::Sorted;
 use trace::internal::{Details, Status, Suspect};
 use trace::{Leadership, Trace};
-use unicode_width::UnicodeWidthStr;
 
 /// The most clusters, the most leaders of each, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;
@@ -80,19 +80,6 @@ fn guessed_patterns(trace: &Trace, language: Language) -> String {
     }
     lines.push(say!(language, "log-guessed-confirm").to_owned());
     lines.join("\n") + "\n"
-}
-
-/// The rows of a table, in aligned columns.
-fn aligned(rows: &[[String; 4]]) -> String {
-    let widths = [0, 1, 2, 3].map(|it| rows.iter().map(|row| row[it].width()).max().unwrap_or(0));
-    let line = |row: &[String; 4]| {
-        let cells = row
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width()));
-        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
-    };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
 /// The refusal of a log without Raft events, with a tested pattern if there is one.

@@ -108,7 +108,7 @@ skipped with raft pre-vote on: set raft pre-vote on at 1.9s: raft pre-vote alrea
     assert_eq!(json["runs"][0]["digest"], state["digest"], "the one is the run itself");
     assert_ne!(json["runs"][1]["digest"], state["digest"]);
     let (code, text, _) = compare(&["--with", "raft pre-vote on", "--seeds", "20"]);
-    assert!(code == 0 && text.starts_with("20 seeds "), "{text}");
+    assert!(code == 0 && text.contains("\n20 seeds "), "{text}");
     let elections = text.lines().find(|line| line.starts_with("elections")).expect("a row");
     assert_eq!(elections.matches('(').count(), 2, "{elections}");
     for (more, why) in [

@@ -1,9 +1,11 @@
 //! Sentences and short names for a run or a log.
 
 mod causal_chain;
+pub(crate) mod change;
 pub mod command;
 pub(crate) mod diagnosis;
 pub mod entry;
+pub(crate) mod failover;
 pub(crate) mod fault;
 pub(crate) mod file;
 pub(crate) mod findings;

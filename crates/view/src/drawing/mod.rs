@@ -7,6 +7,7 @@
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).
 
+mod curves;
 pub mod icons;
 pub(crate) mod links;
 mod logs;
@@ -22,6 +23,7 @@ mod sites;
 mod timeline;
 
 pub use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, TRACE_SIZE};
+pub use curves::{PlotDrawing, PlotPoint};
 pub use logs::{CellDrawing, CellMark, LogsDrawing, Pointer, RowDrawing, SideValue};
 pub use mark::Mark;
 pub use message::{CROSSED_FROM, MessageDrawing};

@@ -3,9 +3,9 @@
 use super::clock;
 use crate::text::words::Language;
 use playback::Playback;
-use raft::Rule;
-use scenario::{Change, Profile, say, say_amount, written};
-use sim::{Amount, Branch, LeftOut, Refusal, Setting, Settings, World};
+use playback::internal::change_names;
+use scenario::{say, written};
+use sim::{Branch, LeftOut, Refusal, World};
 
 /// The names of two runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,60 +33,8 @@ impl Names {
 
     pub(crate) fn of(play: &Playback, language: Language) -> Option<Self> {
         let pair = play.pair()?;
-        let (subject, sides) = named(pair.comparison.change, &pair.settings, language);
+        let (subject, sides) = change_names(pair.comparison.change, &pair.settings, language);
         Some(Self { subject, sides, is_changed: pair.is_changed })
-    }
-}
-
-/// The subject of a difference, and the names of the runs without and with it.
-pub(crate) fn named(
-    change: Change,
-    settings: &Settings,
-    language: Language,
-) -> (&'static str, [String; 2]) {
-    let switch = |on: bool| if on { say!(language, "is-on") } else { say!(language, "is-off") };
-    match change {
-        Change::Setting(_, Amount::Rules(off)) => {
-            let before = settings.raft.off;
-            let mut differ =
-                Rule::ALL.iter().filter(|rule| before.contains(**rule) != off.contains(**rule));
-            match (differ.next(), differ.next()) {
-                (Some(rule), None) => (
-                    rule.id(),
-                    [!before.contains(*rule), !off.contains(*rule)].map(|on| switch(on).to_owned()),
-                ),
-                _ => (
-                    language.part("panel", "rules", 0),
-                    [before, off].map(|off| say_amount(Amount::Rules(off))),
-                ),
-            }
-        }
-        Change::Setting(Setting { name: "raft paxos", .. }, Amount::Switch(to)) => {
-            let name = |paxos: bool| if paxos { "Paxos" } else { "Raft" };
-            ("", [name(!to), name(to)].map(str::to_owned))
-        }
-        Change::Setting(setting, amount) => {
-            let describe = |amount| match amount {
-                Amount::Switch(on) => switch(on).to_owned(),
-                Amount::Number(_)
-                | Amount::Share(_)
-                | Amount::Span(_)
-                | Amount::Range(_)
-                | Amount::Rules(_) => say_amount(amount),
-            };
-            (
-                language.part("setting", &setting.id(), 0),
-                [setting.get(settings), amount].map(describe),
-            )
-        }
-        Change::Profile(profile) => {
-            let name = |profile: &Profile| language.part("profile", profile.id, 0).to_owned();
-            let own = Profile::ALL.iter().find(|profile| profile.is_of(settings));
-            (
-                "",
-                [own.map_or_else(|| say!(language, "compare-own").to_owned(), name), name(profile)],
-            )
-        }
     }
 }
 

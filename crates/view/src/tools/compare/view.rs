@@ -2,8 +2,9 @@
 
 use super::state::CompareState;
 use crate::frame::clock;
-use crate::frame::pair::{Names, named, not_done, renumbered, runs, skipped};
+use crate::frame::pair::{Names, not_done, renumbered, runs, skipped};
 use crate::text::words::Language;
+use playback::internal::change_names;
 use playback::{Pair, Playback};
 use raft::Rule;
 use scenario::{Change, Profile, say, say_amount, told_apart};
@@ -93,7 +94,7 @@ impl ChoosingView {
     pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Option<Self> {
         let open = state.choosing.as_ref()?;
         let world = play.timeline().world();
-        let (subject, [_, other]) = named(open.change, world.settings(), language);
+        let (subject, [_, other]) = change_names(open.change, world.settings(), language);
         let acts = play.timeline().branch().script().acts.len();
         let value = match open.change {
             Change::Setting(setting, amount)
@@ -141,7 +142,7 @@ impl CompareView {
 fn choices(play: &Playback, language: Language) -> Vec<(&'static str, Vec<(Change, String)>)> {
     let settings = play.timeline().world().settings();
     let describe = |change: Change| {
-        let (subject, [_, other]) = named(change, settings, language);
+        let (subject, [_, other]) = change_names(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
     };
     let rows = |section: Section| Setting::ALL.iter().filter(move |row| row.section == section);

@@ -1,17 +1,16 @@
-//! `raft-lab compare`: a run beside the same run with one difference.
+//! A run beside the same run with one difference.
 
 use crate::arguments::Compare;
-use crate::input::Source;
-use crate::{Outcome, own, say};
+use crate::table::aligned;
+use crate::{Outcome, say};
 use scenario::internal::{edit_label, why_not_act};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, written};
 use serde_json::{Value, json};
-use sim::internal::{Disruptions, Edit, edits};
+use sim::internal::{Disruptions, edits};
 use sim::{
-    Baseline, BranchId, Difference, DivergenceSearch, Figures, LeftOut, Settings, Span,
-    TimedAction, Timeline,
+    Baseline, BranchId, Difference, DivergenceSearch, Figures, LeftOut, Script, Time, TimedAction,
+    Timeline,
 };
-use std::process::ExitCode;
 
 /// Two runs at their end.
 struct Pair {
@@ -38,148 +37,32 @@ struct Ended {
     violated: Option<&'static str>,
 }
 
-pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&args.run)?;
-    let scenario = source.scenario()?;
-    let given = args.with.as_deref().map(|with| {
-        let change = Change::read(with).map_err(|error| {
-            let text = error.to_string();
-            format!("--with: {}", text.strip_prefix("line 1, ").unwrap_or(&text))
-        })?;
-        if args.from.is_some() && !change.is_live() {
-            return Err(format!("--from: {change} needs a new run; omit --from"));
-        }
-        Ok(Comparison { from: args.from, change })
-    });
-    let none =
-        || format!("{}: expected --with, or a line such as compare raft pre-vote on", args.run);
-    let comparison = given.transpose()?.or(scenario.teaching.comparison).ok_or_else(none)?;
-    let before = scenario.script.settings;
-    if !comparison.change.is_possible(&before) {
-        return Err(
-            "--with: the sites decide the number of servers; change the site lines instead".into(),
-        );
-    }
-
-    let mut after = scenario.script.settings;
-    for (it, amount) in comparison.change.amounts(&before) {
-        it.set(&mut after, amount);
-    }
-    for id in
-        before.all().without(after.all()).iter().filter(|id| !before.start.log(*id).is_empty())
-    {
-        note!("warning: with {}, {id} and its initial log are left out", comparison.change);
-    }
-    let server = own::Server::of(&source, &scenario, None)?;
-    if server.is_some() {
-        check_for_user_server(comparison.change, &before)?;
-    }
-    let code =
-        own::play(server.as_ref(), &scenario, |scenario| report(args, scenario, &comparison))??;
-
-    for warning in comparison.change.scale_warnings(&before, args.language.of) {
-        if args.json {
-            note!("warning: {warning}");
-        } else {
-            say(&format!("{warning}\n"))?;
-        }
-    }
-    Ok(code)
-}
-
-/// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
-fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
-    let changed = change.amounts(settings);
-    let ignored: Vec<_> =
-        changed.iter().filter(|it| view::user_code::is_ours(it.0)).map(|it| it.0.name).collect();
-    let remark = format!("a user server ignores {}", ignored.join(", "));
-    match ignored.len() {
-        0 => {}
-        count if count < changed.len() => note!("warning: {remark}"),
-        _ => return Err(format!("{remark}; compare another setting, or remove the program")),
-    }
-    Ok(())
-}
-
 /// Plays both runs, and prints their figures and their first difference.
-fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome<ExitCode> {
-    if let Some(seeds) = args.seeds {
-        say(&medians(scenario, comparison, seeds)?)?;
-        if scenario.script.acts.iter().any(|timed| Edit::of(&timed.act).is_some()) {
-            say("modified Raft: each run makes the scenario's edits where it can\n")?;
-        }
-        return Ok(ExitCode::SUCCESS);
-    }
-    let (mut timeline, since) = play(scenario, comparison)?;
+pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome {
+    let (mut timeline, since) = play(scenario.script.clone(), scenario.end, comparison)?;
     let pair = Pair::of(&mut timeline, comparison.change, &since).ok_or("nothing to compare")?;
     let text = if args.json { pair.json(args.language.of)? } else { pair.text(args.language.of) };
     say(&text)?;
+
     for TimedAction { at, act, .. } in &pair.renumbered {
         let warning =
             scenario::say!(args.language.of, "compare-renumbered", act = written(act), clock = at);
         note!("warning: {warning}");
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// Both runs at their end, and the counts from which their figures are measured.
-fn play(scenario: &Scenario, comparison: &Comparison) -> Outcome<(Timeline, Baseline)> {
-    let mut timeline = Timeline::new(scenario.script.clone());
+pub(super) fn play(
+    script: Script,
+    end: Time,
+    comparison: &Comparison,
+) -> Outcome<(Timeline, Baseline)> {
+    let mut timeline = Timeline::new(script);
     let since = comparison.begin(&mut timeline).map_err(|_| "there are too many branches")?;
-    timeline.seek(scenario.end.max(timeline.now()));
+    timeline.seek(end.max(timeline.now()));
     timeline.follow(usize::MAX);
     Ok((timeline, since))
-}
-
-/// The medians of both runs over many seeds, with the 95th percentiles.
-fn medians(scenario: &Scenario, comparison: &Comparison, seeds: u32) -> Outcome<String> {
-    let mut scenario = scenario.clone();
-    let names = names(comparison.change, &scenario.script.settings);
-    let mut runs: [Vec<Figures>; 2] = Default::default();
-    for _ in 0..seeds {
-        let (mut timeline, since) = play(&scenario, comparison)?;
-        for figures in &mut runs {
-            figures.push(Figures::of(timeline.branch(), timeline.world(), &since));
-            timeline.turn();
-        }
-        scenario.script.seed = scenario.script.seed.wrapping_add(1);
-    }
-    let column = |name: &str,
-                  of: &dyn Fn(&Figures) -> u64,
-                  format_value: &dyn Fn(u64) -> String| {
-        let [here, there] = runs.each_ref().map(|figures| {
-            let mut all: Vec<u64> = figures.iter().map(of).collect();
-            all.sort_unstable();
-            let at = |percent: usize| all.get((all.len() - 1) * percent / 100).copied();
-            format!("{} ({})", format_value(at(50).unwrap_or(0)), format_value(at(95).unwrap_or(0)))
-        });
-        [name.to_owned(), here, there]
-    };
-    let number = |number: u64| number.to_string();
-    let rows = [
-        [format!("{seeds} seeds"), names[0].clone(), names[1].clone()],
-        column("without a leader", &|it| it.leaderless.0, &|time| Span(time).to_string()),
-        column("elections", &|it| it.elections as u64, &number),
-        column("messages", &|it| it.messages, &number),
-        column("bytes", &|it| it.bytes, &number),
-        column("requests answered", &|it| it.answered as u64, &number),
-    ];
-    Ok(format!("{}medians, and 95th percentiles in parentheses\n", table(&rows)))
-}
-
-/// The names of the runs without and with the difference.
-fn names(change: Change, settings: &Settings) -> [String; 2] {
-    [change.unchanged(settings), change.to_string()]
-}
-
-/// Columns as wide as their widest text.
-fn table(rows: &[[String; 3]]) -> String {
-    let wide = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let first = wide(0);
-    let second = wide(1);
-    let line =
-        |[name, here, there]: &[String; 3]| format!("{name:<first$}  {here:<second$}  {there}\n");
-    rows.iter().map(line).collect()
 }
 
 impl Pair {
@@ -204,7 +87,7 @@ impl Pair {
             outcome
         };
         let runs = [outcome(), outcome()];
-        let names = names(change, &settings);
+        let names = [change.unchanged(&settings), change.to_string()];
         let renumbered = sim::internal::renumbered(timeline).cloned().collect();
         Some(Self {
             change,
@@ -239,7 +122,7 @@ impl Pair {
                 self.runs.each_ref().map(|run| run.violated.unwrap_or("none").to_owned());
             rows.push(["first violation".to_owned(), here, there]);
         }
-        let mut text = table(&rows);
+        let mut text = aligned(&rows) + "\n";
         text.push_str(&self.parting(language));
         for (name, run) in self.names.iter().zip(&self.runs) {
             if !run.edits.is_empty() {
@@ -300,7 +183,7 @@ impl Pair {
                 json!({ "act": written(&left_out.act), "time": described::ms(left_out.time), "why": why })
             });
             json!({
-                "name": name, "digest": run.digest, "leaderless": described::ms(sim::Time(it.leaderless.0)),
+                "name": name, "digest": run.digest, "leaderless": described::ms(Time(it.leaderless.0)),
                 "elections": it.elections, "messages": it.messages, "bytes": it.bytes,
                 "commands": it.commands, "answered": it.answered, "requests": it.requests,
                 "leftOut": left_out.collect::<Vec<_>>(), "edits": run.edits,

@@ -1,0 +1,125 @@
+//! `raft-lab compare`: a run beside the same run with a difference, with one seed or with many.
+
+mod json;
+mod medians;
+mod pair;
+mod seeds;
+
+use crate::arguments::Compare;
+use crate::input::Source;
+use crate::{Outcome, own, say};
+use playback::internal::failover::Options;
+use scenario::{Change, Comparison, Scenario};
+use sim::Settings;
+use std::process::ExitCode;
+
+pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
+    let source = Source::with_warnings(&args.run)?;
+    let scenario = source.scenario()?;
+    let options = options(args, &source, &scenario)?;
+    let settings = scenario.script.settings;
+
+    let server = own::Server::of(&source, &scenario, None)?;
+    for change in &options.changes {
+        check_servers(*change, &settings)?;
+        if server.is_some() {
+            check_for_user_server(*change, &settings)?;
+        }
+    }
+
+    if let Some(seeds) = args.seeds {
+        let options = Options { seeds, ..options };
+        own::play(server.as_ref(), &scenario, |scenario| seeds::report(args, scenario, options))??;
+        return Ok(ExitCode::SUCCESS);
+    }
+
+    let comparison = only_comparison(args, &options)?;
+    own::play(server.as_ref(), &scenario, |scenario| pair::report(args, scenario, &comparison))??;
+    for warning in comparison.change.scale_warnings(&settings, args.language.of) {
+        if args.json {
+            note!("warning: {warning}");
+        } else {
+            say(&format!("{warning}\n"))?;
+        }
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// The options of a plot's link or the scenario's `compare` line. `--with` replaces their differences.
+fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Outcome<Options> {
+    let (mut options, _) = Options::from_words(&source.open()?.shown);
+    if args.with.len() > Options::MAX_CHANGES {
+        let most = Options::MAX_CHANGES;
+        return Err(format!("--with: expected at most {most}, found {}", args.with.len()));
+    }
+
+    if !args.with.is_empty() {
+        options.changes = args.with.iter().map(|it| read_change(it)).collect::<Outcome<_>>()?;
+        options.from = args.from;
+    } else if let Some(comparison) = scenario.teaching.comparison
+        && options.changes.is_empty()
+    {
+        options.changes = vec![comparison.change];
+        options.from = comparison.from;
+    }
+
+    if options.from.is_some()
+        && let Some(change) = options.changes.iter().find(|change| !change.is_live())
+    {
+        return Err(format!("--from: {change} needs a new run; omit --from"));
+    }
+    Ok(options)
+}
+
+fn read_change(text: &str) -> Outcome<Change> {
+    Change::read(text).map_err(|error| {
+        let message = error.to_string();
+        format!("--with: {}", message.strip_prefix("line 1, ").unwrap_or(&message))
+    })
+}
+
+fn only_comparison(args: &Compare, options: &Options) -> Outcome<Comparison> {
+    match options.changes[..] {
+        [change] => Ok(Comparison { from: options.from, change }),
+        [] => Err(format!(
+            "{}: expected --with, or a line such as compare raft pre-vote on; --seeds 1000 measures the \
+             failover without one",
+            args.run
+        )),
+        _ => Err("--with: expected one difference; add --seeds 1000 to compare several".to_owned()),
+    }
+}
+
+/// Refuses another number of servers among sites, and warns if it leaves out an initial log.
+fn check_servers(change: Change, before: &Settings) -> Outcome {
+    if !change.is_possible(before) {
+        return Err(
+            "--with: the sites decide the number of servers; change the site lines instead".into(),
+        );
+    }
+
+    let mut after = *before;
+    for (setting, amount) in change.amounts(before) {
+        setting.set(&mut after, amount);
+    }
+    for id in before.all().without(after.all()).iter() {
+        if !before.start.log(id).is_empty() {
+            note!("warning: with {change}, {id} and its initial log are left out");
+        }
+    }
+    Ok(())
+}
+
+/// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
+fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
+    let changed = change.amounts(settings);
+    let ignored: Vec<_> =
+        changed.iter().filter(|it| view::user_code::is_ours(it.0)).map(|it| it.0.name).collect();
+    let remark = format!("a user server ignores {}", ignored.join(", "));
+    match ignored.len() {
+        0 => {}
+        count if count < changed.len() => note!("warning: {remark}"),
+        _ => return Err(format!("{remark}; compare another setting, or remove the program")),
+    }
+    Ok(())
+}

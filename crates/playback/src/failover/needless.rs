@@ -1,0 +1,56 @@
+//! The count of needless elections: those that depose a working leader.
+
+use raft::{NodeId, Role, Term};
+use sim::internal::WorkingLeader;
+use sim::internal::quorum::{Count, reached_by, runs};
+use sim::{Time, World};
+
+pub(super) struct NeedlessElections {
+    working: WorkingLeader,
+    /// True if the working leader is handing over its office, or has been removed.
+    is_leaving: bool,
+    pub(super) count: u32,
+    pub(super) first: Option<Time>,
+}
+
+impl NeedlessElections {
+    pub(super) fn new(world: &World) -> Self {
+        Self { working: WorkingLeader::new(world), is_leaving: false, count: 0, first: None }
+    }
+
+    pub(super) const fn working_leader(&self) -> Option<(NodeId, Term)> {
+        self.working.current()
+    }
+
+    /// Takes in the world's next record.
+    pub(super) fn update(&mut self, world: &World) {
+        let previous = self.working.current();
+        self.working.update(world);
+        let current = self.working.current();
+
+        if let Some((leader, _)) = previous
+            && current != previous
+            && !self.is_leaving
+            && could_lead(world, leader)
+        {
+            self.count += 1;
+            self.first.get_or_insert(world.now());
+        }
+        self.is_leaving = current.is_some_and(|(leader, _)| is_leaving(world, leader));
+    }
+}
+
+/// True if a server is an awake voter that is connected in both directions to a running majority.
+fn could_lead(world: &World, id: NodeId) -> bool {
+    let Some(server) = world.server(id) else { return false };
+    let (configuration, _) = server.node().configuration();
+    runs(server)
+        && configuration.voters.contains(id)
+        && Count::of(world, configuration, reached_by(world, id)).is_majority()
+}
+
+fn is_leaving(world: &World, id: NodeId) -> bool {
+    let Some(node) = world.server(id).map(sim::Server::node) else { return false };
+    let is_handing_over = matches!(node.role(), Role::Leader(leader) if leader.transfer.is_some());
+    is_handing_over || !node.configuration().0.voters.contains(id)
+}

@@ -1,0 +1,141 @@
+//! The trials of all variants and sites.
+
+use super::options::Options;
+use super::plan::{Obstacle, Plan};
+use super::trial::{Outcome, Trial};
+use scenario::link::{self, ShareLink};
+use scenario::{Change, Scenario};
+use sim::{Run, Script, Site, Time};
+
+/// The trials of all variants and sites.
+#[derive(Clone, Debug)]
+pub struct Study {
+    /// The user's script.
+    pub original: Script,
+    /// The options, without those that this script has no use for, and with its end.
+    pub options: Options,
+    /// The original, the variants with a difference, and then the sites.
+    pub series: Vec<Series>,
+}
+
+/// The trials of one variant or site.
+#[derive(Clone, Debug)]
+pub struct Series {
+    /// The name in JSON and CSV.
+    pub name: String,
+    /// The difference from the original.
+    pub change: Option<Change>,
+    /// The site whose crash replaces the user's actions.
+    pub site: Option<Site>,
+    /// The plan.
+    pub plan: Plan,
+    /// The trials so far, by seed.
+    pub trials: Vec<Trial>,
+}
+
+impl Study {
+    /// Plans a study. It has no trials yet.
+    ///
+    /// # Errors
+    /// The run, or one of its variants, cannot be repeated with other seeds.
+    pub fn new(scenario: &Scenario, mut options: Options) -> Result<Self, Obstacle> {
+        let original = scenario.script.clone();
+        if !scenario.program.is_empty() {
+            return Err(Obstacle::UserServer);
+        }
+        if let Some(obstacle) = Obstacle::of(&original) {
+            return Err(obstacle);
+        }
+
+        let sites = original.settings.sites;
+        options.site.take_if(|position| *position >= sites.len());
+        options.changes.retain(|change| change.is_possible(&original.settings));
+        let own_plan = Plan::of(&original, *options.until.get_or_insert(scenario.end));
+
+        let site = sites.iter().copied().find(|site| Some(site.position()) == options.site);
+        let base = site.map_or_else(|| own_plan.clone(), |site| own_plan.for_site(&site));
+        let from = if site.is_some() { None } else { options.from };
+        let name = options.original_name(&base.settings());
+
+        let mut series = vec![Series::new(name, None, site, base.clone())];
+        for change in &options.changes {
+            let plan = base.with(*change, from);
+            if let Some(obstacle) = Obstacle::of(&plan.script) {
+                return Err(obstacle);
+            }
+            series.push(Series::new(change.to_string(), Some(*change), site, plan));
+        }
+        for site in sites.iter() {
+            series.push(Series::new(site.to_string(), None, Some(*site), own_plan.for_site(site)));
+        }
+        Ok(Self { original, options, series })
+    }
+
+    /// The original, and each variant with a difference.
+    #[must_use]
+    pub fn variants(&self) -> &[Series] {
+        &self.series[..=self.options.changes.len()]
+    }
+
+    /// The crash of each site.
+    #[must_use]
+    pub fn sites(&self) -> &[Series] {
+        &self.series[self.variants().len()..]
+    }
+
+    /// Takes over the trials of an earlier study wherever the plan is the same.
+    pub fn reuse(&mut self, earlier: &Self) {
+        for series in &mut self.series {
+            let same = earlier.series.iter().filter(|other| other.plan == series.plan);
+            if let Some(other) = same.max_by_key(|other| other.trials.len()) {
+                series.trials.clone_from(&other.trials);
+                series.trials.truncate(self.options.seeds as usize);
+            }
+        }
+    }
+
+    /// The number of trials that have been played, and that of all.
+    #[must_use]
+    pub fn progress(&self) -> (usize, usize) {
+        let played = self.series.iter().map(|series| series.trials.len()).sum();
+        (played, self.series.len() * self.options.seeds as usize)
+    }
+
+    /// The fragment that opens this study in the page, with the original just before its fault. None if the page or
+    /// a link cannot hold it.
+    #[must_use]
+    pub fn fragment(&self) -> Option<String> {
+        if self.options.seeds > Options::MAX_SEEDS_IN_PAGE {
+            return None;
+        }
+
+        let moment = Time(self.series[0].plan.fault.at.0 - 1);
+        let mut run = Run::new(&self.original);
+        while run.step(&self.original, moment).is_some() {
+            if run.world().record().number > scenario::limits::MAX_RECORDS {
+                return None;
+            }
+        }
+
+        let link = link::encode(&ShareLink::to(self.original.clone(), run.world())).ok()?;
+        Some(format!("{link};compare;{}", self.options.words().join(";")))
+    }
+}
+
+impl Series {
+    const fn new(name: String, change: Option<Change>, site: Option<Site>, plan: Plan) -> Self {
+        Self { name, change, site, plan, trials: Vec::new() }
+    }
+
+    /// The number of trials with this outcome.
+    #[must_use]
+    pub fn count(&self, outcome: Outcome) -> usize {
+        self.trials.iter().filter(|trial| trial.outcome == outcome).count()
+    }
+
+    /// The number of skipped trials.
+    #[must_use]
+    pub fn skipped(&self) -> usize {
+        self.trials.iter().filter(|trial| trial.is_skipped()).count()
+    }
+}

@@ -1,0 +1,42 @@
+//! The trials as CSV. No field needs quotes, apart from a name or an address that a user has chosen.
+
+use super::numbers::milliseconds;
+use crate::failover::{Measure, Series};
+
+/// The first line.
+#[must_use]
+pub fn csv_header() -> String {
+    format!("name,seed,outcome,faultAt,{},leader,link\n", Measure::ALL.map(Measure::id).join(","))
+}
+
+/// The line of one trial. `home` is the address of the playground, and may be empty.
+#[must_use]
+pub fn csv_row(series: &Series, position: usize, home: &str) -> String {
+    let trial = &series.trials[position];
+    let mut fields = vec![
+        quoted(&series.name),
+        series.plan.seed(position).to_string(),
+        trial.outcome.id().to_owned(),
+        milliseconds(trial.wait.from),
+    ];
+
+    for measure in Measure::ALL {
+        fields.push(match trial.value(measure) {
+            Some(count) if measure == Measure::NeedlessElections => count.to_string(),
+            Some(time) => milliseconds(time),
+            None => String::new(),
+        });
+    }
+
+    fields.push(trial.leader.map(|number| format!("S{number}")).unwrap_or_default());
+    fields.push(trial.fragment().map(|it| quoted(&format!("{home}#{it}"))).unwrap_or_default());
+    fields.join(",") + "\n"
+}
+
+fn quoted(field: &str) -> String {
+    if field.contains([',', '"']) {
+        format!("\"{}\"", field.replace('"', "\"\""))
+    } else {
+        field.to_owned()
+    }
+}

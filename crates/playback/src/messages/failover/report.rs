@@ -1,0 +1,246 @@
+//! Everything that the page, the CLI and a picture say about a study.
+
+use super::notes::{self, Note, Subject};
+use super::numbers::{grouped, rounded_time};
+use super::sentence;
+use crate::failover::{Distribution, Measure, Outcome, Series, Study};
+use crate::messages::change::change_names;
+use scenario::internal::typography::join;
+use scenario::{Language, say};
+
+/// The text in the place of a value that no trial has.
+const NONE: &str = "–";
+
+/// A study in words, as far as it has been played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Report {
+    /// The fault of the original, and its effect on writes.
+    pub answer: String,
+    /// The original's numbers of stuck and skipped trials.
+    pub counts: String,
+    /// True if both are zero.
+    pub have_all_resumed: bool,
+    /// The violations, which belong beside the answer.
+    pub violations: Vec<Note>,
+    /// The subject in which the variants differ.
+    pub subject: &'static str,
+    /// The heads of the cells of a row.
+    pub columns: [&'static str; 4],
+    /// The original, and each variant with a difference.
+    pub variants: Vec<Row>,
+    /// The crash of each site.
+    pub sites: Vec<Row>,
+    /// The curves of the variants.
+    pub plot: Plot,
+    /// The stuck and skipped trials, the needless elections, and the conditions of this study.
+    pub notes: Vec<Note>,
+    /// The sentences that close every report.
+    pub footer: String,
+}
+
+/// One variant or site in a table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// The name, without the table's subject.
+    pub name: String,
+    /// The share of trials that resumed, the median and the 99th percentile of the failover, and the write latency.
+    pub cells: [String; 4],
+    /// The needless elections, with the observed time.
+    pub needless: String,
+}
+
+/// The cumulative distributions of one measure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Plot {
+    /// The measure.
+    pub measure: Measure,
+    /// The meaning of the axes.
+    pub title: &'static str,
+    /// One curve for each variant.
+    pub curves: Vec<Curve>,
+    /// The end of the horizontal axis if no curve has a point.
+    pub default_end: u64,
+}
+
+/// The distribution of one variant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Curve {
+    /// The whole name of the variant.
+    pub name: String,
+    /// The values.
+    pub values: Distribution,
+}
+
+impl Report {
+    /// Describes a study.
+    #[must_use]
+    pub fn of(study: &Study, language: Language) -> Self {
+        let original = &study.series[0];
+        let names = Names::of(study, language);
+        let rows = study.series.iter().zip(&names.short);
+        let mut variants: Vec<Row> = rows.map(|(it, name)| Row::of(it, name, language)).collect();
+        let sites = variants.split_off(study.variants().len());
+
+        let mut violations = Vec::new();
+        let mut notes = Vec::new();
+        for (position, series) in study.series.iter().enumerate() {
+            // A selected site is both the first variant and a row of the sites.
+            if position >= variants.len() && series.plan == original.plan {
+                continue;
+            }
+            let name = if study.series.len() > 1 { Some(&*names.whole[position]) } else { None };
+            let subject = Subject { position, series, name, language };
+            violations.extend(subject.violations());
+            notes.extend(subject.unmeasured());
+            notes.extend(subject.needless_elections());
+        }
+        for text in notes::conditions(study, language) {
+            notes.push(Note { text, example: None });
+        }
+
+        let mut footer = Vec::from_iter(notes::no_needless_elections(study, language));
+        footer.push(say!(language, "trials-client").to_owned());
+        Self {
+            answer: sentence::answer(original, language),
+            counts: sentence::counts(original, language),
+            have_all_resumed: original.count(Outcome::Resumed) == original.trials.len(),
+            violations,
+            subject: names.subject,
+            columns: [
+                say!(language, "trials-column-resume"),
+                say!(language, "trials-column-median"),
+                "99%",
+                say!(language, "trials-column-latency"),
+            ],
+            variants,
+            sites,
+            plot: Plot::of(study, &names, language),
+            notes,
+            footer: join(footer),
+        }
+    }
+}
+
+/// The names of a study's series.
+struct Names {
+    subject: &'static str,
+    /// Each name below that subject: `1s..1.9s`.
+    short: Vec<String>,
+    /// Each name by itself: `Election timeout 1s..1.9s`.
+    whole: Vec<String>,
+}
+
+impl Names {
+    fn of(study: &Study, language: Language) -> Self {
+        let settings = study.series[0].plan.settings();
+        let changes = study.options.changes.iter();
+        let changes: Vec<_> = changes.map(|it| change_names(*it, &settings, language)).collect();
+
+        // Each rule is a subject of its own, although all are one setting.
+        let common = changes.first().filter(|(first, _)| {
+            study.options.has_one_subject() && changes.iter().all(|(other, _)| other == first)
+        });
+        let mut parts = vec![match common {
+            Some((subject, [own, _])) => (*subject, own.as_str()),
+            None => ("", say!(language, "compare-own")),
+        }];
+        parts.extend(changes.iter().map(|(subject, [_, other])| (*subject, other.as_str())));
+        parts.extend(study.sites().iter().map(|site| ("", site.name.as_str())));
+
+        let whole: Vec<String> = parts
+            .iter()
+            .map(|(subject, value)| format!("{subject} {value}").trim().to_owned())
+            .collect();
+        match common {
+            Some((subject, _)) if !subject.is_empty() => {
+                let short = parts.iter().map(|(_, value)| (*value).to_owned()).collect();
+                Self { subject, short, whole }
+            }
+            Some(_) | None => Self {
+                subject: say!(language, "trials-column-variant"),
+                short: whole.clone(),
+                whole,
+            },
+        }
+    }
+}
+
+impl Row {
+    fn of(series: &Series, name: &str, language: Language) -> Self {
+        let all = series.trials.len();
+        let resumed = series.count(Outcome::Resumed);
+        let skipped = series.skipped();
+        let share = if all == 0 {
+            NONE.to_owned()
+        } else if skipped == all {
+            say!(language, "trials-cell-unmeasured").to_owned()
+        } else if sentence::lacks_majority(series) {
+            say!(language, "trials-cell-no-majority").to_owned()
+        } else if resumed == all {
+            say!(language, "trials-cell-all").to_owned()
+        } else {
+            say!(
+                language,
+                "trials-cell-some",
+                count = grouped(resumed),
+                all = grouped(all - skipped)
+            )
+        };
+
+        let failover = Distribution::of(&series.trials, Measure::Failover);
+        let [median, slow] = [50, 99].map(|percent| match failover.percentile(percent) {
+            Some(time) => rounded_time(time),
+            None if failover.total == 0 => NONE.to_owned(),
+            None => say!(language, "trials-cell-stuck").to_owned(),
+        });
+        Self {
+            name: name.to_owned(),
+            cells: [share, median, slow, latencies(series)],
+            needless: notes::needless_rate(series, language),
+        }
+    }
+}
+
+/// The median write latency before and after the fault: `14 → 53 ms`.
+fn latencies(series: &Series) -> String {
+    let medians = [Measure::LatencyBefore, Measure::LatencyAfter]
+        .map(|measure| Distribution::of(&series.trials, measure).percentile(50));
+    if medians == [None, None] {
+        return NONE.to_owned();
+    }
+
+    let [before, after] = medians.map(|time| time.map_or_else(|| NONE.to_owned(), rounded_time));
+    let before = if after.ends_with(" ms") { before.trim_end_matches(" ms") } else { &before };
+    format!("{before} → {after}")
+}
+
+impl Plot {
+    fn of(study: &Study, names: &Names, language: Language) -> Self {
+        let measure = study.options.measure;
+        let mut curves = Vec::new();
+        for (series, name) in study.variants().iter().zip(&names.whole) {
+            let values = Distribution::of(&series.trials, measure);
+            curves.push(Curve { name: name.clone(), values });
+        }
+
+        let wait = study.series[0].plan.longest_wait().0;
+        let (title, default_end) = match measure {
+            Measure::Failover => (say!(language, "trials-plot-failover"), wait),
+            Measure::LatencyBefore => (say!(language, "trials-plot-before"), wait),
+            Measure::LatencyAfter => (say!(language, "trials-plot-after"), wait),
+            Measure::NeedlessElections => (say!(language, "trials-plot-needless"), 1),
+        };
+        Self { measure, title, curves, default_end }
+    }
+}
+
+/// The name of a measure.
+#[must_use]
+pub fn measure_name(measure: Measure, language: Language) -> &'static str {
+    match measure {
+        Measure::Failover => say!(language, "trials-measure-failover"),
+        Measure::LatencyBefore => say!(language, "trials-measure-before"),
+        Measure::LatencyAfter => say!(language, "trials-measure-after"),
+        Measure::NeedlessElections => say!(language, "trials-measure-needless"),
+    }
+}
