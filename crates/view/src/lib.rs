@@ -113,6 +113,9 @@ pub mod internal {
     pub use crate::text::{file_name, sources};
     pub use crate::tools::card::edit::{Editable, Editing};
     pub use crate::tools::card::view::{CardView, Subject};
+    pub use crate::tools::compare::trials::state::TrialsMsg;
+    pub use crate::tools::compare::trials::view::{StudyView, TrialProgress, TrialsView};
+    pub use crate::tools::compare::trials::worker::{TrialBatch, TrialTask};
     pub use crate::tools::find::question::answers::Answers;
     pub use crate::tools::find::question::state::SearchMsg;
     pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};

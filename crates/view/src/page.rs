@@ -13,6 +13,7 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::card::view::CardView;
+use crate::tools::compare::trials::view::TrialsView;
 use crate::tools::find::question::answers::Answers;
 use crate::tools::find::question::state::FIGURE_8;
 use crate::tools::import::view::LogReport;
@@ -99,6 +100,8 @@ pub struct Page {
     pub draft: Option<Rc<DraftView>>,
     /// The sites of the next run, while Settings is open.
     pub sites: Option<Rc<SitesView>>,
+    /// The comparison over many runs, while the lab has its tool open.
+    pub trials: Option<Rc<TrialsView>>,
     /// True if the timeline has its overview, its jumps and its zoom buttons.
     pub has_overview: bool,
     /// True if an embed could not open its run, and shows only the notice.
@@ -171,6 +174,7 @@ impl Page {
             note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
             draft: tools.draft,
             sites: tools.sites,
+            trials: tools.trials,
             has_overview: has_overview(store),
             has_no_run: store.embed_error().is_some(),
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),

@@ -39,7 +39,7 @@ const FILES: [&str; 30] = [
 ];
 
 /// The files in `tools`, which are downloaded with the tools, and apply after all others.
-const OF_TOOLS: [&str; 5] = ["drawer", "learning", "film", "own-log", "editor"];
+const OF_TOOLS: [&str; 6] = ["drawer", "learning", "film", "own-log", "editor", "trials"];
 
 /// The styles that only the tools need.
 pub(crate) fn of_tools() -> Outcome<String> {

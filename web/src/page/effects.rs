@@ -30,7 +30,7 @@ impl App {
             Effect::History(HistoryStep::Push) => self.fulfil(ctx, Request::Step, before),
             Effect::History(HistoryStep::Replace(_)) => self.follow_now(ctx),
             Effect::History(HistoryStep::Back) => ports::go_back(),
-            Effect::FollowLog(_) | Effect::Search(_) => {}
+            Effect::FollowLog(_) | Effect::Search(_) | Effect::Trials(_) => {}
             Effect::Screen(screen) => {
                 self.watch = None;
                 ports::fill_screen(screen == Screen::Present);

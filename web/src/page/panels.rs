@@ -231,6 +231,7 @@ impl App {
                 draft,
                 answers: self.page.asked.clone(),
                 sites: self.page.sites.clone(),
+                trials: self.page.trials.clone(),
                 offered,
                 language,
                 dispatch,

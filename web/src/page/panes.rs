@@ -3,9 +3,7 @@
 use crate::panel::{cluster, logs, roles, scrubber, timeline};
 use crate::ports;
 use view::geometry::Size;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
+use web_sys::Element;
 
 /// A panel that is drawn to its size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,10 +39,8 @@ pub(crate) struct Sizes {
 
 /// Watches the panels, and stops when it is dropped.
 pub(crate) struct Watch {
-    observer: Option<ResizeObserver>,
     elements: Vec<Element>,
-    /// The observer calls it as long as it lives.
-    _callback: Closure<dyn FnMut(js_sys::Array)>,
+    _observer: ports::SizeObserver,
 }
 
 impl Pane {
@@ -105,47 +101,22 @@ impl Sizes {
 impl Watch {
     /// Calls `measured` now and whenever a panel changes its size.
     pub(crate) fn new(playground: &Element, measured: impl Fn(Pane, Size) + 'static) -> Self {
-        let callback = Closure::new(move |entries: js_sys::Array| {
-            let unit = ports::unit();
-            for entry in entries.iter().filter_map(|entry| entry.dyn_into().ok()) {
-                let entry: ResizeObserverEntry = entry;
-                let name = entry.target().get_attribute("data-name");
-                let area = entry.content_rect();
-                let size = Size { width: area.width() / unit, height: area.height() / unit };
-                // Hidden panels keep their size: they are drawn as they will be seen.
-                if area.width() < 1.0 {
-                    continue;
-                }
-                if let Some(pane) =
-                    Pane::ALL.into_iter().find(|pane| Some(pane.name()) == name.as_deref())
-                {
-                    measured(pane, size);
-                }
-            }
-        });
         let elements: Vec<Element> = Pane::ALL
             .into_iter()
             .filter_map(|pane| ports::element(playground, pane.name()))
             .collect();
-        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
-        if let Some(observer) = &observer {
-            for element in &elements {
-                observer.observe(element);
+        let observer = ports::SizeObserver::new(&elements, move |element, size| {
+            let name = element.get_attribute("data-name");
+            if let Some(pane) = Pane::ALL.into_iter().find(|it| Some(it.name()) == name.as_deref())
+            {
+                measured(pane, size);
             }
-        }
-        Self { observer, elements, _callback: callback }
+        });
+        Self { elements, _observer: observer }
     }
 
     /// True if the watched panels are still those of the page.
     pub(crate) fn is_whole(&self) -> bool {
         self.elements.iter().all(|element| element.is_connected())
-    }
-}
-
-impl Drop for Watch {
-    fn drop(&mut self) {
-        if let Some(observer) = &self.observer {
-            observer.disconnect();
-        }
     }
 }

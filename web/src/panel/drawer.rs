@@ -9,7 +9,7 @@ use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
 use view::frame::{Annex, DrawerView};
-use view::internal::{Answers, DraftView, LogReport, SitesView};
+use view::internal::{Answers, DraftView, LogReport, SitesView, TrialsView};
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -111,6 +111,7 @@ pub(crate) struct Drawer {
     pub(crate) draft: Option<Rc<DraftView>>,
     pub(crate) answers: Option<Rc<Answers>>,
     pub(crate) sites: Option<Rc<SitesView>>,
+    pub(crate) trials: Option<Rc<TrialsView>>,
     /// The tools that can be opened.
     pub(crate) offered: &'static [Tool],
     pub(crate) language: Language,
@@ -142,6 +143,7 @@ impl Drawer {
             draft,
             answers: self.answers.as_deref(),
             sites: self.sites.as_deref(),
+            trials: self.trials.as_deref(),
         };
         let close = Msg::Drawer(DrawerMsg::Shut);
         html! {

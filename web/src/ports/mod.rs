@@ -9,6 +9,7 @@ mod files;
 mod focus;
 mod listener;
 mod png;
+mod size;
 mod storage;
 
 pub(crate) use address::*;
@@ -17,4 +18,5 @@ pub(crate) use files::*;
 pub(crate) use focus::*;
 pub(crate) use listener::*;
 pub(crate) use png::*;
+pub(crate) use size::*;
 pub(crate) use storage::*;

@@ -39,7 +39,7 @@ split!(
             let tools: Vec<Rc<dyn Tool>> = vec![
                 Rc::new(settings::Settings),
                 Rc::new(scenario::Scenario),
-                Rc::new(compare::Compare),
+                Rc::new(compare::Compare::default()),
                 Rc::new(status::Status),
                 Rc::new(find::Find::default()),
                 Rc::new(table::Table),
@@ -81,9 +81,11 @@ async fn load_shared(download: &'static str) -> Result<(), Failure> {
     downloads::lessons().await
 }
 
-/// Runs a search in a worker.
+/// Runs a search or trials in a worker.
 pub(crate) fn search(task: JsValue, send: &dyn Fn(JsValue) -> bool) {
-    if !find::question_worker::work(task.clone(), send) {
+    let is_done = compare::workers::work(task.clone(), send)
+        || find::question_worker::work(task.clone(), send);
+    if !is_done {
         find::workers::work(task, send);
     }
 }

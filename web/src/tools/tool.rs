@@ -6,7 +6,7 @@ use std::rc::Rc;
 use view::frame::{Annex, Content, Dialog, MenuView};
 use view::internal::{
     Answers, CardView, DraftView, EditorView, Effect, LogReport, Page, Sharing, SitesView,
-    StoryView,
+    StoryView, TrialsView,
 };
 use view::store::Store;
 use view::words::Language;
@@ -22,6 +22,7 @@ pub(crate) enum Slot<'a> {
         draft: Option<&'a DraftView>,
         answers: Option<&'a Answers>,
         sites: Option<&'a SitesView>,
+        trials: Option<&'a TrialsView>,
     },
     Dialog {
         dialog: &'a Dialog,

@@ -107,6 +107,12 @@ pub struct SavedView {
     pub window: (u64, u64),
     /// The text in the client's input.
     pub input: String,
+    /// The options of the comparison over many runs, as words of an address.
+    pub trials: Vec<String>,
+    /// The user's run, while one of its trials is open.
+    pub trial_origin: Option<Box<Visit>>,
+    /// The measured period on the timeline, as its word.
+    pub bracket: Option<String>,
 }
 
 impl Visit {
@@ -168,7 +174,13 @@ impl Visit {
     #[doc(hidden)]
     #[must_use]
     pub fn names_lesson(&self) -> bool {
-        self.lesson.is_some() || self.undo.iter().any(|(_, before)| before.names_lesson())
+        self.lesson.is_some()
+            || self.trial_origin().is_some_and(Self::names_lesson)
+            || self.undo.iter().any(|(_, before)| before.names_lesson())
+    }
+
+    fn trial_origin(&self) -> Option<&Self> {
+        self.view.as_ref()?.trial_origin.as_deref()
     }
 
     /// True if both show the same moment with other pins.
@@ -193,6 +205,7 @@ impl Visit {
             self.branches.iter().map(|it| it.link.len() + it.notes.as_ref().map_or(0, String::len));
         500 + self.fragment.len()
             + self.written.as_ref().map_or(0, |it| it.0.len())
+            + self.trial_origin().map_or(0, Self::bytes)
             + branches.sum::<usize>()
     }
 }

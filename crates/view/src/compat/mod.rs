@@ -44,9 +44,11 @@ impl Store {
         let request = |effect| match effect {
             Effect::Request(request) => Some(request),
             Effect::History(HistoryStep::Replace(true)) => Some(Request::Step),
-            Effect::History(_) | Effect::FollowLog(_) | Effect::Screen(_) | Effect::Search(_) => {
-                None
-            }
+            Effect::History(_)
+            | Effect::FollowLog(_)
+            | Effect::Screen(_)
+            | Effect::Search(_)
+            | Effect::Trials(_) => None,
         };
         self.dispatch(intent).into_iter().filter_map(request).collect()
     }

@@ -10,6 +10,7 @@ use crate::frame::{
 };
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path, place_labels};
+use playback::internal::failover::Period;
 use raft::{NodeId, Term};
 use sim::internal::Stamped;
 use sim::{Note, RoleKind, Sorted, Time};
@@ -18,6 +19,9 @@ use std::fmt::Write as _;
 const FONT: Font = Font::new(11.0).anchored(Anchor::Start);
 /// The least distance between two steps on a band.
 const STEP_WIDTH: f64 = 17.0;
+
+/// The height of the row for a measured period.
+const BRACKET_HEIGHT: f64 = 14.0;
 
 /// The timeline. Its shapes are listed from the back to the front.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,7 +42,7 @@ pub struct TimelineDrawing {
     pub markers: Vec<Shape>,
     /// A dot for each record with console output.
     pub console: Vec<(u64, Shape)>,
-    /// The numbered steps towards a violation.
+    /// The numbered steps towards a violation, and the bracket of a measured period.
     pub steps: Shape,
 }
 
@@ -53,7 +57,12 @@ impl TimelineDrawing {
         size: Size,
     ) -> Self {
         let scale = Scale::of(timeline.from, timeline.to, size.width);
-        let (tracks, other_tracks) = tracks_of(timeline, size.height);
+        let (mut tracks, other_tracks) = tracks_of(timeline, size.height);
+        let measured = if other_tracks.is_none() { facts.measured.as_ref() } else { None };
+        if measured.is_some() {
+            let lower = Tracks::of(tracks.count, size.height - BRACKET_HEIGHT);
+            tracks = Tracks { top: lower.top + BRACKET_HEIGHT, step: lower.step, ..tracks };
+        }
         let plot = Plot { scale, tracks };
 
         let mut runs = Vec::new();
@@ -70,6 +79,11 @@ impl TimelineDrawing {
         }
         runs.extend([plot.bands(&timeline.bands, facts), plot.flights(&timeline.flights)]);
 
+        let mut steps = plot.steps(violation.map_or(&[], |violation| &violation.steps));
+        if let Some((period, label)) = measured {
+            steps = Shape::group(vec![plot.bracket(*period, label), steps]);
+        }
+
         let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
         let printed = facts.console.chunk_by(|one, next| one.record == next.record);
         Self {
@@ -81,7 +95,7 @@ impl TimelineDrawing {
             playhead: plot.playhead(),
             markers: plot.markers(&timeline.markers),
             console: printed.map(|lines| plot.console_dot(lines)).collect(),
-            steps: plot.steps(violation.map_or(&[], |violation| &violation.steps)),
+            steps,
         }
     }
 }
@@ -122,6 +136,31 @@ impl Plot {
             .fill(Colour::Accent)
             .opacity(0.08)
             .marked(Mark::Divergence)
+    }
+
+    /// A bracket above the bands. Its label stands in it, or to its left if it is too short for that.
+    fn bracket(&self, period: Period, label: &str) -> Shape {
+        let [from, to] = [period.from, period.to].map(|time| self.scale.x(Time(time)));
+        if to < self.scale.left || from > self.scale.right() {
+            return Shape::group(Vec::new());
+        }
+
+        let left = from.max(self.scale.left);
+        let right = to.min(self.scale.right());
+        let y = self.tracks.above() + BRACKET_HEIGHT / 2.0;
+        let corners = [(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)];
+        let line = Shape::path(path(&corners.map(|(x, y)| Point::new(x, y))));
+
+        let font = Font::new(11.0).bold();
+        let width = font.width(label) + 8.0;
+        let fits = width + 12.0 < right - left;
+        let x =
+            if fits { (left + right) / 2.0 } else { (left - 2.0 - width / 2.0).max(width / 2.0) };
+        Shape::group(vec![
+            line.stroke(Colour::Accent, 1.5),
+            Shape::centred_rect(width, 12.0, 0.0).fill(Colour::Panel).at(Point::new(x, y)),
+            Shape::text(label, Point::new(x, y + 4.0), font, Colour::Accent),
+        ])
     }
 
     fn playhead(&self) -> Shape {

@@ -5,6 +5,7 @@ use super::marks::{Mark, isolated, network_faults};
 use super::motion::{Motion, Moving};
 use super::sites::SiteFacts;
 use crate::state::store::Store;
+use playback::internal::failover::{Period, bracket_label};
 use playback::internal::{Gaps, clusters, deciding_configuration};
 use playback::messages::is_usual;
 use raft::{NodeId, NodeSet};
@@ -39,6 +40,8 @@ pub struct Facts {
     pub paused_messages: Vec<Moving>,
     /// The recent console output of user servers, within the timeline's window.
     pub console: Vec<Stamped<Note>>,
+    /// The period that an open trial has measured, with its label.
+    pub measured: Option<(Period, String)>,
 }
 
 impl Facts {
@@ -62,7 +65,10 @@ impl Facts {
         if clusters.len() == 1 {
             clusters.clear();
         }
+
+        let bracket = store.compare.trials.shown_bracket(store.timeline());
         Self {
+            measured: bracket.map(|it| (it.period, bracket_label(it, store.language))),
             majority: majorities(world, &clusters, store.language),
             clusters,
             sites: SiteFacts::of(store),

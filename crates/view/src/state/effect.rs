@@ -5,6 +5,7 @@ use crate::state::learned::Learned;
 use crate::state::past::HistoryStep;
 use crate::state::staging::Screen;
 use crate::text::words::Language;
+use crate::tools::compare::trials::worker::TrialTask;
 use crate::tools::find::finder::Task;
 use crate::tools::find::question::worker::SearchTask;
 
@@ -46,4 +47,6 @@ pub enum Effect {
     Screen(Screen),
     /// Run this search about a moment in the place of an earlier one, or none.
     Search(Option<Box<SearchTask>>),
+    /// Play these trials in the place of earlier ones, or none.
+    Trials(Option<Box<TrialTask>>),
 }

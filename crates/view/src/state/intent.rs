@@ -5,6 +5,7 @@ use super::selection::CardEdit;
 use crate::state::msg::Msg;
 use crate::state::selection::CardSection;
 use crate::state::staging::Screen;
+use crate::tools::compare::trials::state::TrialsMsg;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::import::state::Load;
 use crate::tools::settings::state::SitesMsg;
@@ -120,6 +121,16 @@ pub enum Intent {
     /// A message about a question that the searches answer.
     #[doc(hidden)]
     Search(SearchMsg),
+    /// A message about the comparison over many runs.
+    #[doc(hidden)]
+    Trials(TrialsMsg),
+}
+
+#[doc(hidden)]
+impl From<TrialsMsg> for Intent {
+    fn from(msg: TrialsMsg) -> Self {
+        Self::Trials(msg)
+    }
 }
 
 impl From<Msg> for Intent {

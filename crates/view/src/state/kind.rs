@@ -6,6 +6,7 @@ use super::selection::CardEdit;
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::intent::Intent;
 use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
+use crate::tools::compare::trials::state::TrialsMsg;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::table::state::Edit;
 
@@ -128,6 +129,7 @@ impl Intent {
             Self::Press(_) | Self::SaveNote => CHANGES,
             Self::Edit(edit) => edit.class().draft().lab_only(),
             Self::Search(msg) => msg.class(),
+            Self::Trials(msg) => msg.class().lab_only(),
         }
     }
 }
@@ -295,6 +297,21 @@ impl SearchMsg {
             Self::Open | Self::Start(_) => RUN.draft(),
             Self::Progress(..) => RUN.background(),
             Self::Play(_) | Self::Figure8(_) => OPENS,
+        }
+    }
+}
+
+impl TrialsMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Resume | Self::Cancel | Self::Played(_) | Self::Failed => RUN.background(),
+            Self::ToggleChoices | Self::CopyLink | Self::SaveCsv => RUN,
+            Self::Show(_)
+            | Self::Plot(_)
+            | Self::FailSite(_)
+            | Self::FailSelectedSite
+            | Self::Remove(_) => RUN.draft(),
+            Self::Open(..) | Self::Return => OPENS,
         }
     }
 }

@@ -15,9 +15,9 @@ impl Window {
     /// The initial length in manual mode.
     pub(crate) const STEPS: Span = Span(16 * sim::internal::STEP.0);
     /// A microsecond is the world's smallest time.
-    const SHORTEST: Span = Span(1);
+    pub(crate) const SHORTEST: Span = Span(1);
     /// An hour.
-    const LONGEST: Span = Span(3_600_000_000);
+    pub(crate) const LONGEST: Span = Span(3_600_000_000);
 
     /// The initial length for a run with this long election timeout, or without one.
     pub(crate) fn usual(timeout: Option<Span>) -> Span {

@@ -5,6 +5,7 @@
 
 use super::card::inspector::Inspector;
 use super::card::view::CardView;
+use super::compare::trials::view::TrialsView;
 use super::find::question::answers::Answers;
 use super::import::view::LogReport;
 use super::scenario::view::DraftView;
@@ -27,6 +28,7 @@ pub(crate) struct Views {
     pub(crate) menu: Option<MenuView>,
     pub(crate) drawer: Option<Content>,
     pub(crate) sites: Option<Rc<SitesView>>,
+    pub(crate) trials: Option<Rc<TrialsView>>,
     pub(crate) draft: Option<Rc<DraftView>>,
     pub(crate) dialog: Option<Dialog>,
     pub(crate) editor: Option<Rc<EditorView>>,

@@ -9,8 +9,10 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::table::state::Edit;
+use playback::internal::failover::Bracket;
 use raft::NodeId;
 use scenario::Pin;
+use scenario::internal::is_study_option;
 use scenario::link::LinkError;
 
 /// Between the link and each word.
@@ -61,7 +63,7 @@ impl Store {
 
     /// The link to the beginning of the open lesson, on the chosen screen.
     pub(crate) fn link_to_beginning(&self) -> Option<String> {
-        if self.editor.is_some() || self.is_asking() {
+        if self.editor.is_some() || self.is_asking() || !self.trial_words().is_empty() {
             return None;
         }
         let mut words = self.pin_words();
@@ -123,6 +125,7 @@ impl Store {
             .drawer
             .tool
             .filter(|tool| !shows_lesson(tool) && !self.is_asking())
+            .filter(|tool| *tool != Tool::Compare || self.compare.trials.origin.is_none())
             .map(|tool| tool.id().to_owned());
         let mut words: Vec<String> = selected.into_iter().chain(tab).chain(tool).collect();
         if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
@@ -130,6 +133,7 @@ impl Store {
         }
         words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
         words.extend(self.search_word());
+        words.extend(self.trial_words());
         words.extend(self.pin_words());
         words.extend(run_word);
         words
@@ -143,10 +147,16 @@ impl Store {
         if words.iter().all(fits_stage) {
             self.enter(Screen::Stage);
         }
+        self.show_trial_words(words);
+
         let mut pins: Option<Vec<Pin>> = None;
-        for word in words.iter().filter(|word| *word != LAB) {
+        for word in words.iter().filter(|word| *word != LAB && !is_study_option(word)) {
             let word = word.as_str();
             if self.show_table_word(word) || self.show_step(word) {
+                continue;
+            }
+            if let Some(bracket) = Bracket::from_word(word) {
+                self.show_bracket(bracket);
                 continue;
             }
             if word == SECOND_RUN && self.play.pair().is_some_and(|pair| !pair.is_changed) {

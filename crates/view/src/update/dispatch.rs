@@ -247,6 +247,7 @@ impl Store {
             }
             Intent::Edit(_) => requests.extend(self.delegate(ToolId::Table, intent)),
             Intent::Search(_) => requests.extend(self.delegate(ToolId::Find, intent)),
+            Intent::Trials(_) => requests.extend(self.delegate(ToolId::Compare, intent)),
             // `admit` has replaced these.
             Intent::Press(_) | Intent::Advance => {}
         }

@@ -15,6 +15,7 @@ use crate::state::window::Window;
 use crate::tools::scenario::state::Draft;
 use crate::tools::table::state::Editor;
 use playback::internal::SavedView;
+use playback::internal::failover::Bracket;
 use playback::{Playback, Visit};
 use raft::NodeId;
 use scenario::Pin;
@@ -144,7 +145,7 @@ impl Store {
         self.history_step(views, tool, is_changed, continues_typing)
     }
 
-    /// True if a change leaves a run of the user's own. A link, a lesson and a new cluster can be opened
+    /// True if a change leaves a run of the user's own. A link, a lesson, a trial and a new cluster can be opened
     /// again, so they are not among the recent runs.
     fn is_work(&self, cause: Cause, label: &Label) -> bool {
         let script = self.timeline().branch().script();
@@ -155,7 +156,8 @@ impl Store {
         let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some())
             && (self.screen() != Screen::Lab
                 || !matches!(label, Label::Acts(_)) && !self.play.lesson_is_left());
-        !matches!(cause, Cause::Navigation | Cause::Reload) && !is_empty && !is_course
+        let is_trial = self.compare.trials.origin.is_some() && matches!(label, Label::Run);
+        !matches!(cause, Cause::Navigation | Cause::Reload) && !is_empty && !is_course && !is_trial
     }
 
     /// True if a later visit should offer to continue this run. The exercises keep user code themselves.
@@ -276,6 +278,9 @@ impl Store {
             speed: self.player.speed(),
             window: (self.window.from.0, self.window.length.0),
             input: self.console.input.clone(),
+            trials: self.compare.trials.words.clone(),
+            trial_origin: self.compare.trials.origin.clone(),
+            bracket: self.compare.trials.bracket.map(Bracket::word),
         }
     }
 
@@ -361,6 +366,8 @@ impl Store {
         }
         self.window = Window { from: Time(view.window.0), length: Span(view.window.1.max(1)) };
         self.console.type_in(view.input.clone());
+        self.compare.trials.origin.clone_from(&view.trial_origin);
+        self.compare.trials.bracket = view.bracket.as_deref().and_then(Bracket::from_word);
         if let Some(word) = &view.selection {
             self.selected.what = match Pin::of_option(word, self.timeline().world().all()) {
                 Some(Pin::Message(id)) => Some(Selection::Message(id)),
@@ -390,6 +397,7 @@ impl Store {
         let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
         self.drawer.tool = of_question.or(tools.find(|it| Some(it.id()) == view.tool.as_deref()));
         self.drawer.is_wide = view.is_wide;
+        self.resume_trials(view.trials.clone());
         self.dialogs.open =
             DIALOGS.iter().find(|it| Some(it.1) == view.dialog.as_deref()).map(|it| it.0);
     }

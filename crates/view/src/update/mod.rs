@@ -18,5 +18,6 @@ pub(crate) mod recent;
 pub(crate) mod runs;
 mod stage;
 mod toolbox;
+mod trials;
 mod undo;
 mod user_code;

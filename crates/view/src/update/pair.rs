@@ -18,13 +18,19 @@ impl Store {
         }
         self.name_pair();
         self.past.revision += 1;
-        self.drawer.tool = Some(Tool::Compare);
+        self.show_pair_tool();
         // Until the runs differ, the comparison has nothing to show.
         if let Some(difference) = self.play.find_difference()
             && now < difference
         {
             self.seek(difference);
         }
+    }
+
+    /// Opens the Compare tool with the two runs, also if it showed many.
+    pub(crate) fn show_pair_tool(&mut self) {
+        self.drawer.tool = Some(Tool::Compare);
+        self.compare.trials.words.clear();
     }
 
     /// The branch with the difference is named after it, until the user names it.
@@ -71,7 +77,7 @@ impl Store {
         }
         // Without a difference, the panel says so.
         if self.play.pair().is_some() {
-            self.drawer.tool = Some(Tool::Compare);
+            self.show_pair_tool();
         }
     }
 }

@@ -159,7 +159,7 @@ impl Store {
         play.leap_to(Time::ZERO + broke.since(BEFORE_IT_BREAKS));
         self.replace(play);
         self.name_pair();
-        self.drawer.tool = Some(Tool::Compare);
+        self.show_pair_tool();
         self.player.play_until(broke + AFTER_IT_BROKE);
     }
 
@@ -192,6 +192,7 @@ impl Store {
         self.foreign = old.foreign;
         self.drawer = old.drawer;
         self.find = old.find;
+        self.compare.trials = old.compare.trials.for_another_run();
         self.searches = old.searches.for_another_run();
     }
 

@@ -50,6 +50,8 @@ impl Store {
             tab: old.tab,
             selection: old.selection,
             window: old.window,
+            trial_origin: old.trial_origin,
+            bracket: old.bracket,
             dialog: None,
             ..current
         });

@@ -12,7 +12,7 @@ use scenario::{Word, say};
 use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::CardEdit;
-use view::internal::{CardSection, CardView, Subject};
+use view::internal::{CardSection, CardView, Subject, TrialsMsg};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -89,6 +89,9 @@ impl CardPanel {
                 <div class="card-sections">
                     if card.subject == Subject::Message {
                         { button("plain", say!(language, "pin"), Intent::PinSelected, dispatch) }
+                    }
+                    if card.offers_failover {
+                        { button("plain", say!(language, "trials-site-question"), TrialsMsg::FailSelectedSite, dispatch) }
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
                 </div>

@@ -1,18 +1,40 @@
 //! The Compare tab.
 
 pub(super) mod panel;
+mod plot;
+mod trials;
+pub(super) mod workers;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
+use crate::workers::Pool;
+use std::cell::RefCell;
 use view::frame::Content;
+use view::internal::Effect;
+use view::store::Store;
 use view::words::Language;
-use yew::Html;
+use yew::{Html, html};
 
-pub(super) struct Compare;
+#[derive(Default)]
+pub(super) struct Compare {
+    workers: RefCell<Option<Pool>>,
+}
 
 impl Tool for Compare {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Compare(view), .. } = slot else { return None };
-        Some(panel::compare(view, language, dispatch))
+        let Slot::Drawer { content: Content::Compare(view), trials, .. } = slot else {
+            return None;
+        };
+        let content = match trials {
+            Some(trials) => trials::compare(view, trials, language, dispatch),
+            None => panel::one_run(view, language, dispatch),
+        };
+        Some(html! { <div class="drawer-body compare">{ content }</div> })
+    }
+
+    fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {
+        if let Effect::Trials(task) = effect {
+            self.workers.replace(task.as_deref().map(|task| workers::start(task, dispatch)));
+        }
     }
 }

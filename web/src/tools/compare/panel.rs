@@ -85,8 +85,16 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
     }
 }
 
-/// The tool: differences to choose from, or the two runs.
-pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
+/// The two runs, or the differences from which to choose the second.
+pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
+    match &view.pair {
+        Some(pair) => runs(pair, language, dispatch),
+        None => choices(view, language, dispatch),
+    }
+}
+
+/// The differences to choose from, below the open one.
+pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, says): &(Change, String)| {
             let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(*change)));
@@ -100,15 +108,11 @@ pub(crate) fn compare(view: &CompareView, language: Language, dispatch: &Dispatc
         }
     };
     html! {
-        <div class="drawer-body compare">
-            if let Some(pair) = &view.pair {
-                { runs(pair, language, dispatch) }
-            } else {
-                if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
-                { for view.choices.iter().map(group) }
-                <p class="hint">{ say!(language, "compare-hint") }</p>
-            }
-        </div>
+        <>
+            if let Some(open) = &view.choosing { { choosing(open, language, dispatch) } }
+            { for view.choices.iter().map(group) }
+            <p class="hint">{ say!(language, "compare-hint") }</p>
+        </>
     }
 }
 

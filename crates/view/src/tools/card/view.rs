@@ -65,6 +65,8 @@ pub struct CardView {
     pub editable: Vec<Editable>,
     /// The open field.
     pub editing: Option<Editing>,
+    /// True if it leads to the failover times of its site.
+    pub offers_failover: bool,
 }
 
 impl CardView {
@@ -93,6 +95,7 @@ impl CardView {
                 return Some(Self {
                     actions: site::actions(store, position),
                     rows: site::round_trips(store, position),
+                    offers_failover: store.embedded.is_none(),
                     ..Self::of_state(Subject::Site, state?.clone())
                 });
             }
@@ -141,6 +144,7 @@ impl CardView {
             section_fields: Vec::new(),
             editable: Vec::new(),
             editing: None,
+            offers_failover: false,
         }
     }
 

@@ -1,6 +1,7 @@
-//! The Compare tab, which starts a second run and explains how it differs.
+//! The Compare tab, which starts a second run and explains how it differs, or plots the failover of many runs.
 
 pub(crate) mod state;
+pub(crate) mod trials;
 mod update;
 pub(crate) mod view;
 
@@ -9,8 +10,10 @@ use crate::frame::Content;
 use crate::state::choice::Tool;
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::store::{Effect, Handler, Request, Store};
 use crate::state::tool_id::ToolId;
+use std::rc::Rc;
+use trials::view::TrialsView;
 use view::CompareView;
 
 #[derive(Debug)]
@@ -22,10 +25,23 @@ impl Handler for Compare {
     }
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+        let msg = match intent {
+            Intent::Trials(msg) => return trials::update::handle(store, msg),
+            Intent::Msg(Msg::Drawer(msg)) => msg,
+            _ => return None,
+        };
+
         let comparison = store.compare.update(msg, store.play.now())?;
+        if store.compare.trials.study().is_some() {
+            trials::update::add_difference(store, comparison.change);
+            return Some(Request::Follow);
+        }
         store.start_comparison(comparison);
         None
+    }
+
+    fn after_message(&self, store: &mut Store) -> Option<Effect> {
+        trials::sync::sync(store)
     }
 }
 
@@ -34,5 +50,8 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Compare) {
         let view = CompareView::of(&store.compare, &store.play, store.language);
         views.drawer = Some(Content::Compare(view));
+        if store.embedded.is_none() {
+            views.trials = Some(Rc::new(TrialsView::of(store)));
+        }
     }
 }

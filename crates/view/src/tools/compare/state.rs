@@ -1,11 +1,13 @@
-//! The difference that is being chosen for a second run.
+//! The state of the Compare tool.
 
+use super::trials::state::TrialsState;
 use scenario::Change;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CompareState {
     /// The open form, if a difference is being chosen.
     pub(crate) choosing: Option<Choosing>,
+    pub(crate) trials: TrialsState,
 }
 
 /// The difference that is being chosen.

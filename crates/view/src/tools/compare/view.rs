@@ -90,11 +90,20 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
     Change::Setting(setting, other.unwrap_or(now))
 }
 
+/// The settings from which a difference starts. An open trial may have those of a variant.
+fn compared_settings(state: &CompareState, play: &Playback) -> Settings {
+    match state.trials.study() {
+        Some(study) => study.series[0].plan.settings(),
+        None => *play.timeline().world().settings(),
+    }
+}
+
 impl ChoosingView {
     pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Option<Self> {
         let open = state.choosing.as_ref()?;
-        let world = play.timeline().world();
-        let (subject, [_, other]) = change_names(open.change, world.settings(), language);
+        let settings = &compared_settings(state, play);
+        let is_study = state.trials.study().is_some();
+        let (subject, [_, other]) = change_names(open.change, settings, language);
         let acts = play.timeline().branch().script().acts.len();
         let value = match open.change {
             Change::Setting(setting, amount)
@@ -114,15 +123,19 @@ impl ChoosingView {
         Some(Self {
             title: say!(language, "compare-same", with = with.trim()),
             told: match acts {
+                _ if is_study => say!(language, "trials-same-seeds").to_owned(),
                 0 => say!(language, "compare-told-alone").to_owned(),
                 _ => say!(language, "compare-told", count = acts),
             },
             value,
             is_wrong: open.invalid.is_some(),
-            from: open.change.is_live().then(|| say!(language, "compare-from", clock = clock)),
+            from: if open.change.is_live() && !is_study {
+                Some(say!(language, "compare-from", clock = clock))
+            } else {
+                None
+            },
             is_from_start: open.is_from_start,
-            is_possible: open.invalid.is_none()
-                && !open.change.amounts(world.settings()).is_empty(),
+            is_possible: open.invalid.is_none() && !open.change.amounts(settings).is_empty(),
         })
     }
 }
@@ -130,8 +143,9 @@ impl ChoosingView {
 impl CompareView {
     pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Self {
         let pair = play.pair().and_then(|pair| PairView::of(play, language, pair));
+        let has_choices = pair.is_none() || state.trials.study().is_some();
         Self {
-            choices: if pair.is_none() { choices(play, language) } else { Vec::new() },
+            choices: if has_choices { choices(state, play, language) } else { Vec::new() },
             pair,
             choosing: ChoosingView::of(state, play, language),
         }
@@ -139,8 +153,12 @@ impl CompareView {
 }
 
 /// The differences that people ask for most: the mechanisms, the number of servers, real systems.
-fn choices(play: &Playback, language: Language) -> Vec<(&'static str, Vec<(Change, String)>)> {
-    let settings = play.timeline().world().settings();
+fn choices(
+    state: &CompareState,
+    play: &Playback,
+    language: Language,
+) -> Vec<(&'static str, Vec<(Change, String)>)> {
+    let settings = &compared_settings(state, play);
     let describe = |change: Change| {
         let (subject, [_, other]) = change_names(change, settings, language);
         (change, format!("{subject} {other}").trim().to_owned())
@@ -165,6 +183,13 @@ fn choices(play: &Playback, language: Language) -> Vec<(&'static str, Vec<(Chang
             profiles.map(|profile| describe(Change::Profile(profile))).collect(),
         ),
     ];
+
+    // The timers decide a failover.
+    if state.trials.study().is_some() {
+        let timers = rows(Section::Timing).filter(|row| row.bounds != Bounds::Switch);
+        let name = language.part("section", Section::Timing.id(), 0);
+        choices.insert(0, (name, timers.map(other).map(describe).collect()));
+    }
     choices.retain(|(_, changes)| !changes.is_empty());
     choices
 }

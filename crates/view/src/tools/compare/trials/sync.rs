@@ -1,0 +1,131 @@
+//! Keeps the results and the workers in line with the options and the user's run.
+
+use super::state::{Results, TrialsState, Work};
+use super::worker::{TrialBatch, TrialTask};
+use crate::state::choice::Tool;
+use crate::state::notice::Notice;
+use crate::state::store::{Effect, Store};
+use crate::state::tool_id::ToolId;
+use playback::internal::failover::{Options, Report, Study};
+use scenario::Language;
+use std::rc::Rc;
+
+/// Updates the results, and starts or stops the workers. They run only while their results are shown.
+pub(in crate::tools::compare) fn sync(store: &mut Store) -> Option<Effect> {
+    // The page drops the effects of a tool that it is still installing. The waiting message follows at once.
+    if store.toolbox.waiting.iter().any(|(id, _)| *id == ToolId::Compare) {
+        return None;
+    }
+
+    let is_shown = store.shown_tool() == Some(Tool::Compare)
+        && store.embedded.is_none()
+        && !store.compare.trials.words.is_empty();
+
+    // The moment that a link is still seeking can be the end of its scenario.
+    if is_shown && !store.is_on_its_way() {
+        update_study(store);
+    }
+    if let Some(results) = &mut store.compare.trials.results
+        && is_shown
+    {
+        results.update_report(store.language);
+    }
+    store.compare.trials.update_workers(is_shown)
+}
+
+/// Plans the study again if its options or its script have changed. Trials of an unchanged plan are kept.
+fn update_study(store: &mut Store) {
+    let state = &mut store.compare.trials;
+    let old = state.results.take();
+    let (scenario, written_end) = match state.origin.as_ref().and_then(|visit| visit.scenario()) {
+        Some(scenario) => (scenario, old.as_ref().and_then(|old| old.written_end)),
+        None => (store.play.scenario(), store.play.lesson().map(|lesson| lesson.scenario.end)),
+    };
+
+    let (mut options, invalid) = Options::from_words(&state.words);
+    if let Some(word) = invalid.first() {
+        store.notices.show(Notice::BadWord((*word).to_owned()));
+    }
+    if let Some(results) = old.as_ref().filter(|old| old.words == state.words) {
+        if results.script == scenario.script && results.written_end == written_end {
+            state.results = old;
+            return;
+        }
+        // These words were about the previous script.
+        if state.origin.is_none() {
+            options.until = None;
+        }
+    }
+
+    let mut study = Study::new(&scenario, options);
+    if let Ok(study) = &mut study {
+        state.words = study.options.words();
+        if let Some(Ok(old)) = old.map(|old| old.study) {
+            study.reuse(&old);
+        }
+    }
+    state.results = Some(Box::new(Results {
+        words: state.words.clone(),
+        script: scenario.script,
+        written_end,
+        study,
+        early: Vec::new(),
+        work: Work::Waiting,
+        report: None,
+    }));
+}
+
+impl TrialsState {
+    fn update_workers(&mut self, is_shown: bool) -> Option<Effect> {
+        if let Some(results) = &mut self.results
+            && let Ok(study) = &results.study
+        {
+            let (played, all) = study.progress();
+            let is_needed = is_shown && played < all;
+            match results.work {
+                Work::Waiting if is_needed => {
+                    results.work = Work::Running;
+                    results.early.clear();
+                    self.task_number += 1;
+                    self.has_workers = true;
+                    let task = TrialTask::new(self.task_number, study);
+                    return Some(Effect::Trials(Some(Box::new(task))));
+                }
+                Work::Running if is_needed => return None,
+                Work::Running => results.work = Work::Waiting,
+                Work::Waiting | Work::Cancelled | Work::Failed => {}
+            }
+        }
+
+        if core::mem::take(&mut self.has_workers) { Some(Effect::Trials(None)) } else { None }
+    }
+
+    /// Adds trials in the order of their seeds, so that the results do not depend on the workers.
+    pub(super) fn receive(&mut self, batch: TrialBatch) {
+        let Some(results) = &mut self.results else { return };
+        let Ok(study) = &mut results.study else { return };
+        if results.work != Work::Running || batch.number != self.task_number {
+            return;
+        }
+
+        results.early.push(batch);
+        while let Some(position) =
+            results.early.iter().position(|it| it.first == study.series[it.series].trials.len())
+        {
+            let batch = results.early.swap_remove(position);
+            study.series[batch.series].trials.extend(batch.trials);
+            results.report = None;
+        }
+    }
+}
+
+impl Results {
+    fn update_report(&mut self, language: Language) {
+        let is_current = self.report.as_ref().is_some_and(|(known, _)| *known == language);
+        if let Ok(study) = &self.study
+            && !is_current
+        {
+            self.report = Some((language, Rc::new(Report::of(study, language))));
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! The messages about many runs.
+
+use super::state::{TrialsMsg, Work};
+use crate::state::choice::{Place, Tool};
+use crate::state::notice::Notice;
+use crate::state::selection::Selection;
+use crate::state::store::{Request, Store};
+use playback::Playback;
+use playback::internal::failover::{Example, Measure, Options, Study, csv_header, csv_row};
+use scenario::link::{self, LinkError};
+use scenario::{Change, Run};
+use sim::Time;
+
+pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Option<Request> {
+    match msg {
+        TrialsMsg::Show(true) => show_many(store),
+        TrialsMsg::Show(false) => {
+            store.compare.choosing = None;
+            store.compare.trials.words.clear();
+        }
+        TrialsMsg::Resume => store.compare.trials.results.as_mut()?.work = Work::Waiting,
+        TrialsMsg::Cancel => store.compare.trials.results.as_mut()?.work = Work::Cancelled,
+        TrialsMsg::Failed => store.compare.trials.results.as_mut()?.work = Work::Failed,
+        TrialsMsg::Played(batch) => store.compare.trials.receive(batch),
+        TrialsMsg::Plot(measure) => change_options(store, |options| options.measure = measure),
+        TrialsMsg::FailSite(site) => change_options(store, |options| options.site = site),
+        TrialsMsg::FailSelectedSite => {
+            let Some(Selection::Site(position)) = store.selected.what else { return None };
+            show_many(store);
+            change_options(store, |options| options.site = Some(position));
+            return Some(Request::Focus(Place::Drawer));
+        }
+        TrialsMsg::ToggleChoices => {
+            store.compare.choosing = None;
+            store.compare.trials.shows_choices ^= true;
+        }
+        TrialsMsg::Remove(position) => change_options(store, |options| {
+            if position < options.changes.len() {
+                options.changes.remove(position);
+            }
+        }),
+        TrialsMsg::Open(example, measure) => open_trial(store, example, measure),
+        TrialsMsg::Return => return_to_origin(store),
+        TrialsMsg::CopyLink => match store.compare.trials.study()?.fragment() {
+            Some(fragment) => return Some(Request::Copy(format!("{}#{fragment}", store.address))),
+            None => store.notices.show(Notice::NoLink(LinkError::TooLong)),
+        },
+        TrialsMsg::SaveCsv => {
+            let text = csv(store.compare.trials.study()?, &store.address);
+            return Some(Request::Save("failover.csv".to_owned(), text));
+        }
+    }
+    None
+}
+
+/// Opens the tool with many runs. They keep the last options, and take over the difference of two compared runs.
+fn show_many(store: &mut Store) {
+    store.player.pause();
+    store.drawer.tool = Some(Tool::Compare);
+    store.compare.choosing = None;
+
+    let state = &mut store.compare.trials;
+    if !state.words.is_empty() {
+        return;
+    }
+    state.words = match &state.results {
+        Some(results) if results.study.is_ok() => results.words.clone(),
+        Some(_) | None => Options::default().words(),
+    };
+
+    if let Some(comparison) = store.play.pair().map(|pair| pair.comparison) {
+        change_options(store, |options| {
+            options.changes = vec![comparison.change];
+            options.from = comparison.from;
+        });
+    }
+}
+
+/// Adds a variant, in the place of the oldest if there are too many.
+pub(in crate::tools::compare) fn add_difference(store: &mut Store, change: Change) {
+    store.drawer.tool = Some(Tool::Compare);
+    store.compare.trials.shows_choices = false;
+    change_options(store, |options| {
+        options.changes.retain(|other| *other != change);
+        if options.changes.len() == Options::MAX_CHANGES {
+            options.changes.remove(0);
+        }
+        options.changes.push(change);
+        options.from = None;
+    });
+}
+
+fn change_options(store: &mut Store, change: impl FnOnce(&mut Options)) {
+    let words = &mut store.compare.trials.words;
+    let (mut options, _) = Options::from_words(words);
+    change(&mut options);
+    *words = options.words();
+}
+
+/// Replaces the run by a trial, through the same link that the CLI prints.
+fn open_trial(store: &mut Store, example: Example, measure: Measure) {
+    let series = store.compare.trials.study().and_then(|study| study.series.get(example.series));
+    let Some(trial) = series.and_then(|it| it.trials.get(example.trial)).cloned() else { return };
+
+    // The trials belong to the run without the difference.
+    if store.play.pair().is_some_and(|pair| pair.is_changed) {
+        store.turn_pair();
+    }
+    let origin =
+        store.compare.trials.origin.clone().unwrap_or_else(|| Box::new(store.play.visit()));
+    let link = trial.link.as_ref().and_then(|text| link::decode(text).ok());
+    let (Some(link), Some(_)) = (link, origin.scenario()) else {
+        return store.notices.show(Notice::NoLink(LinkError::TooLong));
+    };
+
+    store.open_run(Run::Link(Box::new(link)));
+    store.compare.trials.origin = Some(origin);
+
+    let bracket = trial.bracket(measure);
+    let time = match measure {
+        Measure::Failover => None,
+        Measure::LatencyBefore | Measure::LatencyAfter => bracket.map(|it| it.period.to),
+        Measure::NeedlessElections => trial.first_needless_election,
+    };
+    if let Some(time) = example.at.or(time.map(Time)) {
+        store.seek(time);
+    }
+    if let Some(bracket) = bracket {
+        store.show_bracket(bracket);
+    }
+}
+
+fn return_to_origin(store: &mut Store) {
+    let Some(origin) = store.compare.trials.origin.take() else { return };
+    match Playback::reloaded(&origin) {
+        Some(play) => {
+            store.replace(play);
+            store.show_notes();
+            store.window_shows_now();
+        }
+        None => store.open_fragment(&origin.fragment),
+    }
+}
+
+fn csv(study: &Study, address: &str) -> String {
+    let mut text = csv_header();
+    for series in &study.series {
+        for position in 0..series.trials.len() {
+            text += &csv_row(series, position, address);
+        }
+    }
+    text
+}

@@ -1,0 +1,151 @@
+//! The view model of many runs.
+
+use super::state::{TrialsMsg, Work};
+use crate::drawing::PlotPoint;
+use crate::state::choice::Theme;
+use crate::state::store::Store;
+use playback::internal::failover::{
+    Example, Measure, Options, Report, Study, exact_time, grouped, obstacle_reason,
+};
+use scenario::{Language, link, say};
+use std::rc::Rc;
+
+/// The part of the Compare tool that is about many runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TrialsView {
+    /// The label of its button: `1,000 runs`.
+    pub label: String,
+    /// True if the tool shows many runs.
+    pub is_on: bool,
+    /// The seed of the trial that is open in the place of the user's run.
+    pub open_seed: Option<u64>,
+    /// The reason why this run has no trials.
+    pub obstacle: Option<&'static str>,
+    /// The study.
+    pub study: Option<StudyView>,
+}
+
+/// A study, as far as it has been played.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StudyView {
+    /// The sentences, the tables and the curves.
+    pub report: Rc<Report>,
+    /// True once the original has a trial.
+    pub has_answer: bool,
+    /// The progress, while trials are missing.
+    pub progress: Option<TrialProgress>,
+    /// The position of the site whose crash is plotted.
+    pub site: Option<usize>,
+    /// The point of the open trial.
+    pub open_point: Option<PlotPoint>,
+    /// True if the list of differences is open.
+    pub shows_choices: bool,
+    /// True if there is room for another variant.
+    pub can_add: bool,
+    /// The theme of an exported plot.
+    pub theme: Theme,
+    first_seed: u64,
+}
+
+/// The progress of a study.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TrialProgress {
+    /// The number of trials so far.
+    pub played: usize,
+    /// The number of all.
+    pub all: usize,
+    /// The same in words, with the reason for a stop.
+    pub text: String,
+    /// True if workers are playing the rest.
+    pub is_running: bool,
+}
+
+impl TrialsView {
+    pub(in crate::tools::compare) fn of(store: &Store) -> Self {
+        let state = &store.compare.trials;
+        let (options, _) = Options::from_words(&state.words);
+        let obstacle = state.results.as_ref().and_then(|results| results.study.as_ref().err());
+        let seed = store.timeline().branch().script().seed;
+        Self {
+            label: say!(store.language, "trials-many", count = grouped(options.seeds as usize)),
+            is_on: !state.words.is_empty(),
+            open_seed: if state.origin.is_some() { Some(seed) } else { None },
+            obstacle: obstacle.map(|obstacle| obstacle_reason(*obstacle, store.language)),
+            study: StudyView::of(store),
+        }
+    }
+}
+
+impl StudyView {
+    fn of(store: &Store) -> Option<Self> {
+        let state = &store.compare.trials;
+        let study = state.study()?;
+        let results = state.results.as_ref()?;
+        let (_, report) = results.report.as_ref()?;
+        Some(Self {
+            report: Rc::clone(report),
+            has_answer: !study.series[0].trials.is_empty(),
+            progress: TrialProgress::of(study, results.work, store.language),
+            site: study.options.site,
+            open_point: if state.origin.is_some() {
+                open_point(store, study, report)
+            } else {
+                None
+            },
+            shows_choices: state.shows_choices,
+            can_add: study.options.changes.len() < Options::MAX_CHANGES,
+            theme: store.theme,
+            first_seed: study.original.seed,
+        })
+    }
+
+    /// The value and the seed of a point: `2.710 s with seed 756`.
+    #[must_use]
+    pub fn describe(&self, point: PlotPoint, language: Language) -> String {
+        let plot = &self.report.plot;
+        let (value, trial) = plot.curves[point.curve].values.points[point.rank];
+        let is_count = plot.measure == Measure::NeedlessElections;
+        let value = if is_count { value.to_string() } else { exact_time(value) };
+        let seed = self.first_seed.wrapping_add(trial as u64);
+        say!(language, "trials-point", value = value, seed = seed)
+    }
+
+    /// The message that opens the trial of a point.
+    #[must_use]
+    pub fn open(&self, point: PlotPoint) -> TrialsMsg {
+        let plot = &self.report.plot;
+        let (_, trial) = plot.curves[point.curve].values.points[point.rank];
+        TrialsMsg::Open(Example { series: point.curve, trial, at: None }, plot.measure)
+    }
+}
+
+/// The point whose trial has the script that is shown.
+fn open_point(store: &Store, study: &Study, report: &Report) -> Option<PlotPoint> {
+    let script = store.timeline().branch().script();
+    let position = usize::try_from(script.seed.wrapping_sub(study.original.seed)).ok()?;
+    let curve = study.variants().iter().position(|series| {
+        let text = series.trials.get(position).and_then(|trial| trial.link.as_ref());
+        text.is_some_and(|text| link::decode(text).is_ok_and(|link| link.script == *script))
+    })?;
+
+    let points = &report.plot.curves[curve].values.points;
+    let rank = points.iter().position(|(_, trial)| *trial == position)?;
+    Some(PlotPoint { curve, rank })
+}
+
+impl TrialProgress {
+    fn of(study: &Study, work: Work, language: Language) -> Option<Self> {
+        let (played, all) = study.progress();
+        if played == all {
+            return None;
+        }
+
+        let runs = say!(language, "trials-progress", count = grouped(played), all = grouped(all));
+        let text = match work {
+            Work::Waiting | Work::Running => runs,
+            Work::Cancelled => say!(language, "trials-cancelled", runs = runs),
+            Work::Failed => say!(language, "trials-failed", runs = runs),
+        };
+        Some(Self { played, all, text, is_running: matches!(work, Work::Waiting | Work::Running) })
+    }
+}

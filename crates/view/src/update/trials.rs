@@ -1,0 +1,60 @@
+//! The player's side of the comparison over many runs: its words in an address, and the measured period.
+
+use crate::state::choice::Tool;
+use crate::state::store::Store;
+use crate::state::tool_id::ToolId;
+use crate::state::window::Window;
+use crate::tools::compare::trials::state::TrialsMsg;
+use playback::internal::failover::Bracket;
+use scenario::internal::is_study_option;
+use sim::{Span, Time};
+
+impl Store {
+    /// Opens the Compare tool with many runs, if some of these words of an address are its options.
+    pub(super) fn show_trial_words(&mut self, words: &[String]) {
+        let mut options = words.to_vec();
+        options.retain(|word| is_study_option(word));
+
+        // The address decides, whatever was compared before it.
+        self.compare.trials.results = None;
+        self.compare.trials.words.clear();
+        if !options.is_empty() && self.embedded.is_none() {
+            self.drawer.tool = Some(Tool::Compare);
+            self.resume_trials(options);
+        }
+    }
+
+    /// Sets the options. If the tool has not arrived, a message waits for it and then starts the trials.
+    pub(super) fn resume_trials(&mut self, words: Vec<String>) {
+        self.compare.trials.words = words;
+        let is_shown =
+            self.drawer.tool == Some(Tool::Compare) && !self.compare.trials.words.is_empty();
+        if is_shown && self.toolbox.get(ToolId::Compare).is_none() {
+            self.delegate(ToolId::Compare, TrialsMsg::Resume);
+        }
+    }
+
+    /// The words of a shared link. That of an open trial shows the trial, and not a study of it.
+    pub(super) fn trial_words(&self) -> Vec<String> {
+        let trials = &self.compare.trials;
+        let mut words = Vec::new();
+        if self.drawer.tool == Some(Tool::Compare) && trials.origin.is_none() {
+            words.clone_from(&trials.words);
+        }
+        if let Some(bracket) = trials.shown_bracket(self.timeline()) {
+            words.push(bracket.word());
+        }
+        words
+    }
+
+    /// Marks a measured period on the timeline, and brings all of it into view.
+    pub(crate) fn show_bracket(&mut self, bracket: Bracket) {
+        self.compare.trials.bracket = Some(bracket);
+
+        let Span(length) = bracket.period.length();
+        let from = bracket.period.from.saturating_sub(length + length / 2);
+        let length = Span((bracket.period.to - from) * 5 / 4);
+        self.window =
+            Window { from: Time(from), length: length.clamp(Window::SHORTEST, Window::LONGEST) };
+    }
+}

@@ -1,0 +1,197 @@
+//! The plot of many runs. The pointer or the arrow keys select a point, and a click or Enter opens its run.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::button;
+use crate::panel::{presses, shape};
+use crate::ports::{self, SizeObserver};
+use scenario::say;
+use view::geometry::{Point, Round, Size};
+use view::internal::drawing::{PlotDrawing, PlotPoint};
+use view::internal::{StudyView, TrialsMsg};
+use view::words::Language;
+use web_sys::Element;
+use yew::prelude::*;
+
+const HEIGHT: f64 = 220.0;
+/// The room for the text beside a point.
+const CALLOUT: Size = Size { width: 230.0, height: 76.0 };
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) study: StudyView,
+    pub(super) language: Language,
+    pub(super) dispatch: Dispatch,
+}
+
+pub(super) enum Msg {
+    Resized(f64),
+    Point(MouseEvent),
+    Click(MouseEvent),
+    Key(KeyboardEvent),
+    Focus,
+    Leave,
+}
+
+pub(super) struct Plot {
+    element: NodeRef,
+    observer: Option<SizeObserver>,
+    size: Size,
+    selected: Option<PlotPoint>,
+}
+
+impl Component for Plot {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        let size = Size { width: 400.0, height: HEIGHT };
+        Self { element: NodeRef::default(), observer: None, size, selected: None }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.selected = self.selected.and_then(|it| it.within(&ctx.props().study.report.plot));
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Props { study, dispatch, .. } = ctx.props();
+        let before = (self.size, self.selected);
+        match msg {
+            Msg::Resized(width) => self.size.width = width,
+            Msg::Point(event) => self.selected = self.point_at(&event, study),
+            Msg::Click(event) => {
+                self.selected = self.point_at(&event, study);
+                if let Some(point) = self.selected {
+                    dispatch.emit(study.open(point));
+                }
+            }
+            Msg::Key(event) => {
+                let Some(point) = self.current(study) else { return false };
+                if presses(&event) {
+                    dispatch.emit(study.open(point));
+                } else {
+                    self.selected = point.after_key(&event.key(), &study.report.plot);
+                }
+            }
+            Msg::Focus => self.selected = self.current(study),
+            Msg::Leave => self.selected = None,
+        }
+        before != (self.size, self.selected)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if let Some(element) = self.element.cast::<Element>()
+            && is_first
+        {
+            let link = ctx.link().clone();
+            let resized =
+                move |_: &Element, size: Size| link.send_message(Msg::Resized(size.width));
+            self.observer = Some(SizeObserver::new(&[element], resized));
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { study, language, dispatch } = ctx.props();
+        let plot = &study.report.plot;
+        let drawing = PlotDrawing::new(plot, self.size);
+        let view_box = format!("0 0 {} {HEIGHT}", self.size.width.px());
+        let selected = self.selected.filter(|point| Some(*point) != study.open_point);
+        let rings =
+            study.open_point.iter().chain(&selected).map(|it| shape::draw(&drawing.ring(*it)));
+
+        let current = self.current(study);
+        let count = current.map_or(0, |point| plot.curves[point.curve].values.points.len());
+        let spoken = current.map(|point| {
+            format!("{}, {}", study.describe(point, *language), plot.curves[point.curve].name)
+        });
+
+        html! {
+            <div class="trials-plot" ref={&self.element}>
+                <svg
+                    viewBox={view_box.clone()}
+                    role="slider"
+                    tabindex="0"
+                    aria-label={say!(language, "trials-plot-keys")}
+                    aria-valuemin="0"
+                    aria-valuemax={count.to_string()}
+                    aria-valuenow={current.map_or(0, |point| point.rank + 1).to_string()}
+                    aria-valuetext={spoken}
+                    onmousemove={ctx.link().callback(Msg::Point)}
+                    onclick={ctx.link().callback(Msg::Click)}
+                    onmouseleave={ctx.link().callback(|_| Msg::Leave)}
+                    onfocus={ctx.link().callback(|_| Msg::Focus)}
+                    onblur={ctx.link().callback(|_| Msg::Leave)}
+                    onkeydown={on_key(ctx)}
+                >
+                    { shape::draw(&drawing.shape()) }
+                    <g>{ for rings }</g>
+                </svg>
+                <svg class="callouts" viewBox={view_box} role="presentation">
+                    if let Some(point) = study.open_point {
+                        { self.callout(drawing.place(point), html! {
+                            <>
+                                <b>{ say!(language, "trials-now-open", point = study.describe(point, *language)) }</b>
+                                { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+                            </>
+                        }) }
+                    }
+                    if let Some(point) = selected {
+                        { self.callout(drawing.place(point), study.describe(point, *language).into()) }
+                    }
+                </svg>
+            </div>
+        }
+    }
+}
+
+impl Plot {
+    /// The point from which the keys move.
+    fn current(&self, study: &StudyView) -> Option<PlotPoint> {
+        self.selected.or(study.open_point).or_else(|| PlotPoint::first(&study.report.plot))
+    }
+
+    fn point_at(&self, event: &MouseEvent, study: &StudyView) -> Option<PlotPoint> {
+        let area = self.element.cast::<Element>()?.get_bounding_client_rect();
+        let x = (f64::from(event.client_x()) - area.left()) / ports::unit();
+        let y = (f64::from(event.client_y()) - area.top()) / ports::unit();
+        PlotDrawing::new(&study.report.plot, self.size).nearest(Point::new(x, y))
+    }
+
+    /// A box below and to the right of a point, where its curve is not. The page's policy forbids inline styles, so
+    /// SVG places it.
+    fn callout(&self, point: Point, content: Html) -> Html {
+        let is_at_edge = point.x + CALLOUT.width > self.size.width;
+        let x = if is_at_edge { self.size.width - CALLOUT.width } else { point.x };
+        let is_low = point.y + CALLOUT.height > HEIGHT;
+        let y = if is_low { point.y - CALLOUT.height } else { point.y };
+
+        html! {
+            <foreignObject
+                x={x.px().to_string()}
+                y={y.px().to_string()}
+                width={CALLOUT.width.px().to_string()}
+                height={CALLOUT.height.px().to_string()}
+            >
+                <div
+                    xmlns="http://www.w3.org/1999/xhtml"
+                    class={classes!(is_at_edge.then_some("is-at-edge"), is_low.then_some("is-low"))}
+                >
+                    <p>{ content }</p>
+                </div>
+            </foreignObject>
+        }
+    }
+}
+
+/// The key handler. It must claim its keys at once, because the lab has other meanings for them.
+fn on_key(ctx: &Context<Plot>) -> Callback<KeyboardEvent> {
+    let report = ctx.props().study.report.clone();
+    ctx.link().batch_callback(move |event: KeyboardEvent| {
+        let moves = PlotPoint::first(&report.plot)?.after_key(&event.key(), &report.plot).is_some();
+        if event.alt_key() || event.meta_key() || !(moves || presses(&event)) {
+            return None;
+        }
+        event.prevent_default();
+        Some(Msg::Key(event))
+    })
+}

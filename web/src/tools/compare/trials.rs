@@ -1,0 +1,224 @@
+//! The comparison over many runs: its controls, its answer and its tables.
+
+use super::panel;
+use super::plot::Plot;
+use crate::dispatch::Dispatch;
+use crate::panel::button::{button, choice, on_click, sign_button};
+use crate::panel::select::select;
+use crate::panel::shape;
+use crate::ports;
+use scenario::say;
+use std::rc::Rc;
+use view::frame::CompareView;
+use view::internal::drawing::PlotDrawing;
+use view::internal::failover::{Measure, Note, Row, measure_name};
+use view::internal::{StudyView, TrialProgress, TrialsMsg, TrialsView};
+use view::words::Language;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The tool with its switch between one run and many.
+pub(super) fn compare(
+    view: &CompareView,
+    trials: &TrialsView,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let panel = trials.study.as_ref().map(|study| StudyPanel { study, language, dispatch });
+    let has_callout = trials.study.as_ref().is_some_and(|study| study.open_point.is_some());
+    html! {
+        <>
+            <div class="trials-bar">
+                <div class="seek">
+                    <div role="group">
+                        { choice("", say!(language, "trials-one"), !trials.is_on, TrialsMsg::Show(false), dispatch) }
+                        { choice("", trials.label.clone(), trials.is_on, TrialsMsg::Show(true), dispatch) }
+                    </div>
+                </div>
+                if let Some(panel) = &panel { { panel.controls() } }
+            </div>
+            if let (Some(seed), false) = (trials.open_seed, has_callout) {
+                <p class="trials-open">
+                    { say!(language, "trials-seed-open", seed = seed) }
+                    { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+                </p>
+            }
+            if let Some(panel) = &panel {
+                if panel.study.shows_choices { { panel::choices(view, language, dispatch) } }
+                { panel.results() }
+            } else if trials.is_on {
+                <p class="trials-answer" role="status">{ trials.obstacle.unwrap_or_default() }</p>
+            } else {
+                { panel::one_run(view, language, dispatch) }
+            }
+        </>
+    }
+}
+
+struct StudyPanel<'a> {
+    study: &'a StudyView,
+    language: Language,
+    dispatch: &'a Dispatch,
+}
+
+impl StudyPanel<'_> {
+    fn controls(&self) -> Html {
+        let Self { study, language, dispatch } = *self;
+        let measures = Measure::ALL.map(|it| (it, measure_name(it, language).into()));
+        let report = Rc::clone(&study.report);
+        let theme = study.theme;
+        let save_svg = move |_| {
+            let svg = picture::internal::plot_file(&report, theme, language);
+            ports::save("failover.svg", &svg, "image/svg+xml");
+        };
+
+        html! {
+            <>
+                { select(say!(language, "trials-measure"), &measures, study.report.plot.measure, TrialsMsg::Plot, dispatch) }
+                <button
+                    class="link trials-add"
+                    disabled={!study.can_add}
+                    aria-expanded={study.shows_choices.to_string()}
+                    onclick={on_click(dispatch, TrialsMsg::ToggleChoices)}
+                >
+                    <span aria-hidden="true">{ "≠ " }</span>
+                    { say!(language, "trials-add") }
+                </button>
+                <details class="trials-export">
+                    <summary>{ say!(language, "trials-export") }</summary>
+                    <div onclick={close_menu}>
+                        { button("plain", say!(language, "trials-copy"), TrialsMsg::CopyLink, dispatch) }
+                        <button class="plain" onclick={save_svg}>{ say!(language, "trials-svg") }</button>
+                        { button("plain", say!(language, "trials-csv"), TrialsMsg::SaveCsv, dispatch) }
+                    </div>
+                </details>
+            </>
+        }
+    }
+
+    fn results(&self) -> Html {
+        let Self { study, language, dispatch } = *self;
+        let report = &study.report;
+        let is_running = study.progress.as_ref().is_some_and(|it| it.is_running);
+        html! {
+            <div class="trials">
+                if let Some(progress) = &study.progress { { self.progress(progress) } }
+                <p class="trials-answer" role="status" aria-busy={is_running.to_string()}>
+                    if study.has_answer { { &report.answer } }
+                    if !report.have_all_resumed { { " " }{ &report.counts } }
+                </p>
+                <div class="trials-violations">{ for report.violations.iter().map(|it| self.note(it)) }</div>
+                <p class="hint">{ report.plot.title }</p>
+                <Plot study={study.clone()} {language} dispatch={dispatch.clone()} />
+                { self.table() }
+                <div>{ for report.notes.iter().map(|it| self.note(it)) }</div>
+                <p class="hint">{ &report.footer }</p>
+                <details class="hint">
+                    <summary>{ say!(language, "trials-method") }</summary>
+                    <p>{ say!(language, "trials-method-runs") }</p>
+                    <p>{ say!(language, "trials-method-measures") }</p>
+                    <p>{ say!(language, "trials-method-limits") }</p>
+                </details>
+            </div>
+        }
+    }
+
+    fn progress(&self, progress: &TrialProgress) -> Html {
+        let (label, msg) = if progress.is_running {
+            (say!(self.language, "download-cancel"), TrialsMsg::Cancel)
+        } else {
+            (say!(self.language, "trials-continue"), TrialsMsg::Resume)
+        };
+        html! {
+            <p class="trials-progress">
+                <progress aria-hidden="true" max={progress.all.to_string()} value={progress.played.to_string()} />
+                <span>{ &progress.text }</span>
+                { button("small", label, msg, self.dispatch) }
+            </p>
+        }
+    }
+
+    fn table(&self) -> Html {
+        let report = &self.study.report;
+        let variants = report.variants.iter().enumerate().map(|(it, row)| self.variant(it, row));
+        let sites = report.sites.iter().enumerate().map(|(it, row)| self.site(it, row));
+        html! {
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{ report.subject }</th>
+                        { for report.columns.map(|head| html! { <th scope="col">{ head }</th> }) }
+                    </tr>
+                </thead>
+                <tbody>{ for variants }</tbody>
+                if !report.sites.is_empty() {
+                    <tbody>
+                        <tr>
+                            <th scope="rowgroup" colspan="5">{ say!(self.language, "trials-column-site") }</th>
+                        </tr>
+                        { for sites }
+                    </tbody>
+                }
+            </table>
+        }
+    }
+
+    fn variant(&self, position: usize, row: &Row) -> Html {
+        let Self { study, language, dispatch } = *self;
+        let name = html! {
+            <>
+                <svg viewBox={format!("0 -4 {} 8", PlotDrawing::SWATCH_WIDTH)} aria-hidden="true">
+                    { shape::draw(&PlotDrawing::swatch(position)) }
+                </svg>
+                { &row.name }
+                { " " }
+                if let Some(change) = position.checked_sub(1) {
+                    { sign_button("plain", say!(language, "trials-remove"), "×", TrialsMsg::Remove(change), dispatch) }
+                } else if study.report.variants.len() > 1 {
+                    <small>{ say!(language, "trials-yours") }</small>
+                }
+            </>
+        };
+        table_row(name, row)
+    }
+
+    /// A site's row. Its button plots that site's crash, and then the run's own fault again.
+    fn site(&self, position: usize, row: &Row) -> Html {
+        let is_plotted = self.study.site == Some(position);
+        let msg = TrialsMsg::FailSite(if is_plotted { None } else { Some(position) });
+        table_row(choice("link", row.name.clone(), is_plotted, msg, self.dispatch), row)
+    }
+
+    fn note(&self, note: &Note) -> Html {
+        let label = say!(self.language, "trials-example");
+        html! {
+            <p class="hint">
+                { &note.text }
+                if let Some(example) = note.example {
+                    { " " }
+                    { button("link", label, TrialsMsg::Open(example, Measure::Failover), self.dispatch) }
+                }
+            </p>
+        }
+    }
+}
+
+fn table_row(name: Html, row: &Row) -> Html {
+    html! {
+        <tr>
+            <th scope="row">{ name }</th>
+            { for row.cells.iter().map(|cell| html! { <td>{ cell }</td> }) }
+        </tr>
+    }
+}
+
+/// Closes the menu in which a button was clicked, and returns the focus to its summary.
+fn close_menu(event: MouseEvent) {
+    let Ok(Some(menu)) = event.target_unchecked_into::<Element>().closest("details") else {
+        return;
+    };
+    drop(menu.remove_attribute("open"));
+    if let Some(summary) = menu.first_element_child() {
+        ports::focus(&summary);
+    }
+}

@@ -1,0 +1,37 @@
+//! The trials of a study, with a worker for each processor.
+
+use crate::dispatch::Dispatch;
+use crate::workers::{self, News, Pool};
+use std::rc::Rc;
+use view::internal::{TrialTask, TrialsMsg};
+use wasm_bindgen::JsValue;
+
+/// Starts the workers, which end when the pool is dropped.
+pub(super) fn start(task: &TrialTask, dispatch: &Dispatch) -> Pool {
+    let dispatch = dispatch.clone();
+    let on_news: Rc<dyn Fn(News)> = Rc::new(move |news| {
+        let batch = match news {
+            News::Message(batch) => serde_wasm_bindgen::from_value(batch).ok(),
+            News::Silent | News::Failed => None,
+        };
+        dispatch.emit(batch.map_or(TrialsMsg::Failed, TrialsMsg::Played));
+    });
+
+    let mut pool = Pool::new();
+    let count = workers::count() as usize;
+    for worker in 0..count {
+        let share = serde_wasm_bindgen::to_value(&task.share(worker, count));
+        pool.start(share.unwrap_or_default(), None, Rc::clone(&on_news));
+    }
+    pool
+}
+
+/// Plays a share of the trials. False if the task is of another kind.
+pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) -> bool {
+    let Ok(task) = serde_wasm_bindgen::from_value::<TrialTask>(task) else { return false };
+    if !task.run(&mut |batch| send(serde_wasm_bindgen::to_value(&batch).unwrap_or_default())) {
+        // Without an answer, the page would wait for ever.
+        send(JsValue::NULL);
+    }
+    true
+}

@@ -1,0 +1,84 @@
+// The comparison over many runs, by mouse, by keys and by touch.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { becomes, openPage, settles, together } from './support/browser.mjs';
+import { faults } from './support/faults.mjs';
+import { illegibleText } from './support/legible.mjs';
+
+const here = together();
+
+const SITES = `#scenario/${encodeURIComponent(`raft-scenario 1
+profile etcd-real
+site main S1 S2
+site backup S3
+rtt main backup 20ms
+at 0us timeout S3
+at 1s crash backup
+`)}`;
+
+async function open(t, fragment, options = {}) {
+  const watched = await openPage(here.browser, here.dist.url + fragment, options);
+  t.after(() => watched.close());
+  const { page } = watched;
+  return { watched, page, button: (name) => page.getByRole('button', { name, exact: true }) };
+}
+
+/** The table, once all trials are played. */
+const results = (page) => page.locator('.trials:not(:has(progress)) table').innerText();
+
+test('the slowest run opens by keyboard with its time, and survives a reload', async (t) => {
+  const { watched, page, button } = await open(t, `${SITES};compare;seeds.60`);
+  await button('Add a difference').click();
+  await page.getByRole('button', { name: /^≠ Election timeout/ }).click();
+  await page.getByRole('textbox', { name: 'Election timeout' }).fill('500ms..950ms');
+  await page.locator('.choosing .primary').click();
+  await page.getByRole('rowheader', { name: /500ms\.\.950ms/ }).waitFor();
+  const table = await results(page);
+  assert.match(table, /main\s+no majority/);
+
+  const plot = page.getByRole('slider', { name: /^Runs on the plot/ });
+  await plot.press('End');
+  await becomes(() => plot.getAttribute('aria-valuenow'), (rank) => rank === '60');
+  const [time] = (await plot.getAttribute('aria-valuetext')).split(' with seed');
+  await plot.press('Enter');
+  const bracket = page.locator('.timeline').getByText(`next write after ${time}`);
+  await bracket.waitFor();
+  assert.deepEqual(await faults(page), []);
+
+  await settles(page);
+  await watched.assertClean();
+  await page.reload();
+  await bracket.waitFor();
+  assert.equal(await results(page), table);
+  await button('Back to your run').click();
+  await bracket.waitFor({ state: 'detached' });
+  assert.equal(await results(page), table);
+
+  await page.getByText('Export', { exact: true }).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), button('Save the runs as CSV').click()]);
+  assert.equal((await readFile(await file.path(), 'utf8')).trim().split('\n').length, 1 + 4 * 60);
+});
+
+test('a site’s card starts the trials, and Cancel ends their workers', async (t) => {
+  const { watched, page, button } = await open(t, `${SITES};seeds.10000;site.1`);
+  await button('Cancel').click();
+  await button('What if a site fails?').click();
+  await page.getByText('If main crashes while it has the leader, no majority is left').waitFor();
+  await button('Cancel').click();
+  await page.getByText(/^Stopped after [\d,]+ of 30,000 runs$/).waitFor();
+  await becomes(() => page.workers().length, (count) => count === 0);
+  await watched.assertClean();
+});
+
+test('on a phone, a tap on the curve opens a run', async (t) => {
+  const phone = { width: 390, height: 664, hasTouch: true };
+  const { watched, page, button } = await open(t, `${SITES};compare;seeds.40;with.tikv-real`, phone);
+  await results(page);
+  assert.deepEqual(await page.evaluate(illegibleText), []);
+  await page.getByRole('slider', { name: /^Runs on the plot/ }).tap();
+  await button('Back to your run').tap();
+  await button('Back to your run').waitFor({ state: 'detached' });
+  await watched.assertClean();
+});
