@@ -92,6 +92,8 @@ struct Server<'a> {
 struct Outage<'a> {
     start: Line<'a>,
     end: Option<Line<'a>>,
+    /// The line from which most followers could not reach the old leader, if that was before the start.
+    lost_contact: Option<Line<'a>>,
     /// True if the previous leader kept acting as one.
     partial: bool,
     /// True if the period may have had a leader whom no line names.
@@ -250,6 +252,7 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
         Outage {
             start: line(trace, outage.start),
             end: outage.end.map(|(end, _)| line(trace, end)),
+            lost_contact: diagnosis::lost_contact(trace, outage).map(|quote| line(trace, quote)),
             partial: outage.is_partial,
             uncertain: outage.has_gap,
             elections: outage.elections,

@@ -7,6 +7,7 @@ mod diagnosis;
 mod doc_links;
 mod docs;
 mod emitters;
+mod etcd_outages;
 mod faults;
 mod free_form;
 mod outages;

@@ -8,7 +8,7 @@ use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
 use trace::Trace;
-use trace::internal::diagnosis::{findings, symptoms};
+use trace::internal::diagnosis::{findings, lost_contact, symptoms};
 use trace::internal::{Details, Finding, Opening, Outage, Status, Symptom};
 
 /// The diagnosis of one cluster.
@@ -119,6 +119,19 @@ fn length(outage: &Outage) -> Option<Span> {
     outage.end.map(|(end, _)| end.time.since(outage.start.time))
 }
 
+/// True if a period shows a short election, but nothing of the longer wait that came before it.
+fn is_only_election(trace: &Trace, outage: &Outage) -> bool {
+    let is_timeout = matches!(outage.opening, Opening::TimedOut | Opening::Election);
+    is_timeout
+        && outage.previous.is_some()
+        && !outage.is_partial
+        && !trace.is_unit_guessed()
+        && !trace.is_timeless()
+        && length(outage).is_some_and(|length| length < Span::ms(1_000))
+        && findings(outage).all(|it| it.symptom != Symptom::Transfer)
+        && lost_contact(trace, outage).is_none()
+}
+
 fn are_alike(one: &Outage, other: &Outage) -> bool {
     let covers = |one: &Outage, other: &Outage| {
         findings(one).all(|it| {
@@ -133,7 +146,7 @@ fn are_alike(one: &Outage, other: &Outage) -> bool {
 impl Period {
     /// Describes one period with its `max` most important symptoms.
     fn of(trace: &Trace, outage: &Outage, max: usize, language: Language) -> Self {
-        let (all, notes) = select(findings(outage).collect(), max, language);
+        let (all, mut notes) = select(findings(outage).collect(), max, language);
         let mut findings: Vec<Quoted> = all.iter().map(|it| quoted(trace, it, language)).collect();
         if all.iter().all(|it| it.quote.line != outage.shown_by.line) {
             let text = opening(trace, outage, language);
@@ -142,6 +155,10 @@ impl Period {
             });
             findings.insert(place, Quoted::of(trace, text, outage.shown_by, language));
         }
+        if is_only_election(trace, outage) {
+            notes.push(say!(language, "outage-only-election").to_owned());
+        }
+
         let lesson = lesson(trace, outage).and_then(lessons::find);
         let lesson = lesson.map(|it| (it.name, it.title(language)));
         Self { title: title(trace, outage, language), findings, lesson, notes }
@@ -185,8 +202,10 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
         None if is_only_server => say!(language, "outage-since-on", server = server, from = from),
         None => say!(language, "outage-since", from = from),
     }]);
+
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
-    if !trace.is_unit_guessed() && !trace.is_timeless() && outage.start.time < end {
+    let has_times = !trace.is_unit_guessed() && !trace.is_timeless();
+    if has_times && outage.start.time < end {
         let length = span(end.since(outage.start.time));
         // A follower notices a silent leader only after its election timeout.
         let began_earlier = outage.previous.is_some() && !outage.opening.is_confirmed();
@@ -196,6 +215,14 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
             length
         });
     }
+    if let Some(lost) = lost_contact(trace, outage)
+        && has_times
+    {
+        let time = span(end.since(lost.time));
+        let from = when(trace, lost.line, language);
+        lines.push(say!(language, "outage-from-contact", time = time, from = from));
+    }
+
     match outage.elections {
         0 => {}
         1 => lines.push(say!(language, "outage-elections.one").to_owned()),

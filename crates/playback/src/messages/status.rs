@@ -22,7 +22,9 @@ pub(super) fn status(trace: &Trace, language: Language) -> String {
     } else {
         lines.extend(causes.iter().map(|it| cause(it, language)));
     }
-    if let Some(losses @ [first, ..]) = diagnosis::repeated_losses(trace) {
+
+    let losses = diagnosis::repeated_losses(trace);
+    if let Some(first) = losses.first() {
         let time = when(trace, first.start.line, language);
         lines.push(say!(language, "log-status-unstable", count = losses.len(), time = time));
     }

@@ -6,7 +6,7 @@ use crate::cluster::event::Event;
 use crate::cluster::findings::{Quote, Scope, Statement, end_failures, end_requests};
 use crate::cluster::leaders::Leaders;
 use crate::cluster::log::KnownLog;
-use crate::cluster::outage::{Current, Outages};
+use crate::cluster::outage::{Current, Outages, add_late_symptom};
 use crate::cluster::proof::{Assumption, Proof, Sources};
 use crate::cluster::state::{Moment, State};
 use crate::cluster::story;
@@ -17,7 +17,7 @@ use crate::line::names::{Roster, Slot};
 use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
 use raft::{Index, Term};
-use sim::{RoleKind, Time};
+use sim::{RoleKind, Span, Time};
 
 /// The parts of a log that all clusters share.
 #[derive(Clone, Copy)]
@@ -157,6 +157,10 @@ impl Builder {
             let is_free_form = report.origin == Origin::General;
             Statement { symptom, error, quote, server, reporter, peer, leader, is_free_form }
         });
+        if let Some(statement) = &statement {
+            add_late_symptom(&mut trace.outages, statement, Span::ms(report.took_ms.into()));
+        }
+
         let followed = report.named_leader().and_then(|it| self.roster.id(it));
         let period = self.outages.findings(&mut trace.outages);
         for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {

@@ -9,13 +9,14 @@
 //! the last silence of ten minutes.
 
 use crate::cluster::elections::{Elections, is_campaigning};
-use crate::cluster::findings::{Finding, Quote, end_failures};
+use crate::cluster::findings::{Finding, Quote, Scope, Statement, end_failures};
 use crate::cluster::state::{Moment, State};
 use crate::format::symptom::Symptom;
 use crate::line::report::{Basis, Report};
+use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
-use sim::{RoleKind, Time};
+use sim::{RoleKind, Span, Time};
 
 /// A period without a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +43,8 @@ pub struct Outage {
     pub elections: u32,
     /// The symptoms during the period and shortly before it.
     pub findings: Vec<Finding>,
+    /// The connections that had failed before the period.
+    pub(crate) disconnects: Vec<Disconnect>,
     /// The last time at which a server became a follower in a way that a new leader can cause.
     pub(super) followed: Option<Time>,
     /// The last time at which a line showed that the previous leader may still lead, or lead again.
@@ -50,6 +53,16 @@ pub struct Outage {
     pub(super) last_election: Option<Time>,
     /// The last time at which a server campaigned, stopped or started.
     disturbed: Time,
+}
+
+/// One server's failure to reach a peer, as it stood when a period began.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Disconnect {
+    pub(crate) peer: String,
+    /// The first line that shows it.
+    pub(crate) quote: Quote,
+    /// True if the peer was seen again.
+    pub(crate) is_over: bool,
 }
 
 impl Outage {
@@ -119,6 +132,26 @@ const LONG_SILENCE: u64 = 600_000_000;
 
 fn open(all: &mut [Outage]) -> Option<&mut Outage> {
     all.last_mut().filter(|it| it.end.is_none())
+}
+
+/// Adds a slow operation to the ended periods during which it ran. A server logs it only once it has completed.
+pub(super) fn add_late_symptom(all: &mut [Outage], statement: &Statement<'_>, took: Span) {
+    let ended = all.iter_mut().rev().filter_map(|outage| Some((outage.end?.0.time, outage)));
+    for (_, outage) in ended.take_while(|(end, _)| *end + took > statement.quote.time) {
+        statement.add_to(&mut outage.findings, Scope::Period);
+    }
+}
+
+fn disconnects(findings: &[Finding], now: Time) -> Vec<Disconnect> {
+    let mut all = Vec::new();
+    for finding in findings.iter().filter(|it| it.symptom == Symptom::Unreachable) {
+        if let Some(peer) = finding.peer.clone()
+            && finding.may_last_until(now)
+        {
+            all.push(Disconnect { peer, quote: finding.quote, is_over: finding.is_over });
+        }
+    }
+    all
 }
 
 impl Outages {
@@ -250,7 +283,8 @@ impl Outages {
                 open.end = gives_up.then_some((quote, leader.place));
             }
         } else if let Some(opening) = opening {
-            all.push(self.begin(opening, now, quote));
+            let last_end = all.last().and_then(|last| last.end).map(|(end, _)| end.time);
+            all.push(self.begin(opening, now, quote, last_end));
         }
         self.note_elections(all, report, (old, now));
     }
@@ -282,16 +316,18 @@ impl Outages {
     }
 
     /// Starts a period, with the recent symptoms that still matter.
-    fn begin(&mut self, opening: Opening, now: &Moment, quote: Quote) -> Outage {
+    fn begin(
+        &mut self,
+        opening: Opening,
+        now: &Moment,
+        quote: Quote,
+        last_end: Option<Time>,
+    ) -> Outage {
         let mut findings = core::mem::take(&mut self.recent);
-        // Earlier vote requests belong to an election that is over.
-        let is_vote = |it: &Finding| it.symptom == Symptom::Asked || it.symptom.is_answer();
-        findings.retain(|it| !is_vote(it) || it.last.line == quote.line);
-        // A higher term ends a leadership at once, so an older one was the winner's.
-        let is_higher =
-            |it: &Finding| matches!(it.symptom, Symptom::HigherVote | Symptom::HigherTerm);
-        findings.retain(|it| !is_higher(it) || now.time.0 <= it.last.time.0 + OUTLIVES);
+        let disconnects = disconnects(&findings, now.time);
+        findings.retain(|it| !self.is_unrelated(it, quote, last_end));
         findings.retain_mut(|it| it.narrow(now.time));
+
         Outage {
             start: quote,
             since: quote,
@@ -304,10 +340,33 @@ impl Outages {
             has_gap: false,
             elections: 0,
             findings,
+            disconnects,
             followed: None,
             named: None,
             last_election: None,
             disturbed: now.time,
+        }
+    }
+
+    /// True if a symptom before a period is about something else. `last_end` is the end of the previous period.
+    fn is_unrelated(&self, finding: &Finding, start: Quote, last_end: Option<Time>) -> bool {
+        let symptom = finding.symptom;
+        let time = finding.last.time;
+        let is_old = time.0 + OUTLIVES < start.time.0;
+
+        if symptom == Symptom::Asked || symptom.is_answer() {
+            // Earlier vote requests belong to an election that is over.
+            finding.last.line != start.line
+        } else if symptom.is_rejection() {
+            // So do the refusals of its last requests.
+            is_old && last_end.is_some_and(|end| time.0 <= end.0 + OUTLIVES)
+        } else if symptom == Symptom::Slow {
+            // A follower's delay that is over cannot have cost the leader its office.
+            let leader = self.leader.and_then(|leader| leader.server);
+            is_old && leader.zip(finding.server).is_some_and(|(leader, server)| leader != server)
+        } else {
+            // A higher term ends a leadership at once, so an older one was the winner's.
+            is_old && matches!(symptom, Symptom::HigherVote | Symptom::HigherTerm)
         }
     }
 

@@ -12,9 +12,10 @@ pub use missing::{Missing, lacks_roles, missing};
 pub use notable::{findings, symptoms};
 pub use servers::{ServerRow, servers};
 
-use crate::cluster::findings::Finding;
-use crate::cluster::outage::Outage;
+use crate::cluster::findings::{Finding, Quote};
+use crate::cluster::outage::{Opening, Outage};
 use crate::cluster::trace::Trace;
+use alloc::vec::Vec;
 use sim::Span;
 
 /// The leaderless period that continues at the end of the log.
@@ -40,14 +41,46 @@ pub fn refusals<'a>(trace: &'a Trace, one: &'a Finding) -> impl Iterator<Item = 
     })
 }
 
-/// The losses of the leader in the last five minutes, if there were three or more.
+/// The line from which most of the followers could not reach the old leader, if that was before a period's start.
+/// They notice a closed connection at once, but campaign only after their election timeout.
 #[must_use]
-pub fn repeated_losses(trace: &Trace) -> Option<&[Outage]> {
+pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
+    if outage.is_partial || outage.has_gap {
+        return None;
+    }
+    let leader = trace.leaders.get(outage.previous?)?;
+    let elected_at = trace.moment(leader.record)?.time;
+    let id = trace.names.iter().find(|(_, name)| *name == leader.server).map(|(id, _)| *id);
+
+    // A leader that restarts at once has been seen again, but has not led since its previous line.
+    let life = id.map_or(&[][..], |id| trace.life(id));
+    let last_line = life[..life.partition_point(|it| it.time < outage.start.time)].last();
+    let silent_since = if outage.opening == Opening::Stopped { last_line } else { None };
+
+    let mut quotes = Vec::new();
+    for disconnect in outage.disconnects.iter().filter(|it| it.peer == leader.server) {
+        let time = disconnect.quote.time;
+        let lasts = !disconnect.is_over || silent_since.is_some_and(|line| time >= line.time);
+        if lasts && time >= elected_at && time < outage.start.time {
+            quotes.push(disconnect.quote);
+        }
+    }
+    sim::ascend(&mut quotes, |quote| quote.time);
+
+    let followers = trace.names.len() - usize::from(id.is_some());
+    quotes.get(followers / 2).copied()
+}
+
+/// The losses of the leader in the last five minutes; empty unless there were three or more.
+#[must_use]
+pub fn repeated_losses(trace: &Trace) -> Vec<&Outage> {
     const WINDOW: Span = Span::ms(300_000);
     const MIN_LOSSES: usize = 3;
     let all = &trace.outages;
     let recent = &all[all.partition_point(|it| it.start.time + WINDOW < trace.end())..];
-    // The period before the first leader is no loss of one.
-    let losses = if recent.first()?.previous.is_none() { &recent[1..] } else { recent };
-    if losses.len() < MIN_LOSSES { None } else { Some(losses) }
+
+    // Neither the period before the first leader is a loss, nor one in which the leader stayed.
+    let losses: Vec<_> =
+        recent.iter().filter(|it| it.previous.is_some() && !it.is_partial).collect();
+    if losses.len() < MIN_LOSSES { Vec::new() } else { losses }
 }

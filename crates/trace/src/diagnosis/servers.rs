@@ -3,10 +3,11 @@
 use super::notable::current;
 use crate::cluster::findings::{Finding, Quote};
 use crate::cluster::trace::Trace;
+use crate::format::symptom::Symptom;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::RoleKind;
+use sim::{RoleKind, Span};
 
 /// The most lines of a server among which its last timestamp is sought.
 const MAX_UNDATED: usize = 8;
@@ -34,7 +35,10 @@ pub struct ServerRow<'a> {
 #[must_use]
 pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
     let mut failures = current(trace);
-    failures.retain(|it| it.is_unanswered() && it.may_last_until(trace.end()));
+    failures.retain(|it| {
+        it.is_unanswered() && it.may_last_until(trace.end()) && !has_arrived(trace, it)
+    });
+
     let leader = trace.leaders.last().map(|it| it.server.as_str());
     let peers = failures.iter().filter_map(|it| it.peer.as_deref());
     let mut names: Vec<&str> = trace.names.iter().map(|(_, name)| name.as_str()).collect();
@@ -44,6 +48,18 @@ pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
         }
     }
     names.into_iter().map(|name| row(trace, name, &failures)).collect()
+}
+
+/// True if the peer has logged the last of these vote requests. It then chose not to answer, as etcd's voters do
+/// while they have a leader.
+fn has_arrived(trace: &Trace, requests: &Finding) -> bool {
+    const CLOCK_SKEW: Span = Span::ms(500);
+    requests.symptom == Symptom::Asked
+        && trace.symptoms.iter().any(|refusal| {
+            refusal.symptom.is_rejection()
+                && (&refusal.reporter, &refusal.peer) == (&requests.peer, &requests.reporter)
+                && refusal.last.time + CLOCK_SKEW >= requests.last.time
+        })
 }
 
 fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerRow<'a> {

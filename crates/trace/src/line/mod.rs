@@ -253,6 +253,9 @@ impl Reader {
         self.unit = values.unit.or(self.unit);
         self.is_paxos |= values.is_paxos;
         self.is_simulated |= values.is_simulated;
+
+        // The sentences in our own trace only repeat its fields.
+        let print = if self.is_simulated && !is_prose { None } else { print };
         if let Some(servers) = values.servers.and_then(Value::elements) {
             return self.read_all(line, values, servers);
         }
@@ -419,6 +422,7 @@ impl Reader {
             origin: values.origin,
             symptom: values.symptom,
             error: values.error,
+            took_ms: symptom::took_ms(values.symptom, line.text),
             peer,
             follows_reset: false,
         };

@@ -45,6 +45,8 @@ pub(crate) struct Report {
     pub(crate) origin: Origin,
     pub(crate) symptom: Option<Symptom>,
     pub(crate) error: Option<ConnectionError>,
+    /// The milliseconds that a slow operation took before this line; 0 if none are stated.
+    pub(crate) took_ms: u32,
     /// The other server in the symptom.
     pub(crate) peer: Option<Slot>,
     /// True if the file was truncated before this line, so that the program may have been run again.

@@ -3,6 +3,7 @@
 use crate::format::pattern::{Capture, Captured};
 use crate::format::symptom::Symptom;
 use crate::line::context::record;
+use crate::text::duration::stated_milliseconds;
 use crate::text::scan::{Pairs, Value};
 use crate::text::words::is_number;
 use alloc::vec::Vec;
@@ -62,6 +63,11 @@ pub(super) fn of(captured: &Captured<'_>) -> Option<Symptom> {
     let is_behind =
         symptom == Symptom::Rejected && numbers(Capture::PeerLast) < numbers(Capture::Last);
     Some(if is_behind { Symptom::RejectedLog } else { symptom })
+}
+
+/// The duration of the slow operation that a line reports; otherwise 0.
+pub(super) fn took_ms(symptom: Option<Symptom>, line: &str) -> u32 {
+    if symptom == Some(Symptom::Slow) { stated_milliseconds(line).unwrap_or(0) } else { 0 }
 }
 
 /// The servers that the fields of a line name.

@@ -1,6 +1,7 @@
 //! The text of a file: its words, values, names of fields, times and headings.
 
 pub(crate) mod date;
+pub(crate) mod duration;
 pub(crate) mod field;
 pub(crate) mod heading;
 pub(crate) mod path;
