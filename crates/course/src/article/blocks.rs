@@ -42,6 +42,11 @@ pub(crate) enum Kind {
         scenario: String,
         caption: Text,
     },
+    /// The failover times of a scenario file over many seeds.
+    Plot {
+        file: String,
+        caption: Text,
+    },
     /// The start of a fold, with its label.
     Fold(Text),
     /// The end of a fold.

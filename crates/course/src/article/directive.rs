@@ -19,13 +19,17 @@ pub(super) fn parse(head: &str, text: Text) -> Outcome<Directive> {
         ["step", lesson, step] => {
             Kind::Step { lesson: Some(lesson.to_owned()), number: number(step)?, caption: text }
         }
+        ["plot", _, ..] => {
+            let (_, file) = head.trim().split_once(char::is_whitespace).unwrap_or_default();
+            Kind::Plot { file: file.trim().to_owned(), caption: text }
+        }
         ["anchor", step] if !has_text => Kind::Anchor(number(step)?),
         ["question", step] if !has_text => Kind::Question(number(step)?),
         ["fold"] if has_text => Kind::Fold(text),
         ["end"] if !has_text => Kind::End,
         ["caption"] if has_text => return Ok(Directive::Caption(text)),
         _ => {
-            let expected = "{{step 1: CAPTION}}, {{anchor 1}}, {{question 1}}, {{caption: TEXT}}, {{fold: LABEL}} or {{end}}";
+            let expected = "{{step 1: CAPTION}}, {{anchor 1}}, {{question 1}}, {{caption: TEXT}}, {{plot FILE: CAPTION}}, {{fold: LABEL}} or {{end}}";
             return Err(format!("expected {expected}, found {:?}", head.trim()));
         }
     };

@@ -38,6 +38,7 @@ fn outline(article: &Article) -> Vec<(String, usize)> {
             Kind::Run { options, scenario, caption } => {
                 format!("raft {options} {scenario} with {}", shape(caption))
             }
+            Kind::Plot { file, caption } => format!("plot {file} with {}", shape(caption)),
             Kind::Fold(_) => "a fold".to_owned(),
             kind @ (Kind::Anchor(_) | Kind::Question(_) | Kind::End) => format!("{kind:?}"),
         };

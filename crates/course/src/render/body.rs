@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::links::markup;
 use super::prose::{answer, with_servers};
-use super::{figure, runs, sources, terms};
+use super::{figure, plot, runs, sources, terms};
 use crate::Outcome;
 use crate::article::{Block, Heading, Kind, Text};
 use crate::lesson::Lesson;
@@ -74,6 +74,9 @@ impl Renderer<'_> {
                     @if let Some(caption) = self.caption(caption)? { figcaption { (caption) } }
                 }
             }),
+            Kind::Plot { file, caption } => {
+                plot::figure(file, self.caption(caption)?, context).map_err(located)
+            }
             Kind::Fold(label) => {
                 let label = markup(label, context)?.0;
                 Ok(PreEscaped(format!("<details class=\"fold\"><summary>{label}</summary>")))

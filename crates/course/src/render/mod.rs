@@ -6,6 +6,7 @@ pub(crate) mod document;
 mod figure;
 mod key;
 mod links;
+mod plot;
 mod prose;
 mod runs;
 mod sources;

@@ -1,0 +1,70 @@
+//! The plot of a scenario's failover times, which is computed when the article is built.
+
+use super::context::Context;
+use super::figure::CLASS;
+use crate::Outcome;
+use crate::files::{checked_scenario, read_text};
+use maud::{Markup, PreEscaped, html};
+use picture::internal::{bare_plot, plot_description};
+use scenario::{Language, Scenario};
+use std::sync::{Arc, Mutex, PoisonError};
+use view::internal::failover::{Options, Report, Study, obstacle_reason};
+use view::internal::measures::figure::{NARROW, WIDE};
+
+/// The studies so far. All languages of an article have the same, and each takes seconds in a development build.
+static STUDIES: Mutex<Vec<(Scenario, Arc<Study>)>> = Mutex::new(Vec::new());
+
+/// The figure for a scenario file. Its `compare` line gives a second curve.
+pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) -> Outcome<Markup> {
+    let path = context.article.beside(file);
+    let study = study(checked_scenario(&read_text(&path)?, &path, 0)?)?;
+    let fragment = study.fragment().ok_or("expected a run that fits into a link")?;
+
+    let language = context.texts.language;
+    let report = Report::of(&study, language);
+    let pictures = [(WIDE, "wide"), (NARROW, "narrow")].map(|(width, class)| {
+        let attributes = format!("class=\"{class}\" aria-hidden=\"true\"");
+        bare_plot(&report, f64::from(width), &attributes, language)
+    });
+
+    Ok(html! {
+        figure.plot {
+            div class=(CLASS) {
+                p.answer { b { (report.answer) } }
+                @for violation in &report.violations { p.violation { (violation.text) } }
+                div.picture role="img" aria-label=(plot_description(&report, language)) {
+                    (PreEscaped(pictures.concat()))
+                }
+                @for note in &report.notes { p.answer { (note.text) } }
+                p.from-here { a href=(context.playground(&fragment)) { (context.texts.get("open-plot")) } }
+            }
+            @if let Some(caption) = caption { figcaption { (caption) } }
+        }
+    })
+}
+
+/// The study of a scenario, with the trials of its variants. A figure has no table of sites.
+fn study(scenario: Scenario) -> Outcome<Arc<Study>> {
+    let mut studies = STUDIES.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, study)) = studies.iter().find(|(known, _)| *known == scenario) {
+        return Ok(Arc::clone(study));
+    }
+
+    let mut options = Options::default();
+    if let Some(comparison) = scenario.teaching.comparison {
+        options.changes.push(comparison.change);
+        options.from = comparison.from;
+    }
+    let seeds = options.seeds as usize;
+    let mut study =
+        Study::new(&scenario, options).map_err(|it| obstacle_reason(it, Language::ENGLISH))?;
+
+    study.series.truncate(study.variants().len());
+    for series in &mut study.series {
+        series.trials = (0..seeds).map(|position| series.plan.play(position, false)).collect();
+    }
+
+    let study = Arc::new(study);
+    studies.push((scenario, Arc::clone(&study)));
+    Ok(study)
+}
