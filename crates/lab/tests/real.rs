@@ -5,55 +5,16 @@
 //! whose program is missing is skipped, with a word. `cargo xtask test others` fetches them and runs this.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+mod clusters;
+
+use clusters::{
+    Cluster, etcd_member, etcdctl_output, failovers, leader_of_etcd, ports, program, wait_for,
+};
 use serde_json::Value;
-use std::fs::{self, File};
-use std::net::TcpListener;
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
-use std::time::{Duration, Instant};
-
-/// The time in which a cluster elects a leader, on a machine that is busy.
-const TIMEOUT: Duration = Duration::from_secs(60);
-
-/// Three servers in a folder of their own, which end with the test.
-struct Cluster {
-    folder: PathBuf,
-    servers: Vec<Option<Child>>,
-}
+use std::fs;
+use std::process::Command;
 
 impl Cluster {
-    fn new(name: &str) -> Self {
-        let folder = std::env::temp_dir().join(format!("{name}-{}", std::process::id()));
-        let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder).unwrap();
-        Self { folder, servers: Vec::new() }
-    }
-
-    fn start(&mut self, command: &mut Command) {
-        let log = File::create(self.log(self.servers.len())).unwrap();
-        command.current_dir(&self.folder).stdin(Stdio::null());
-        command.stdout(log.try_clone().unwrap()).stderr(log);
-        self.servers.push(Some(command.spawn().unwrap()));
-    }
-
-    fn log(&self, server: usize) -> PathBuf {
-        self.folder.join(format!("n{}.log", server + 1))
-    }
-
-    fn stop(&mut self, server: usize) {
-        if let Some(mut child) = self.servers[server].take() {
-            let _ = child.kill();
-            let _ = child.wait();
-        }
-    }
-
-    fn show(&self, options: &[&str]) -> std::process::Output {
-        let mut show = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
-        show.arg("show").args(options).args((0..self.servers.len()).map(|it| self.log(it)));
-        show.output().unwrap()
-    }
-
     /// The leaders of the cluster by its logs, each as its name and its term.
     fn leaders(&self) -> Vec<(String, Option<u64>)> {
         let output = self.show(&["--json"]);
@@ -65,93 +26,6 @@ impl Cluster {
         let leaders = clusters[0]["leaders"].as_array().unwrap().iter();
         leaders.map(|it| (it["server"].as_str().unwrap().to_owned(), it["term"].as_u64())).collect()
     }
-}
-
-impl Drop for Cluster {
-    fn drop(&mut self) {
-        (0..self.servers.len()).for_each(|server| self.stop(server));
-        if !std::thread::panicking() {
-            let _ = fs::remove_dir_all(&self.folder);
-            return;
-        }
-        for log in (0..self.servers.len()).map(|server| self.log(server)) {
-            let text = fs::read_to_string(&log).unwrap_or_default();
-            let lines: Vec<&str> = text.lines().collect();
-            eprintln!("{}:\n{}", log.display(), lines[lines.len().saturating_sub(5)..].join("\n"));
-        }
-    }
-}
-
-/// The program that a variable names, or one of this name on `PATH`, if it runs.
-fn program(variable: &str, name: &str) -> Option<PathBuf> {
-    let place = std::env::var_os(variable).map_or_else(|| PathBuf::from(name), PathBuf::from);
-    let answers = Command::new(&place).arg("--version").output().is_ok();
-    if !answers {
-        println!("SKIPPED: {name} is not installed");
-    }
-    answers.then_some(place)
-}
-
-/// Free ports, each returned once. They lie below the range that the system assigns, because a server's outgoing
-/// connection could take one of those before the next server listens on it.
-fn ports<const N: usize>() -> [u16; N] {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    let first = 10_000 + (std::process::id() % 200) as u16 * 100;
-    let mut free = std::iter::repeat_with(|| first + NEXT.fetch_add(1, Ordering::Relaxed))
-        .filter(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok());
-    [(); N].map(|()| free.next().unwrap())
-}
-
-fn wait_for<T>(what: &str, mut found: impl FnMut() -> Option<T>) -> T {
-    let begins = Instant::now();
-    loop {
-        if let Some(found) = found() {
-            return found;
-        }
-        assert!(begins.elapsed() < TIMEOUT, "no {what} within {TIMEOUT:?}");
-        std::thread::sleep(Duration::from_millis(100));
-    }
-}
-
-/// The leader that one of the members knows, with the term, as `etcdctl` says.
-fn leader_of_etcd(etcdctl: &Path, port: u16) -> Option<(u64, u64)> {
-    let output = etcdctl_output(etcdctl, port, &["endpoint", "status", "-w", "json"])?;
-    let output: Value = serde_json::from_str(&output).ok()?;
-    let status = &output[0]["Status"];
-    let leader = status["leader"].as_u64().filter(|leader| *leader != 0)?;
-    Some((leader, status["raftTerm"].as_u64()?))
-}
-
-/// The command that starts one of three members.
-fn etcd_member(etcd: &Path, member: usize, clients: [u16; 3], peers: [u16; 3]) -> Command {
-    let url = |port: u16| format!("http://127.0.0.1:{port}");
-    let members: Vec<String> =
-        (1..).zip(peers).map(|(member, port)| format!("n{member}={}", url(port))).collect();
-    let (name, folder) = (format!("n{}", member + 1), format!("d{}", member + 1));
-    let (client, peer, members) = (url(clients[member]), url(peers[member]), members.join(","));
-    let arguments = [
-        ["--name", &name],
-        ["--data-dir", &folder],
-        ["--listen-client-urls", &client],
-        ["--advertise-client-urls", &client],
-        ["--listen-peer-urls", &peer],
-        ["--initial-advertise-peer-urls", &peer],
-        ["--initial-cluster", &members],
-        ["--initial-cluster-state", "new"],
-        ["--logger", "zap"],
-        ["--log-outputs", "stderr"],
-    ];
-    let mut command = Command::new(etcd);
-    command.args(arguments.as_flattened());
-    command
-}
-
-/// The output of an `etcdctl` command, if it succeeds.
-fn etcdctl_output(etcdctl: &Path, port: u16, arguments: &[&str]) -> Option<String> {
-    let mut command = Command::new(etcdctl);
-    command.env("ETCDCTL_API", "3").arg(format!("--endpoints=http://127.0.0.1:{port}"));
-    let output = command.args(arguments).output().ok().filter(|it| it.status.success())?;
-    String::from_utf8(output.stdout).ok()
 }
 
 /// S3 is down during the last two writes, and is then the only survivor.
@@ -277,4 +151,15 @@ fn nats_has_the_leaders_that_its_servers_announce() {
     let names: Vec<&str> = leaders.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names, [name(first), name(second)]);
     assert!(leaders[0].1 < leaders[1].1 && leaders[0].1.is_some(), "{leaders:?}");
+}
+
+#[test]
+#[ignore = "starts a cluster of another program"]
+fn the_outage_after_a_killed_leader_of_etcd_includes_the_election_timeout() {
+    let Some(etcd) = program("ETCD", "etcd") else { return };
+    let Some(etcdctl) = program("ETCDCTL", "etcdctl") else { return };
+    for failover in failovers::measure(&etcd, &etcdctl, 3) {
+        let reported = failover.reported.expect("the loss of contact");
+        assert!(reported <= failover.measured && reported > failover.measured / 2, "{failover:?}");
+    }
 }

@@ -2,7 +2,7 @@
 
 use crate::page::{self, Profile};
 use crate::run::{self, cargo};
-use crate::{Outcome, project, report, setup, site};
+use crate::{Outcome, project, report, setup, site, workspace};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,11 +22,20 @@ pub(crate) enum Part {
     Benches,
     /// The same work done by other people's Raft, side by side.
     Peers,
+    /// The failover of a real etcd beside the simulator's.
+    Etcd,
 }
 
 impl Part {
-    pub(crate) const ALL: &[Part] =
-        &[Part::Sizes, Part::Page, Part::Development, Part::Embeds, Part::Benches, Part::Peers];
+    pub(crate) const ALL: &[Part] = &[
+        Part::Sizes,
+        Part::Page,
+        Part::Development,
+        Part::Embeds,
+        Part::Benches,
+        Part::Peers,
+        Part::Etcd,
+    ];
 
     pub(crate) fn name(self) -> &'static str {
         match self {
@@ -36,6 +45,7 @@ impl Part {
             Part::Embeds => "embeds",
             Part::Benches => "benches",
             Part::Peers => "peers",
+            Part::Etcd => "etcd",
         }
     }
 
@@ -47,6 +57,7 @@ impl Part {
             Part::Embeds => "1 and 10 figures beside Mermaid, on a slow connection",
             Part::Benches => "cargo bench of every crate that has one",
             Part::Peers => "the same work in other people's Raft",
+            Part::Etcd => "30 failovers of a real etcd beside the simulator's",
         }
     }
 
@@ -58,6 +69,7 @@ impl Part {
             Part::Embeds => embeds(),
             Part::Benches => benches(),
             Part::Peers => peers(),
+            Part::Etcd => etcd(),
         }
     }
 }
@@ -65,7 +77,7 @@ impl Part {
 /// Takes these measurements; one that fails does not keep the others from being taken.
 pub(crate) fn measure(parts: &[Part]) -> Outcome {
     let mut failures = Vec::new();
-    if parts.iter().any(|part| !matches!(part, Part::Benches | Part::Peers)) {
+    if parts.iter().any(|part| !matches!(part, Part::Benches | Part::Peers | Part::Etcd)) {
         report::heading("build");
         site::build(&site::Options::default())?;
     }
@@ -111,7 +123,7 @@ fn in_chromium(script: &str, arguments: &[PathBuf]) -> Outcome {
     run::succeed(run::program("node").arg(script).args(arguments).env("CHROME", setup::chromium()?))
 }
 
-/// Every `crates/*/benches/*.rs` is a benchmark.
+/// Every `crates/*/benches/*.rs` is a benchmark. That of etcd is a part of its own.
 fn benches() -> Outcome {
     let mut outcome = Ok(());
     let crates = entries(&project::root().join("crates"));
@@ -119,7 +131,8 @@ fn benches() -> Outcome {
         let mut bench = cargo(&["bench", "--manifest-path"]);
         bench.arg(folder.join("Cargo.toml"));
         let files = entries(&folder.join("benches"));
-        let names: Vec<_> = files.iter().filter_map(|file| name_of_source(file)).collect();
+        let mut names: Vec<_> = files.iter().filter_map(|file| name_of_source(file)).collect();
+        names.retain(|name| *name != Part::Etcd.name());
         if names.is_empty() {
             continue;
         }
@@ -145,4 +158,15 @@ fn name_of_source(file: &Path) -> Option<&OsStr> {
 
 fn peers() -> Outcome {
     run::succeed(&mut cargo(&["bench", "--package", "peers"]))
+}
+
+fn etcd() -> Outcome {
+    // None of its times depends on the speed of our code, so the build of the tests will do.
+    let mut bench = workspace::cargo("test", &["raft-lab"]);
+    for (variable, program) in
+        setup::clusters().into_iter().filter(|(name, _)| name.starts_with("ETCD"))
+    {
+        bench.env(variable, program?);
+    }
+    run::succeed(bench.args(["--bench", Part::Etcd.name()]))
 }
