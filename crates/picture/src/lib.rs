@@ -151,7 +151,7 @@ impl Picture {
         self.check()?;
         let (pen, frame) = self.body(store, stage);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), pen.height() + 10.0);
-        let texts = (&*Motion::of(store).clock, &*in_words(&frame));
+        let texts = (&*Motion::of(store).clock, &*in_words(store, &frame));
         Ok(whole(&frame, pen.palette(), texts, &pen.into_text(), size))
     }
 
@@ -249,6 +249,13 @@ impl Picture {
     }
 }
 
+/// A copy of the store that has explained its violation, as a new one does only after a message.
+fn explained(store: &Store) -> Store {
+    let mut store = store.clone();
+    store.dispatch(Intent::Hold(false));
+    store
+}
+
 /// The words of the player: so many of the last rows of its story, if it shows them, and the state of the cluster.
 /// None where it lists single records instead.
 fn caption(store: &Store, rows: usize) -> Option<String> {
@@ -319,7 +326,7 @@ fn whole(
 }
 
 /// The description for readers who do not see the picture.
-fn in_words(frame: &Frame) -> String {
+fn in_words(store: &Store, frame: &Frame) -> String {
     let language = frame.language;
     let servers = frame.cluster.servers.iter().map(|server| {
         let role = server.role(language);
@@ -329,7 +336,9 @@ fn in_words(frame: &Frame) -> String {
         lines.extend(server.goes_on(language));
         lines.join(", ")
     });
-    let why = frame.why.first().map(|why| why.headline.clone());
+
+    let last_record = frame.why.first().map(|why| why.headline.clone());
+    let why = caption(&explained(store), STORY_ROWS).or(last_record);
     why.into_iter().chain(servers.map(|text| format!("{text}."))).collect::<Vec<_>>().join(" ")
 }
 

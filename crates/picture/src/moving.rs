@@ -115,6 +115,7 @@ impl Picture {
         let pace = Pace::new(from, until, slower * store.slower_between(from, until));
         let mut scenes = Scenes::new(self, store, passage, stage);
         let mut first = view::internal::panels(&scenes.store);
+        let opening = in_words(&scenes.store, &first);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
         let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
@@ -140,7 +141,7 @@ impl Picture {
         let (first_caption, _) =
             draw_captions(&captions[..captions.len().min(1)], &scenes, palette, pace);
         let sentences = captions.into_iter().map(|(_, caption)| caption);
-        let description: Vec<String> = [in_words(&first)].into_iter().chain(sentences).collect();
+        let description: Vec<String> = [opening].into_iter().chain(sentences.skip(1)).collect();
         Ok(Animation {
             drawing: format!(
                 "<g class=\"raft-stands\" display=\"none\">{still}{first_caption}</g><g class=\"raft-moves\">{moves}{text}</g>"

@@ -71,7 +71,7 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
     let (narrow, narrow_height) = layout(store, &frame, options, NARROW)?;
     let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
     let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
-    let description = escaped(&in_words(&frame));
+    let description = escaped(&in_words(store, &frame));
     let drawing = format!(
         "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
          <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",

@@ -223,3 +223,31 @@ fn a_picture_has_the_story_and_the_forecast_of_its_player() {
     let svg = stage.draw_on(&store, Some(view::stage::Plan::small(5))).unwrap();
     assert!(svg.contains(">Unstable: leaders"));
 }
+
+#[test]
+fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
+    let run =
+        "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms crash S2\nat 300ms crash S3\n";
+    let store = open(run, Some(Time::ms(400)), Language::ENGLISH).unwrap();
+    let state = view::internal::Headline::of(&store).sentence;
+    let passage = picture::Passage { from: Time::ms(400), until: Time::ms(450), slower: 10.0 };
+    let picture = Picture { panels: vec![Panel::Cluster], ..Picture::default() };
+    let options = picture::internal::Responsive {
+        stage: None,
+        theme: Theme::Light,
+        href: None,
+        height: None,
+        animation: None,
+    };
+
+    for svg in [
+        picture.draw(&store).unwrap(),
+        picture.draw_moving(&store, passage).unwrap(),
+        picture::internal::responsive(&store, options).unwrap(),
+    ] {
+        let document = roxmltree::Document::parse(&svg).unwrap();
+        let description = document.descendants().find(|node| node.tag_name().name() == "desc");
+        let text = description.unwrap().text().unwrap();
+        assert!(text.contains(&format!("{state} S1: ")), "{text}");
+    }
+}
