@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { becomes, openPage, settles, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { LOCALES } from './support/languages.mjs';
+import { illegibleText } from './support/legible.mjs';
 
 const here = together();
 
@@ -107,4 +108,14 @@ test('the first screen leads to the tool for logs', async (t) => {
   const { page } = await open(t, '#start');
   await page.getByRole('link', { name: 'Import your logs' }).click();
   await page.locator('.drawer .trace').waitFor();
+});
+
+test('on a phone, every fault of every server can be read', async (t) => {
+  const actions = ['disk S1 stalled', 'pause S2', 'disk S2 full', 'clock S2 50%', 'corrupt S5 1', 'crash S5'];
+  const text = `raft-scenario 1\nat 0us timeout S1\nat 200ms put x 1\n${actions.map((it) => `at 300ms ${it}\n`).join('')}`;
+  const address = `?embed&panels=stage&start=310ms#scenario/${encodeURIComponent(text)}`;
+  const { page } = await open(t, address, { width: 390, height: 664 });
+  await page.getByText('S2: frozen, disk full, clock 50%').waitFor();
+  await page.getByText('S5: index 1 is corrupt').waitFor();
+  assert.deepEqual(await page.evaluate(illegibleText), []);
 });

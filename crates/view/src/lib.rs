@@ -99,6 +99,7 @@ pub mod internal {
     pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, Mark, ServerMark, marks};
+    pub use crate::stage::faults::ListedFaults;
     pub use crate::stage::links::{LinkLine, Links};
     pub use crate::stage::measures;
     pub use crate::stage::narration::captioned;

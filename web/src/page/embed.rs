@@ -3,7 +3,7 @@
 
 use super::app::App;
 use super::notice::notice;
-use super::stage_parts::clients;
+use super::stage_parts::{clients, faults};
 use crate::dispatch::Dispatch;
 use crate::panel::drawing::drawn;
 use crate::panel::part::Part;
@@ -138,6 +138,7 @@ impl App {
                     { clients(row, &narration.scene) }
                 }
                 { scene(&narration.scene, &self.page.annotations, &self.dispatch.reform(Intent::Press)) }
+                { faults(&self.page.annotations.faults) }
             </div>
         }
     }

@@ -3,7 +3,7 @@
 use super::app::App;
 use super::header::preferences;
 use super::notice::notice;
-use super::stage_parts::{clients, runs, violation, with_servers};
+use super::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, onward, steps, write_it};
 use crate::panel::pins::pinned;
@@ -51,6 +51,7 @@ impl App {
                         if let Some(tabs) = &annotations.runs { { runs(tabs, language, dispatch) } }
                         if let Some(row) = &annotations.clients { { clients(row, &telling.scene) } }
                         { scene(&telling.scene, annotations, &dispatch.reform(Intent::Press)) }
+                        { faults(&annotations.faults) }
                         { self.below(lesson) }
                     </div>
                     <div class="telling">

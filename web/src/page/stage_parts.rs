@@ -7,7 +7,7 @@ use crate::panel::term_class;
 use crate::scene::{at, percent};
 use raft::Term;
 use scenario::say;
-use view::internal::{ClientCard, Clients, RunTab, server_names};
+use view::internal::{ClientCard, Clients, ListedFaults, RunTab, server_names};
 use view::msg::{DrawerMsg, Msg};
 use view::shapes::CLIENT;
 use view::stage::{Lane, Scene};
@@ -112,4 +112,15 @@ pub(super) fn with_servers(text: &str, scene: Option<&Scene>) -> Html {
     }
     parts.push(html! { { text[from..].to_owned() } });
     html! { <>{ for parts }</> }
+}
+
+/// The faults that have no room below their servers.
+pub(super) fn faults(listed: &[ListedFaults]) -> Html {
+    html! {
+        if !listed.is_empty() {
+            <ul class="listed-faults">
+                { for listed.iter().map(|it| html! { <li>{ &it.text }</li> }) }
+            </ul>
+        }
+    }
 }

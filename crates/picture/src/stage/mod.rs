@@ -98,6 +98,13 @@ fn draw_in(pen: &mut Pen, scene: &Scene, annotations: &Annotations, room: Room) 
         clients::draw(pen, row, room);
     }
     pen.down(room.bottom() - pen.height());
+
+    if !annotations.faults.is_empty() {
+        let texts: Vec<String> = annotations.faults.iter().map(|it| it.text.clone()).collect();
+        pen.part("faults");
+        pen.down(6.0);
+        crate::logs::small_print(pen, &texts, room.lane_width());
+    }
 }
 
 /// The layers of the stage, from the back to the front. An animation moves `FLIGHTS` and `TIMERS` by itself.

@@ -2,6 +2,7 @@
 
 use super::clients::Clients;
 use super::clusters::{self, Cluster};
+use super::faults::{self, ListedFaults};
 use super::links::Links;
 use super::logs;
 use super::runs::{self, RunTab};
@@ -24,6 +25,8 @@ pub struct Annotations {
     pub is_shortened: bool,
     /// The faults of the network that a partition line cannot show.
     pub links: Links,
+    /// The faults that are listed below the stage.
+    pub faults: Vec<ListedFaults>,
     /// The sites, or the separate clusters after a forced recovery. None unless the run has either, so that their room is planned.
     pub clusters: Option<Vec<Cluster>>,
     /// True if the lesson has no use for the Candidate lane.
@@ -59,6 +62,7 @@ impl Annotations {
             commit_indexes: world.servers().iter().map(last_commit_index).collect(),
             is_shortened: logs::is_shortened(world, scene.stage.plan),
             links: Links::of(world, &scene.stage, scene.language),
+            faults: faults::listed(world, &scene.stage, scene.language),
             clusters: clusters::of(timeline, scene.language),
             ..Self::default()
         }

@@ -246,7 +246,11 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(scene: &Scene, annotations: &Annotations, actor: &'a Actor) -> Vec<ServerMark<'a>> {
+fn server<'a>(
+    scene: &Scene,
+    annotations: &'a Annotations,
+    actor: &'a Actor,
+) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
@@ -285,9 +289,13 @@ fn server<'a>(scene: &Scene, annotations: &Annotations, actor: &'a Actor) -> Vec
     if let Some(ring) = actor.ring {
         all.push(ServerMark::Ring(ring));
     }
-    if !actor.note.is_empty() {
-        all.push(ServerMark::Note(&actor.note));
+
+    let listed = annotations.faults.iter().find(|it| it.server == actor.id);
+    let note = listed.map_or(&actor.note, |it| &it.label);
+    if !note.is_empty() {
+        all.push(ServerMark::Note(note));
     }
+
     let commit_index = annotations.commit_indexes.get(actor.place());
     for it in &actor.log {
         let is_committed = commit_index.map_or(it.is_safe, |known| it.index <= *known);

@@ -10,6 +10,7 @@ pub(crate) mod clients;
 mod cluster;
 pub(crate) mod clusters;
 pub(crate) mod drawing;
+pub(crate) mod faults;
 mod flights;
 mod lane;
 pub(crate) mod links;

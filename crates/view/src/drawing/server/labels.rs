@@ -32,6 +32,14 @@ impl ServerLayout<'_> {
 
         let mut notes = server.goes_on(self.language);
         let has_news = !notes.is_empty();
+
+        // A list of faults would run into a neighbour's. Each fault also has its icon.
+        let all_notes = notes.join(" · ");
+        let is_long = font.bold().width(&all_notes) > self.ring.size().width / 3.0;
+        if server.troubles.len() > 1 && is_long {
+            notes = vec![say!(self.language, "fault-count", count = server.troubles.len())];
+        }
+
         notes.extend(self.facts.short_name(server.id));
         let (font, colour) = if server.troubles.is_empty() {
             (font, Colour::Muted)
@@ -46,12 +54,12 @@ impl ServerLayout<'_> {
         let has_room = self.ring.boxes().is_empty()
             && (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
         if has_news && !has_room && self.composed.is_none() {
-            shapes.push(self.label(&notes, place, at, font, colour));
+            shapes.push(self.label(&notes, place, at, font, colour).titled(&all_notes));
             return;
         }
         shapes.push(role);
         if !notes.is_empty() {
-            shapes.push(self.label(&notes, place, beyond, font, colour));
+            shapes.push(self.label(&notes, place, beyond, font, colour).titled(&all_notes));
         }
     }
 

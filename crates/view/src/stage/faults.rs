@@ -1,0 +1,42 @@
+//! The faults that have no room below their server. They are listed below the stage instead.
+
+use super::cluster::Stage;
+use super::lane::Lane;
+use crate::text::words::Language;
+use raft::NodeId;
+use scenario::internal::typography::{colon, comma};
+use scenario::say;
+use sim::World;
+use sim::internal::ServerFault;
+
+/// The note of one server, below the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedFaults {
+    /// The server.
+    pub server: NodeId,
+    /// The words that stay below the server: `2 faults`. Empty if its log has that place.
+    pub label: String,
+    /// `S2: frozen, disk stalled`.
+    pub text: String,
+}
+
+pub(super) fn listed(world: &World, stage: &Stage, language: Language) -> Vec<ListedFaults> {
+    let mut all = Vec::new();
+    for actor in &stage.servers {
+        let faults = world.server(actor.id).map(ServerFault::of).unwrap_or_default();
+        let count = faults.iter().filter(|fault| **fault != ServerFault::Down).count();
+
+        // A crashed server stands right above its log.
+        let is_above_entries = actor.lane == Lane::Down && !actor.log.is_empty();
+        let label = match count {
+            1.. if is_above_entries => String::new(),
+            2.. => say!(language, "fault-count", count = count),
+            _ => continue,
+        };
+
+        let words = actor.note.replace(" · ", comma(language));
+        let text = format!("{}{}{words}", actor.id, colon(language));
+        all.push(ListedFaults { server: actor.id, label, text });
+    }
+    all
+}
