@@ -170,3 +170,13 @@ fn a_leader_is_called_cut_off_only_if_the_network_alone_keeps_it_from_a_majority
         assert!(state.starts_with(start), "{state}");
     }
 }
+
+#[test]
+fn status_counts_an_election_that_follows_a_pre_vote() {
+    let text = "raft-scenario 1\nraft pre-vote on\nat 0us timeout S2\n";
+    let mut store = Store::open("", text, Language::ENGLISH, Theme::Light);
+    store.dispatch(Msg::Seek(sim::Time::ms(140)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    let frame = Frame::of(&store);
+    assert_eq!(["elections started", "elections won"].map(|row| status(&frame, row)), ["1", "1"]);
+}

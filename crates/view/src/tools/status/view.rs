@@ -234,7 +234,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         (say!(language, "status-heard"), ago(store, heard)),
         (
             say!(language, "status-stood"),
-            taken(&[Edge::StartsElection, Edge::NewElection]).to_string(),
+            taken(&[Edge::StartsElection, Edge::NewElection, Edge::WinsPreVote]).to_string(),
         ),
         (say!(language, "status-won"), taken(&[Edge::WinsElection]).to_string()),
         (say!(language, "status-syncs"), server.disk().syncs().to_string()),
