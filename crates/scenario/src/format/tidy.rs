@@ -3,6 +3,7 @@
 
 use crate::format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};
 use crate::format::print::print;
+use crate::syntax::rewrite::rewrites;
 use crate::syntax::words::comment;
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -71,7 +72,7 @@ fn canonical(head: &str, text: &str) -> String {
     let servers = Setting::MAX_SERVERS;
     let mode = if is("step") { "manual on\n" } else { "" };
     let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{mode}{text}\n");
-    let Ok(scenario) = parse(&alone) else { return plain() };
+    let Ok(scenario) = parse(&alone) else { return frame_line(text).unwrap_or_else(plain) };
     let printed = print(&scenario);
     let frame = |line: &&str| {
         let first = line.split(' ').next().unwrap_or_default();
@@ -82,9 +83,20 @@ fn canonical(head: &str, text: &str) -> String {
     let mut lines = printed.lines().filter(frame);
     match (lines.next(), lines.next()) {
         (Some(only), None) => only.to_owned(),
-        // The default of a setting, or a moment alone: the printer leaves it out.
-        (Some(_) | None, _) => plain(),
+        // The printer leaves out the default of a setting, and a moment alone.
+        (None, _) => frame_line(text).unwrap_or_else(plain),
+        (Some(_), Some(_)) => plain(),
     }
+}
+
+/// The `servers` or `seed` line for another spelling of one, such as `nodes: 3`.
+fn frame_line(text: &str) -> Option<String> {
+    let spellings = rewrites(text).filter(|rewrite| rewrite.is_certain);
+    spellings.map(|rewrite| rewrite.line.to_ascii_lowercase()).find_map(|line| {
+        let (head, value) = line.split_once(' ')?;
+        let number: u64 = value.trim().parse().ok()?;
+        if matches!(head, "servers" | "seed") { Some(format!("{head} {number}")) } else { None }
+    })
 }
 
 #[cfg(test)]
@@ -115,6 +127,12 @@ mod tests {
             assert_eq!(parse(&tidied), parse(text));
             assert_eq!(tidy(&tidied), Ok(tidied));
         }
+    }
+
+    #[test]
+    fn other_spellings_of_servers_and_seed_are_formatted() {
+        let tidied = tidy("raft-scenario 1\nnodes: 3\nSeed: 4\nheartbeat 50ms\n");
+        assert_eq!(tidied.as_deref(), Ok("raft-scenario 1\nservers 3\nseed 4\nheartbeat 50ms\n"));
     }
 
     #[test]
