@@ -99,6 +99,9 @@ pub(crate) enum Command {
     /// Create a commented scenario template, or a JavaScript server.
     #[command(after_help = "Example: raft-lab new my-lesson.raft")]
     New(New),
+    /// List the built-in lessons.
+    #[command(after_help = "Example: raft-lab lessons --lang ko")]
+    Lessons(Spoken),
     /// Write the man pages and completions into a folder.
     #[command(hide = true)]
     Generate {

@@ -83,7 +83,19 @@ impl Source {
 
     /// The run in it.
     pub(crate) fn open(&self) -> Outcome<OpenedRun> {
-        scenario::open(&self.bytes).map_err(|error| self.wrong(&error))
+        match scenario::open(&self.bytes) {
+            // The addresses in a log pass for a link without a run.
+            Ok(OpenedRun { run: Run::Greeting, .. }) | Err(_) if self.is_log() => Err(format!(
+                "{0}: expected a run, found a log; `raft-lab show {0}` reads it",
+                self.name
+            )),
+            result => result.map_err(|error| self.wrong(&error)),
+        }
+    }
+
+    fn is_log(&self) -> bool {
+        let extension = self.file.as_deref().and_then(Path::extension);
+        extension.is_some_and(|it| it.eq_ignore_ascii_case("log"))
     }
 
     /// The run in it as a scenario.

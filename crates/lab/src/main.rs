@@ -30,6 +30,7 @@ mod input;
 mod interrupt;
 mod judge;
 mod junit;
+mod lessons;
 mod link;
 mod new;
 mod own;
@@ -85,6 +86,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),
         Command::Render(args) => render::render(&args),
         Command::New(args) => new::new(&args),
+        Command::Lessons(language) => lessons::list(language.of),
         Command::Generate { folder } => generate::generate(&folder),
     }
 }

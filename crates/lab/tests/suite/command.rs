@@ -636,3 +636,21 @@ fn each_form_of_a_comparison_names_its_edits() {
     }
     assert!(compare(&["--seeds", "2"]).contains("modified Raft"));
 }
+
+#[test]
+fn the_command_line_points_a_newcomer_to_the_next_step() {
+    let (_, help, _) = lab(&["compare", "--help"], "");
+    assert!(help.lines().all(|line| line.len() <= 100), "{help}");
+
+    let (_, lessons, _) = lab(&["lessons"], "");
+    assert_eq!(lessons.lines().count(), scenario::lessons::ALL.len());
+    assert_eq!(lab(&["check", lessons.split(' ').next().expect("a name")], "").0, 0);
+
+    let log = folder("a-log-as-a-run").join("m1.log");
+    std::fs::write(&log, "listening for peers on http://127.0.0.1:2380\n").expect("a file");
+    let (code, _, error) = lab(&["analyze", log.to_str().expect("UTF-8")], "");
+    assert!(code == 2 && error.contains("`raft-lab show "), "{error}");
+
+    let (_, trace, _) = lab(&["trace", "--json", "lesson/clean-election"], "");
+    assert!(lab(&["show", "-"], &trace).1.starts_with("S3 is the last known leader"));
+}
