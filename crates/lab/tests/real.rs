@@ -112,7 +112,7 @@ fn etcd_has_the_leaders_that_its_own_client_names_and_then_loses_its_quorum() {
     wait_for("step down", || log(&cluster, leader).contains("quorum is not active").then_some(()));
     let output = String::from_utf8(cluster.show(&[]).stdout).unwrap();
     let first = output.lines().next().unwrap();
-    let cause = format!("{:x} lost its quorum", second.0);
+    let cause = format!("n{} lost its quorum", leader + 1);
     assert!(first.starts_with("No leader since") && first.contains(&cause), "{output}");
 }
 

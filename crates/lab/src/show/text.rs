@@ -5,6 +5,7 @@ use crate::table::aligned;
 use playback::OpenLog;
 use playback::internal::{
     Claim, Diagnosis, Period, Quoted, checked, file_notes, guesses, noun, place, warnings, when,
+    with_member_names,
 };
 use playback::messages::LogFile;
 use scenario::internal::typography::{comma, join};
@@ -257,7 +258,7 @@ fn leaders(trace: &Trace, args: &Show) -> String {
 /// The time at which a server began to lead, and that it did.
 pub(super) fn leadership(trace: &Trace, leads: &Leadership, language: Language) -> String {
     let Leadership { term, server, record } = leads;
-    let server = noun(server, language);
+    let server = with_member_names(trace, &noun(server, language));
     let text = match term {
         Some(term) => say!(language, "tells.leads", server = server, term = term),
         None => say!(language, "log-led", server = server),

@@ -1,7 +1,7 @@
 //! The length and the subject of an outage. The lines are invented, in etcd's words.
 
 use crate::command::{folder, lab};
-use crate::outages::assert_says;
+use crate::outages::{assert_says, report};
 use serde_json::Value;
 use std::fs;
 
@@ -99,4 +99,22 @@ fn a_voter_that_logs_a_request_is_reachable() {
         let found = diagnosis["servers"][2]["unreachable_from"].as_array().expect("a server").len();
         assert_eq!(found, unreachable_from, "{text}");
     }
+}
+
+#[test]
+fn sentences_name_a_member_unless_another_has_had_that_name() {
+    let member = |id: &str| {
+        format!(
+            r#"{{"ts":"2026-06-01T08:00:01.000Z","msg":"published local member","local-member-id":"{id}","local-member-attributes":"{{Name:m1 ClientURLs:[]}}"}}"#
+        ) + "\n"
+    };
+    let leads =
+        r#"{"ts":"2026-06-01T08:00:02.000Z","msg":"8e9e05c52164694d became leader at term 2"}"#;
+    let log = member("8e9e05c52164694d") + leads;
+    assert_says(&report(&log), &["m1 is the last known leader", "8e9e05c52164694d (m1)"], &[]);
+    assert_says(
+        &report(&(member("91bc3c398fb3c146") + &log)),
+        &["8e9e05c52164694d is the last"],
+        &[],
+    );
 }

@@ -1,7 +1,7 @@
 //! The diagnosis of an imported log, in sentences: its final state and its leaderless periods.
 
 use super::findings::{opening, quoted, select};
-use super::quote::{Quoted, named, range, when};
+use super::quote::{Quoted, named, range, when, with_member_names};
 use super::status::{missing, status};
 use crate::clock::span;
 use scenario::internal::typography::{comma, parenthesized};
@@ -89,9 +89,9 @@ impl Diagnosis {
         };
         let listed: Vec<&Outage> = kinds.iter().map(|(outage, _)| *outage).collect();
         Self {
-            status: status(trace, language),
+            status: with_member_names(trace, &status(trace, language)),
             servers: super::servers::table(trace, language),
-            missing: missing(trace, language),
+            missing: missing(trace, language).map(|it| with_member_names(trace, &it)),
             symptoms: other_symptoms(trace, &listed, MAX_FINDINGS, language),
             is_leaderless: trace.status() == Status::NoLeader,
             periods: kinds.into_iter().map(period).collect(),
@@ -161,7 +161,12 @@ impl Period {
 
         let lesson = lesson(trace, outage).and_then(lessons::find);
         let lesson = lesson.map(|it| (it.name, it.title(language)));
-        Self { title: title(trace, outage, language), findings, lesson, notes }
+        Self {
+            title: with_member_names(trace, &title(trace, outage, language)),
+            findings,
+            lesson,
+            notes,
+        }
     }
 }
 

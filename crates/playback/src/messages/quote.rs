@@ -27,6 +27,8 @@ impl Quoted {
         let mut letters = trace.line(quote.line).trim().chars();
         let mut text: String = letters.by_ref().take(MAX_LETTERS).collect();
         text.extend(letters.next().map(|_| '…'));
+
+        let sentence = with_member_names(trace, &sentence);
         Self { sentence, place: place(trace, quote.line, language), text, time: quote.time }
     }
 }
@@ -48,6 +50,16 @@ pub fn noun(name: &str, language: Language) -> String {
 #[must_use]
 pub fn named(trace: &Trace, server: NodeId, language: Language) -> String {
     noun(&name(trace, server), language)
+}
+
+/// A sentence with each long hexadecimal ID replaced by the name that the log gives to that member alone.
+#[must_use]
+pub fn with_member_names(trace: &Trace, sentence: &str) -> String {
+    let mut sentence = sentence.to_owned();
+    for (id, name) in trace::internal::diagnosis::member_names(trace) {
+        sentence = sentence.replace(id, name);
+    }
+    sentence
 }
 
 /// The location of a line: `line 7`, or `n1.log:7` if there are several files.

@@ -1,7 +1,7 @@
 //! The table of an imported log's servers.
 
 use super::findings::list;
-use super::quote::{noun, when};
+use super::quote::{noun, when, with_member_names};
 use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, say};
 use trace::Trace;
@@ -40,5 +40,10 @@ fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] 
     };
     let or_none = |text: String| if text.is_empty() { NONE.to_owned() } else { text };
     let unreachable_from = list(&mut row.unreachable_from.iter().copied(), language);
-    [name, or_none(parts.join(comma(language))), last, or_none(unreachable_from)]
+    [
+        name,
+        or_none(parts.join(comma(language))),
+        last,
+        or_none(with_member_names(trace, &unreachable_from)),
+    ]
 }

@@ -10,7 +10,7 @@ mod servers;
 pub use causes::{CauseKind, OutageCause, Rank, causes};
 pub use missing::{Missing, lacks_roles, missing};
 pub use notable::{findings, symptoms};
-pub use servers::{ServerRow, servers};
+pub use servers::{ServerRow, member_names, servers};
 
 use crate::cluster::findings::{Finding, Quote};
 use crate::cluster::outage::{Opening, Outage};

@@ -94,6 +94,27 @@ fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerR
     }
 }
 
+/// The servers that go by a long hexadecimal ID, each with its one name that is no address and no other server's.
+#[must_use]
+pub fn member_names(trace: &Trace) -> Vec<(&str, &str)> {
+    const MIN_DIGITS: usize = 12;
+    let mut members = Vec::new();
+    for (_, id) in &trace.names {
+        if id.len() < MIN_DIGITS || !id.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+            continue;
+        }
+
+        let mut names = aliases(trace, id);
+        names.retain(|name| !name.contains([':', '/']));
+        if let [name] = names[..]
+            && aliases(trace, name) == [id]
+        {
+            members.push((id.as_str(), name));
+        }
+    }
+    members
+}
+
 fn aliases<'a>(trace: &'a Trace, name: &str) -> Vec<&'a str> {
     let mut all = Vec::new();
     for (one, other) in &trace.file.aliases {
