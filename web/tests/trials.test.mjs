@@ -25,6 +25,13 @@ async function open(t, fragment, options = {}) {
   return { watched, page, button: (name) => page.getByRole('button', { name, exact: true }) };
 }
 
+/** Each worker imports the page's own script. Nothing else may be requested. */
+async function assertClean(watched) {
+  const isProgram = ({ url }) => url.startsWith(`${here.dist.url}raft-playground-`) && url.endsWith('.js');
+  assert.deepEqual(watched.lateRequests.filter((request) => !isProgram(request)), []);
+  assert.deepEqual([watched.consoleErrors, watched.pageErrors, watched.violations], [[], [], []]);
+}
+
 /** The table, once all trials are played. */
 const results = (page) => page.locator('.trials:not(:has(progress)) table').innerText();
 
@@ -48,7 +55,7 @@ test('the slowest run opens by keyboard with its time, and survives a reload', a
   assert.deepEqual(await faults(page), []);
 
   await settles(page);
-  await watched.assertClean();
+  await assertClean(watched);
   await page.reload();
   await bracket.waitFor();
   assert.equal(await results(page), table);
@@ -69,7 +76,7 @@ test('a site’s card starts the trials, and Cancel ends their workers', async (
   await button('Cancel').click();
   await page.getByText(/^Stopped after [\d,]+ of 30,000 runs$/).waitFor();
   await becomes(() => page.workers().length, (count) => count === 0);
-  await watched.assertClean();
+  await assertClean(watched);
 });
 
 test('on a phone, a tap on the curve opens a run', async (t) => {
@@ -80,5 +87,5 @@ test('on a phone, a tap on the curve opens a run', async (t) => {
   await page.getByRole('slider', { name: /^Runs on the plot/ }).tap();
   await button('Back to your run').tap();
   await button('Back to your run').waitFor({ state: 'detached' });
-  await watched.assertClean();
+  await assertClean(watched);
 });

@@ -8,6 +8,7 @@ mod doc_links;
 mod docs;
 mod emitters;
 mod etcd_outages;
+mod failover;
 mod faults;
 mod free_form;
 mod outages;

@@ -242,7 +242,7 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
 
     for svg in [
         picture.draw(&store).unwrap(),
-        picture.draw_moving(&store, passage).unwrap(),
+        picture.play(&store, passage).unwrap(),
         picture::internal::responsive(&store, options).unwrap(),
     ] {
         let document = roxmltree::Document::parse(&svg).unwrap();

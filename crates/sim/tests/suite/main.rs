@@ -10,6 +10,7 @@ mod commands;
 mod draws;
 mod faults;
 mod flow;
+mod leaderless;
 mod members;
 mod oracle;
 mod program;

@@ -118,7 +118,7 @@ fn derived(script: &Script, end: Time) -> Facts {
 }
 
 /// A run in which half of the actions have any verb. Some seeds run Paxos, or disable a rule.
-fn random_run(seed: u64) -> Timeline {
+pub(crate) fn random_run(seed: u64) -> Timeline {
     let dice = &mut Dice(seed);
     let mut settings = Settings { servers: dice.one_of(&[1, 3, 3, 5, 5]), ..Settings::default() };
     settings.raft.paxos = seed % 8 == 1;

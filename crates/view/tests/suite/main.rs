@@ -27,5 +27,6 @@ mod store;
 mod story;
 mod tables;
 mod toolbox;
+mod trials;
 mod violations;
 mod written;

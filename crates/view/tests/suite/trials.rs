@@ -1,0 +1,129 @@
+//! The comparison over many runs, with the page's workers played by the test.
+
+use view::choice::Theme;
+use view::intent::Intent;
+use view::internal::drawing::PlotPoint;
+use view::internal::failover::Measure;
+use view::internal::{Effect, Page, StudyView, TrialsMsg};
+use view::msg::{DrawerMsg, Msg};
+use view::store::{Request, Store};
+use view::words::Language;
+
+const RUN: &str = "servers=3&seed=7&at=700ms;compare;seeds.8;with.2.300000.600000";
+
+fn open(fragment: &str) -> Store {
+    let mut store = Store::open("https://a.example/", fragment, Language::ENGLISH, Theme::Light);
+    send(&mut store, Msg::Tick(0.0));
+    store
+}
+
+/// Sends a message, and plays the trials that it starts: on three workers, whose batches arrive in reverse.
+fn send(store: &mut Store, intent: impl Into<Intent>) -> usize {
+    let mut batches = Vec::new();
+    for effect in store.dispatch(intent) {
+        let Effect::Trials(Some(task)) = effect else { continue };
+        for worker in 0..3 {
+            assert!(task.share(worker, 3).run(&mut |batch| {
+                batches.push(batch);
+                true
+            }));
+        }
+    }
+
+    let count = batches.len();
+    for batch in batches.into_iter().rev() {
+        store.dispatch(TrialsMsg::Played(batch));
+    }
+    count
+}
+
+fn study(store: &mut Store) -> StudyView {
+    Page::of(store, false).trials.expect("the tool").study.clone().expect("a study")
+}
+
+fn bracket(store: &mut Store) -> Option<String> {
+    Page::of(store, false).facts.measured.clone().map(|(_, label)| label)
+}
+
+#[test]
+fn each_point_opens_a_run_that_ends_its_plotted_time() {
+    let mut store = open(RUN);
+    for measure in [Measure::Failover, Measure::LatencyBefore, Measure::LatencyAfter] {
+        assert_eq!(send(&mut store, TrialsMsg::Plot(measure)), 0, "the trials are kept");
+        for point in [PlotPoint { curve: 0, rank: 0 }, PlotPoint { curve: 1, rank: 7 }] {
+            let before = study(&mut store);
+            assert_eq!(send(&mut store, before.open(point)), 0);
+            let after = study(&mut store);
+            assert_eq!((&after.report, after.open_point), (&before.report, Some(point)));
+
+            let (period, _) =
+                Page::of(&mut store, false).facts.measured.clone().expect("a bracket");
+            let (value, _) = before.report.plot.curves[point.curve].values.points[point.rank];
+            assert_eq!((period.length().0, period.to), (value, store.timeline().now().0));
+            assert!(!store.timeline().world().record().followed.settled.is_empty());
+            assert_eq!(bracket(&mut open(&store.shared_link().unwrap())), bracket(&mut store));
+        }
+    }
+}
+
+#[test]
+fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
+    let mut store = open(RUN);
+    send(&mut store, Msg::Seek(sim::Time::ms(500)));
+    assert!(send(&mut store, Msg::Act(sim::ServerAct::Pause(sim::LEADER).into())) > 0);
+    for intent in [Intent::BeginNote, Intent::TypeNote(Some("Mine".into())), Intent::SaveNote] {
+        send(&mut store, intent);
+    }
+    let own = store.visit();
+    let before = study(&mut store);
+    assert!(before.report.answer.starts_with("If the leader freezes"));
+
+    send(&mut store, before.open(PlotPoint { curve: 1, rank: 3 }));
+    assert!(!store.has_work(), "a trial would push the user's runs out of the recent ones");
+    let mut reloaded = open("lab");
+    send(&mut reloaded, Msg::Reload(store.visit().into()));
+    assert_eq!(study(&mut reloaded), study(&mut store));
+
+    let ways: [Intent; 3] =
+        [TrialsMsg::Return.into(), Msg::Undo.into(), Msg::Return(own.clone().into()).into()];
+    for way in ways {
+        for mut store in [store.clone(), reloaded.clone()] {
+            send(&mut store, way.clone());
+            assert!(store.visit().has_same_run(&own), "{way:?}");
+            assert_eq!((study(&mut store), bracket(&mut store)), (before.clone(), None));
+        }
+    }
+}
+
+#[test]
+fn both_links_reproduce_the_plot_although_the_run_has_played_on() {
+    let mut store = open(&RUN.replace("seeds.8", "seeds.130"));
+    assert_eq!(send(&mut store, Msg::Seek(sim::Time::ms(3_000))), 0);
+    let copied = store.intend(TrialsMsg::CopyLink.into());
+    let [Request::Copy(copied)] = &copied[..] else { panic!("{copied:?}") };
+
+    assert_eq!(study(&mut store).progress, None);
+    for link in [copied, &store.shared_link().unwrap()] {
+        assert_eq!(study(&mut open(link)), study(&mut store));
+    }
+}
+
+#[test]
+fn the_workers_stop_with_cancel_and_with_the_drawer() {
+    for stop in [TrialsMsg::Cancel.into(), Intent::from(Msg::Drawer(DrawerMsg::Shut))] {
+        let mut store = open("servers=3;compare");
+        let started = store.dispatch(TrialsMsg::Show(true));
+        assert!(started.iter().any(|it| matches!(it, Effect::Trials(Some(_)))));
+        assert!(store.dispatch(stop).contains(&Effect::Trials(None)));
+        assert_eq!(send(&mut store, Msg::Tick(16.0)), 0);
+    }
+}
+
+#[test]
+fn manual_mode_gets_a_reason_until_it_is_undone() {
+    let mut store = open(RUN);
+    send(&mut store, Msg::Act(sim::internal::set_manual(true).unwrap()));
+    assert!(Page::of(&mut store, false).trials.unwrap().obstacle.unwrap().contains("manual mode"));
+    send(&mut store, Msg::Undo);
+    assert_eq!(study(&mut store).report.variants.len(), 2);
+}
