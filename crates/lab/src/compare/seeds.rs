@@ -100,7 +100,8 @@ fn text(study: &Study, report: &Report, replays: &str, home: &str, language: Lan
         notes.push(format!("{} {home}#{fragment}", scenario::say!(language, "trials-plot-link")));
     }
 
-    let replays = format!("{}\n{replays}\n", scenario::say!(language, "trials-plain"));
+    let end = study.options.until.unwrap_or_default();
+    let replays = format!("{}\n{replays}\n", scenario::say!(language, "trials-plain", time = end));
     [answer.join("\n"), aligned(&rows), notes.join("\n"), replays].join("\n\n")
 }
 

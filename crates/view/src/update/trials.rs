@@ -20,6 +20,7 @@ impl Store {
         self.compare.trials.words.clear();
         if !options.is_empty() && self.embedded.is_none() {
             self.drawer.tool = Some(Tool::Compare);
+            self.drawer.is_wide = true;
             self.resume_trials(options);
         }
     }

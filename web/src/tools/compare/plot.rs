@@ -8,13 +8,14 @@ use scenario::say;
 use view::geometry::{Point, Round, Size};
 use view::internal::drawing::{PlotDrawing, PlotPoint};
 use view::internal::{StudyView, TrialsMsg};
+use view::msg::{self, DrawerMsg};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
 const HEIGHT: f64 = 220.0;
 /// The room for the text beside a point.
-const CALLOUT: Size = Size { width: 230.0, height: 76.0 };
+const CALLOUT: Size = Size { width: 250.0, height: 76.0 };
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -130,8 +131,8 @@ impl Component for Plot {
                     if let Some(point) = study.open_point {
                         { self.callout(drawing.place(point), html! {
                             <>
-                                <b>{ say!(language, "trials-now-open", point = study.describe(point, *language)) }</b>
-                                { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+                                <span>{ say!(language, "trials-now-open", point = study.describe(point, *language)) }</span>
+                                { trial_buttons(*language, dispatch) }
                             </>
                         }) }
                     }
@@ -180,6 +181,16 @@ impl Plot {
                 </div>
             </foreignObject>
         }
+    }
+}
+
+/// The ways on from an open trial. Only a phone needs the first, because there the tool covers the run.
+pub(super) fn trial_buttons(language: Language, dispatch: &Dispatch) -> Html {
+    html! {
+        <span class="trial-buttons">
+            { button("link", say!(language, "trials-show"), msg::Msg::Drawer(DrawerMsg::Shut), dispatch) }
+            { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+        </span>
     }
 }
 

@@ -1,7 +1,7 @@
 //! The comparison over many runs: its controls, its answer and its tables.
 
 use super::panel;
-use super::plot::Plot;
+use super::plot::{Plot, trial_buttons};
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, choice, on_click, sign_button};
 use crate::panel::select::select;
@@ -40,7 +40,7 @@ pub(super) fn compare(
             if let (Some(seed), false) = (trials.open_seed, has_callout) {
                 <p class="trials-open">
                     { say!(language, "trials-seed-open", seed = seed) }
-                    { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+                    { trial_buttons(language, dispatch) }
                 </p>
             }
             if let Some(panel) = &panel {

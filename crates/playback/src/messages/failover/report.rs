@@ -98,10 +98,12 @@ impl Report {
             notes.push(Note { text, example: None });
         }
 
+        let mut answer = vec![sentence::answer(original, language)];
+        answer.extend(sentence::awaited_action(original, language));
         let mut footer = Vec::from_iter(notes::no_needless_elections(study, language));
         footer.push(say!(language, "trials-client").to_owned());
         Self {
-            answer: sentence::answer(original, language),
+            answer: join(answer),
             counts: sentence::counts(original, language),
             have_all_resumed: original.count(Outcome::Resumed) == original.trials.len(),
             violations,

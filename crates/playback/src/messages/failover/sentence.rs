@@ -65,6 +65,19 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
     }
 }
 
+/// The sentence about the scenario's last action within the median failover, which may be what ends it.
+pub(super) fn awaited_action(series: &Series, language: Language) -> Option<String> {
+    let plan = &series.plan;
+    let median = Distribution::of(&series.trials, Measure::Failover).percentile(50)?;
+    let actions = plan.script.acts.iter().filter(|timed| timed.act.asks().is_none());
+    let at =
+        actions.clone().rfind(|timed| (1..median).contains(&timed.at.since(plan.fault.at).0))?.at;
+
+    let acts: Vec<&Act> = actions.filter(|timed| timed.at == at).map(|timed| &timed.act).collect();
+    let time = rounded_time(at.since(plan.fault.at).0);
+    Some(say!(language, "trials-includes", acts = written(plan, &acts, language), time = time))
+}
+
 /// The numbers of stuck and skipped trials.
 pub(super) fn counts(series: &Series, language: Language) -> String {
     say!(

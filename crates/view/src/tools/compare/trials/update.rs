@@ -56,6 +56,7 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
 /// Opens the tool with many runs. They keep the last options, and take over the difference of two compared runs.
 fn show_many(store: &mut Store) {
     store.player.pause();
+    store.drawer.is_wide = true;
     store.drawer.tool = Some(Tool::Compare);
     store.compare.choosing = None;
 
