@@ -110,6 +110,10 @@ pub struct Page {
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
     pub presents_lab: bool,
+    /// True if Watch what happened is the main offer.
+    pub offers_walkthrough: bool,
+    /// True while a walkthrough plays, and false while it waits; none if another run is shown.
+    pub walkthrough: Option<bool>,
 }
 
 impl Page {
@@ -124,6 +128,10 @@ impl Page {
     /// Computes the page with only these tools.
     #[must_use]
     pub fn with_viewers(store: &mut Store, viewers: &Viewers, is_wide: bool) -> Self {
+        if let Some(walkthrough) = &mut store.walkthrough {
+            return Self::with_viewers(walkthrough, viewers, false);
+        }
+
         let mut tools = viewers.views(store);
         let mut frame = Frame::with_tools(store, &mut tools);
 
@@ -178,6 +186,8 @@ impl Page {
             has_overview: has_overview(store),
             has_no_run: store.embed_error().is_some(),
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
+            offers_walkthrough: store.offers_walkthrough(),
+            walkthrough: store.story.pace.map(|_| store.needs_time()),
             log: tools.log,
             editor: tools.editor,
             asked: tools.answers,

@@ -11,6 +11,7 @@ use scenario::say;
 use view::choice::{Opening, Theme, Tool};
 use view::frame;
 use view::intent::Intent;
+use view::internal::StoryMsg;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -32,6 +33,7 @@ pub(crate) struct Header {
     pub(crate) can_redo: bool,
     /// True if the run of an earlier visit can be continued.
     pub(crate) offers_last_run: bool,
+    pub(crate) offers_walkthrough: bool,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,
 }
@@ -52,6 +54,7 @@ impl Drawing for Header {
         } = self;
         let offered = if *is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let send = |msg: Msg| on_click(dispatch, msg);
+        let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_stillness()));
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         let departure = if *is_violated { "is-broken" } else { "is-modified" };
@@ -59,7 +62,8 @@ impl Drawing for Header {
         let bar_class = classes!(
             "bar",
             (!header.is_standard && !is_log && !is_foreign).then_some("has-warning"),
-            (self.can_redo || self.offers_last_run).then_some("is-crowded")
+            (self.can_redo || self.offers_last_run || self.offers_walkthrough)
+                .then_some("is-crowded")
         );
         let badge_class = classes!(
             "badge",
@@ -77,7 +81,7 @@ impl Drawing for Header {
                     </button>
                 } else {
                     { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
-                    if header.title.is_empty() {
+                    if header.title.is_empty() && !self.offers_walkthrough {
                         <a class="write-own" href="#own">{ say!(language, "write-own") }</a>
                     }
                 }
@@ -89,6 +93,9 @@ impl Drawing for Header {
                     >
                         { say!(language, "log-open") }
                     </button>
+                }
+                if self.offers_walkthrough {
+                    { button("primary watch", say!(language, "watch"), watch, dispatch) }
                 }
                 { self.undo_and_redo() }
                 if self.offers_last_run && header.title.is_empty() {
@@ -118,7 +125,7 @@ impl Drawing for Header {
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 { languages(*language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
                 <button
-                    class="primary"
+                    class={classes!("share-run", (!self.offers_walkthrough).then_some("primary"))}
                     disabled={*is_log}
                     title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={send(Msg::Open(Opening::Share))}

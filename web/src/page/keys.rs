@@ -19,7 +19,8 @@ impl App {
         if key == "Escape" && ports::focus_is_within(".client") {
             ports::release_focus(ports::Choosing::Left);
         }
-        let keystroke = Keystroke { key: &key, store: &self.store, is_embedded: self.is_embedded };
+        let keystroke =
+            Keystroke { key: &key, store: self.store.on_screen(), is_embedded: self.is_embedded };
         let Some(intent) = keystroke.intent(self.page.frame.menu.as_ref()) else { return false };
         event.prevent_default();
         self.handle(ctx, intent)

@@ -38,6 +38,7 @@ impl App {
             is_foreign: self.page.annex.is_foreign,
             can_redo: self.page.can_redo,
             offers_last_run: self.stored.offers_last_run,
+            offers_walkthrough: self.page.offers_walkthrough,
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };

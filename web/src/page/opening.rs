@@ -22,6 +22,7 @@ pub(super) fn visit_at(fragment: &str) -> Option<Visit> {
     };
     if let Some(view) = &mut visit.view {
         view.dialog = None;
+        view.walkthrough = None;
     }
 
     // The run gets its own address, because another may be the last one by the next reload.

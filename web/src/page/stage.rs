@@ -33,19 +33,7 @@ impl App {
         let page_class = classes!("front", "is-lesson", presents.then_some("is-presented"));
         html! {
             <div key={format!("{} stage", language.code())} class={page_class}>
-                <header class="front-bar">
-                    <a class="front-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a>
-                    <span class="front-spring" />
-                    { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
-                    <button class="plain is-wide" onclick={go(Screen::Present)}>
-                        { say!(language, "stage-present") }
-                    </button>
-                    { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
-                    <button class="lab" onclick={go(Screen::Lab)}>
-                        { say!(language, "stage-open-lab") }
-                    </button>
-                    { preferences(language, self.page.frame.theme, dispatch) }
-                </header>
+                { self.stage_bar() }
                 <main>
                     <div class="front-play">
                         if let Some(tabs) = &annotations.runs { { runs(tabs, language, dispatch) } }
@@ -77,7 +65,7 @@ impl App {
                         if lesson.is_last && self.page.asks_figure_8 {
                             { crate::panel::lesson::figure_8(language, dispatch) }
                         }
-                        if lesson.is_last && self.page.has_initial_logs && !presents {
+                        if lesson.is_last && self.page.has_initial_logs && !presents && self.page.walkthrough.is_none() {
                             <p>
                                 { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
                             </p>
@@ -97,7 +85,11 @@ impl App {
                                 { say!(language, "note-of", place = lesson.place, of = lesson.of) }
                             </span>
                             if !presents { { self.article_link(lesson) } }
-                            { onward(lesson, language, dispatch) }
+                            if lesson.is_last && self.page.walkthrough.is_some() {
+                                { button("primary", say!(language, "watch-done"), Msg::CloseLesson, dispatch) }
+                            } else {
+                                { onward(lesson, language, dispatch) }
+                            }
                             if presents {
                                 <button
                                     aria-label={say!(language, "stage-leave")}
@@ -110,6 +102,26 @@ impl App {
                     </div>
                 </main>
             </div>
+        }
+    }
+
+    fn stage_bar(&self) -> Html {
+        let language = self.page.frame.language;
+        let dispatch = &self.dispatch;
+        html! {
+            <header class="front-bar">
+                <a class="front-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a>
+                <span class="front-spring" />
+                if self.page.walkthrough.is_some() {
+                    { button("lab", say!(language, "close"), Msg::CloseLesson, dispatch) }
+                } else {
+                    { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    { button("plain is-wide", say!(language, "stage-present"), Intent::Screen(Screen::Present), dispatch) }
+                    { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
+                    { button("lab", say!(language, "stage-open-lab"), Intent::Screen(Screen::Lab), dispatch) }
+                }
+                { preferences(language, self.page.frame.theme, dispatch) }
+            </header>
         }
     }
 
@@ -140,19 +152,19 @@ impl App {
     fn below(&self, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
         let dispatch = &self.dispatch;
-        let plays =
-            if self.store.is_moving() { say!(language, "pause") } else { say!(language, "play") };
+        let is_playing = self.page.walkthrough.unwrap_or(self.store.is_moving());
+        let plays = if is_playing { say!(language, "pause") } else { say!(language, "play") };
         html! {
             <footer>
                 if lesson.goal.is_some() {
                     { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
-                } else if 1 < lesson.place {
+                } else if 1 < lesson.place && self.page.walkthrough.is_none() {
                     <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>
                         { glyph(AGAIN) }
                         { say!(language, "stage-replay") }
                     </button>
                 }
-                if self.store.is_moving() || !self.store.playback().is_at_note() {
+                if is_playing || self.page.walkthrough.is_some() || !self.store.playback().is_at_note() {
                     { button("plain", plays, Msg::PlayOrPause, dispatch) }
                 }
             </footer>
@@ -229,7 +241,7 @@ impl App {
                 if let Some(texts) = &self.page.annotations.violation {
                     { violation(texts, &telling.scene) }
                 }
-                if let Some(label) = self.page.annotations.replay {
+                if let (Some(label), None) = (self.page.annotations.replay, self.page.walkthrough) {
                     <p>{ button("small", label, Msg::PlayAgain, &self.dispatch) }</p>
                 }
                 if lesson.is_left {

@@ -202,7 +202,7 @@ fn the_text_hides_nothing_that_changes_the_meaning_of_its_numbers() {
         ("profile consul", "are scaled"),
         ("election timeout 200ms", "not randomized"),
         (
-            "rules off entries-on-disk; disk sync 50ms; at 1s put x 1; at 1045ms crash all; at 1.1s restart all",
+            "rules off entries-on-disk; disk sync 50ms; at 1s put x 1; at 1045ms crash S1 S2 S3 S4 S5; at 1.1s restart S1 S2 S3 S4 S5",
             "A property is violated",
         ),
         (TWO_SITES, "no majority"),

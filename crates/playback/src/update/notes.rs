@@ -4,8 +4,8 @@ use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
-use sim::BranchId;
 use sim::internal::branch_to;
+use sim::{BranchId, Time};
 use std::borrow::Cow;
 
 impl Playback {
@@ -109,6 +109,17 @@ impl Playback {
         }
         self.go_to_note(0);
         true
+    }
+
+    /// Adds these notes to the current branch, each at its time.
+    #[doc(hidden)]
+    pub fn write_notes(&mut self, language: Language, notes: &[(Time, String)]) {
+        let mut scenario = self.shared_scenario();
+        for (time, text) in notes {
+            scenario.say(Moment::new(*time), language, text);
+        }
+        scenario.end = scenario.end.max(scenario.last_named());
+        self.replace_notes(Lesson::of(scenario, 0));
     }
 
     /// Sets the note at this moment, with the current pins; an empty text removes it. Other branches keep

@@ -74,6 +74,20 @@ impl Playback {
         self.timeline.seek(time);
     }
 
+    /// Goes to a time at once, but not beyond this record or the limit of a run.
+    #[doc(hidden)]
+    pub fn arrive_at(&mut self, time: Time, record: u64) {
+        self.heading = Some(SeekTarget { time, record, link: None });
+        self.arrive();
+    }
+
+    /// The time and the last record of the moment that is shown, or that a long seek goes to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn destination(&self) -> (Time, u64) {
+        self.heading.as_ref().map_or((self.now(), self.record()), |it| (it.time, it.record))
+    }
+
     pub(crate) fn start_seek(&mut self, time: Time) -> Option<Remark> {
         self.heading = Some(SeekTarget { time, record: u64::MAX, link: None });
         self.advance_seek(Self::MAX_AT_ONCE)

@@ -113,6 +113,10 @@ pub struct SavedView {
     pub trial_origin: Option<Box<Visit>>,
     /// The measured period on the timeline, as its word.
     pub bracket: Option<String>,
+    /// The time at which the story of a received link ends, and its last record if that is known.
+    pub received: Option<(u64, Option<u64>)>,
+    /// The step of the open walkthrough.
+    pub walkthrough: Option<usize>,
 }
 
 impl Visit {

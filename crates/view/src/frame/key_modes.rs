@@ -123,7 +123,10 @@ pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> O
     let has_open_goal = lesson.goal.is_some_and(|goal| goal.reached.is_none());
     let screen = if store.staging.presents_lab { Screen::Present } else { store.screen() };
     let has_notice = store.notices.shown.is_some();
+    let is_walkthrough = store.story.pace.is_some();
     match (key, screen) {
+        ("Escape", _) if is_walkthrough => Some(Msg::CloseLesson.into()),
+        (" ", _) if is_walkthrough => None,
         ("w" | "Escape", Screen::Present) => Some(Intent::Screen(Screen::Stage)),
         ("w", _) => Some(Intent::Screen(Screen::Present)),
         (_, Screen::Lab) => None,

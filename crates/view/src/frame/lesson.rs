@@ -40,10 +40,14 @@ impl LessonView {
         let goal = GoalView::of(store, lesson);
         let section =
             if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
+        let mut title = lesson.scenario.title.read(store.language);
+        if title.is_empty() && store.story.pace.is_some() {
+            title = scenario::say!(store.language, "watch-title");
+        }
         Some(Self {
             place: lesson.place + 1,
             of: notes.len(),
-            title: lesson.scenario.title.read(store.language).to_owned(),
+            title: title.to_owned(),
             note: note.text.read(store.language).to_owned(),
             question: QuestionView::of(store, lesson),
             is_left: goal.is_none() && store.play.lesson_is_left(),

@@ -78,8 +78,9 @@ impl Narration {
             mark(&mut narration.scene.stage, lesson, note, play.timeline().world());
         }
 
-        // While a step plays, the last note no longer describes the picture.
-        if lesson.passage.is_some() && view.question.is_none() {
+        // While a step plays, the last note no longer describes the picture. A walkthrough tells the past,
+        // which stays true.
+        if lesson.passage.is_some() && view.question.is_none() && store.story.pace.is_none() {
             (narration.above, narration.rest) = Default::default();
             narration.large = leadership(&narration.scene.stage, language);
         }

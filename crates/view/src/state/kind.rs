@@ -8,6 +8,7 @@ use crate::state::intent::Intent;
 use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
 use crate::tools::compare::trials::state::TrialsMsg;
 use crate::tools::find::question::state::SearchMsg;
+use crate::tools::story::state::StoryMsg;
 use crate::tools::table::state::Edit;
 
 /// The relation of a message to the run.
@@ -98,8 +99,8 @@ impl Intent {
     pub(crate) const fn class(&self) -> Class {
         match self {
             Self::Msg(msg) => msg.class(),
-            Self::Story(_)
-            | Self::CanFollow(_)
+            Self::Story(msg) => msg.class(),
+            Self::CanFollow(_)
             | Self::Follow(_)
             | Self::ShrinkLogs(_)
             | Self::SelectSite(_)
@@ -297,6 +298,21 @@ impl SearchMsg {
             Self::Open | Self::Start(_) => RUN.draft(),
             Self::Progress(..) => RUN.background(),
             Self::Play(_) | Self::Figure8(_) => OPENS,
+        }
+    }
+}
+
+impl StoryMsg {
+    const fn class(self) -> Class {
+        match self {
+            Self::ShowRecords(_)
+            | Self::Open(_)
+            | Self::Reveal(_)
+            | Self::Go(_)
+            | Self::ShowEarlier => VIEW,
+            Self::Watch(_) => RUN.lab_only(),
+            Self::ResumeWatching(_) => RUN.lab_only().background(),
+            Self::TurnIntoNotes => CHANGES.lab_only(),
         }
     }
 }

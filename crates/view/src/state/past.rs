@@ -76,6 +76,7 @@ pub(crate) enum View {
     Dialog,
     Drawer,
     LogEditor,
+    Walkthrough,
 }
 
 /// A step in the browser's history.

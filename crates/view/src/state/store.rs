@@ -70,6 +70,8 @@ pub struct Store {
     pub(crate) opened: Option<Opened>,
     pub(crate) layout: Layout,
     pub(crate) story: StoryState,
+    /// A copy of the run that tells its story, while that is shown in its place.
+    pub(crate) walkthrough: Option<Box<Self>>,
     pub(crate) drawer: Drawer,
     pub(crate) toolbox: Toolbox,
     pub(crate) settings: SettingsState,
@@ -183,6 +185,7 @@ impl Store {
             opened: None,
             layout: Layout::default(),
             story: StoryState::default(),
+            walkthrough: None,
             drawer: Drawer::default(),
             note: None,
             dialogs: Dialogs::default(),
@@ -224,10 +227,13 @@ impl Store {
         self.player.is_playing() || self.play.is_on_its_way()
     }
 
-    /// True if it changes with time: the run moves, or the one beside it catches up.
+    /// True if it changes with time: the run moves, the one beside it catches up, or a walkthrough plays.
     #[must_use]
     pub fn needs_time(&self) -> bool {
-        self.is_moving() || self.play.pair().is_some_and(|pair| pair.lags)
+        self.is_moving()
+            || self.play.pair().is_some_and(|pair| pair.lags)
+            || self.story.pace.is_some_and(|pace| pace.is_automatic)
+            || self.walkthrough.as_ref().is_some_and(|it| it.needs_time())
     }
 
     /// True if the run is seeking a distant moment.
@@ -387,6 +393,7 @@ impl Store {
         let Done { count, refused } = self.play.act(acts);
         self.name_pair();
         if 0 < count {
+            self.story.received = None;
             self.past.revision += 1;
             self.past.label = self.play.last_acts().map_or(Label::Other, Label::Acts);
         }

@@ -125,7 +125,7 @@ impl Store {
         if cancelled_seek && intent == Msg::PlayOrPause.into() {
             // Play/Pause during a long seek only cancels the seek.
             self.player.pause();
-        } else {
+        } else if let Some(intent) = self.filter_for_walkthrough(intent, &mut requests) {
             self.handle_intent(intent, &mut requests);
         }
         if let Some(draft) = draft {

@@ -13,6 +13,7 @@ use crate::state::staging::Screen;
 use crate::state::store::{Effect, Request, Store};
 use crate::state::window::Window;
 use crate::tools::scenario::state::Draft;
+use crate::tools::story::state::Moment;
 use crate::tools::table::state::Editor;
 use playback::internal::SavedView;
 use playback::internal::failover::Bracket;
@@ -218,6 +219,9 @@ impl Store {
         if self.editor.is_some() {
             views.push(View::LogEditor);
         }
+        if self.walkthrough.is_some() {
+            views.push(View::Walkthrough);
+        }
         views
     }
 
@@ -281,6 +285,8 @@ impl Store {
             trials: self.compare.trials.words.clone(),
             trial_origin: self.compare.trials.origin.clone(),
             bracket: self.compare.trials.bracket.map(Bracket::word),
+            received: self.story.received.map(Moment::saved),
+            walkthrough: self.walkthrough_step(),
         }
     }
 
@@ -400,5 +406,7 @@ impl Store {
         self.resume_trials(view.trials.clone());
         self.dialogs.open =
             DIALOGS.iter().find(|it| Some(it.1) == view.dialog.as_deref()).map(|it| it.0);
+        self.story.received = view.received.map(Moment::restored);
+        self.resume_walkthrough(view.walkthrough);
     }
 }

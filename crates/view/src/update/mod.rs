@@ -21,3 +21,4 @@ mod toolbox;
 mod trials;
 mod undo;
 mod user_code;
+mod walkthrough;

@@ -62,6 +62,7 @@ impl Store {
         store.player.pause();
         store.begin_run(plays);
         store.notices.remark(remark);
+        store.receive();
         store.show_words(&opened.shown);
         store.window_shows_now();
         store
@@ -123,6 +124,7 @@ impl Store {
         match scenario::internal::open_built_in(fragment.as_bytes()) {
             Ok(OpenedRun { run, shown }) => {
                 self.open_run(run);
+                self.receive();
                 self.show_words(&shown);
             }
             Err(error) => {

@@ -27,6 +27,10 @@ impl Store {
                 self.staging.plan = Plan::of(&self.scenario());
             }
             Some(_) => self.staging.plan = None,
+            None if self.story.pace.is_some() => {
+                self.staging.plan = Plan::of(&self.scenario());
+                self.staging.has_candidate_lane = true;
+            }
             None => {
                 let outlook = self.play.lesson().and_then(|it| Outlook::of_lesson(&it.scenario));
                 self.staging.plan = outlook.map(|it| it.plan);
@@ -49,7 +53,7 @@ impl Store {
             && !lesson.is_closed
             && !has_other_comparison
             && !needs_pending_list
-            && shows(self.timeline().world())
+            && (self.story.pace.is_some() || shows(self.timeline().world()))
     }
 
     /// The screen for the next lesson: the stage, unless the reader left a lesson of the course for the lab.

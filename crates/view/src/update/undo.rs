@@ -52,6 +52,7 @@ impl Store {
             window: old.window,
             trial_origin: old.trial_origin,
             bracket: old.bracket,
+            received: old.received,
             dialog: None,
             ..current
         });

@@ -5,7 +5,7 @@ use super::film::moving;
 use super::pictures::Picture;
 use super::png::PngButtons;
 use crate::dispatch::Dispatch;
-use crate::panel::button::choice;
+use crate::panel::button::{button, choice};
 use crate::{ports, single_file};
 use scenario::internal::typography::colon;
 use scenario::say;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 use view::choice::Shared;
 use view::frame::FilmView;
 use view::intent::Intent;
-use view::internal::{Exports, Sharing};
+use view::internal::{Exports, Sharing, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -81,6 +81,7 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
                     if !props.is_foreign { { embed(props, &embed_form) } }
                 </div>
             }
+            if sharing.has_walkthrough && props.film.is_none() { { walkthrough(*language, dispatch) } }
             if !is_local { { files(props) } }
         </div>
     }
@@ -141,6 +142,19 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
                 { switch(&forms, form, language) }
             </CopyField>
         </section>
+    }
+}
+
+/// The story that a recipient is offered.
+fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
+    let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_stillness()));
+    let edit = Intent::Story(StoryMsg::TurnIntoNotes);
+    html! {
+        <div class="share-story">
+            <p class="hint">{ say!(language, "watch-hint") }</p>
+            { button("", say!(language, "watch"), watch, dispatch) }
+            { button("", say!(language, "watch-notes"), edit, dispatch) }
+        </div>
     }
 }
 

@@ -51,6 +51,7 @@ fn row(row: &StoryRow, language: Language, dispatch: &Dispatch) -> Html {
         "story-row",
         term_class(row.term),
         row.is_harmful.then_some("is-harmful"),
+        row.is_later.then_some("is-later"),
         is_open.then_some("is-open")
     );
 

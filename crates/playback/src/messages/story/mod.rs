@@ -4,6 +4,7 @@ mod narrator;
 mod reason;
 mod sentence;
 mod site;
+mod walkthrough;
 mod write;
 
 pub use narrator::Narrator;

@@ -136,7 +136,7 @@ impl Narrator<'_> {
         positions
     }
 
-    fn paragraphs(&self, event: &Event) -> Vec<(String, Option<Rule>)> {
+    pub(super) fn paragraphs(&self, event: &Event) -> Vec<(String, Option<Rule>)> {
         let language = self.language;
         let mut paragraphs = Vec::new();
         match &event.kind {

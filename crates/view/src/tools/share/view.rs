@@ -45,6 +45,8 @@ pub struct Sharing {
     pub has_draft: bool,
     /// True if the link has notes that were written about another branch.
     pub has_other_notes: bool,
+    /// True if the link offers Watch what happened.
+    pub has_walkthrough: bool,
     /// The name of the open lesson, if it is a built-in one on its own run.
     pub lesson: Option<&'static str>,
 }

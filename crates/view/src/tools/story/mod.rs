@@ -1,8 +1,9 @@
-//! The rows of the story in Why, and their reasons.
+//! The rows of the story in Why, their reasons, and the walkthrough.
 
 pub(crate) mod state;
 mod update;
 pub(crate) mod view;
+mod walkthrough;
 
 use super::views::Views;
 use crate::state::intent::Intent;
@@ -21,9 +22,9 @@ impl Handler for Story {
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         if let Intent::Story(msg) = intent {
-            store.handle_story_msg(msg);
+            return store.handle_story_msg(msg);
         }
-        None
+        store.control_walkthrough(intent)
     }
 }
 

@@ -2,20 +2,50 @@
 
 use crate::state::choice::Tab;
 use crate::state::notice::Notice;
-use crate::state::store::Store;
-use crate::tools::story::state::{PAGE_ROWS, StoryMsg};
+use crate::state::store::{Request, Store};
+use crate::tools::story::state::{Moment, PAGE_ROWS, StoryMsg};
 use playback::Destination;
 use playback::internal::Narrator;
 
 impl Store {
-    pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) {
+    pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) -> Option<Request> {
         match msg {
             StoryMsg::ShowRecords(does) => self.choose_records(does),
             StoryMsg::Open(position) => self.open_row(position),
             StoryMsg::Reveal(position) => self.reveal_overwrite(position),
-            StoryMsg::Go(record) => self.go(Destination::Record(record)),
+            StoryMsg::Go(record) => self.go_to_row(record),
             StoryMsg::ShowEarlier => self.story.earlier_rows += PAGE_ROWS,
+            StoryMsg::Watch(plays) => return self.watch(0, plays),
+            StoryMsg::ResumeWatching(step) => return self.watch(step, false),
+            StoryMsg::TurnIntoNotes => return self.turn_steps_into_notes(),
         }
+        None
+    }
+
+    pub(super) fn moment(&self) -> Moment {
+        Moment { time: self.play.now(), record: self.play.record() }
+    }
+
+    /// The moment up to which rows are listed. A later one must not answer a question of a lesson.
+    fn listed_until(&self) -> Moment {
+        let left = self.story.left_at.filter(|(branch, moment)| {
+            *branch == self.timeline().current()
+                && moment.record > self.play.record()
+                && moment.time <= self.play.seen_until()
+        });
+        left.map_or_else(|| self.moment(), |(_, moment)| moment)
+    }
+
+    /// The narrator of the listed rows.
+    pub(super) fn narrator(&self) -> Narrator<'_> {
+        let mut narrator = Narrator::of(&self.play, self.language);
+        narrator.story = sim::internal::story(self.play.history(), self.listed_until().record);
+        narrator
+    }
+
+    fn go_to_row(&mut self, record: u64) {
+        self.story.left_at = Some((self.timeline().current(), self.listed_until()));
+        self.go(Destination::Record(record));
     }
 
     /// A choice that equals the default is not kept, so that manual mode still brings the records.
@@ -28,13 +58,13 @@ impl Store {
     }
 
     fn open_row(&mut self, position: Option<usize>) {
-        let story = Narrator::of(&self.play, self.language).story;
+        let story = self.narrator().story;
         self.story.open = position.and_then(|it| Some((it, story.event(it)?.record)));
     }
 
     /// Opens the row of an overwrite. Where something else has the story's room, a notice tells it.
     fn reveal_overwrite(&mut self, position: usize) {
-        let narrator = Narrator::of(&self.play, self.language);
+        let narrator = self.narrator();
         let rows = narrator.story.rows(PAGE_ROWS + self.story.earlier_rows);
         let is_listed = narrator.story.row_of(position).is_some_and(|row| rows.contains(&row));
         let text = narrator.overwrite(position);

@@ -8,7 +8,7 @@ use raft::Term;
 use scenario::say;
 use sim::internal::story::{EventKind, Row, Step};
 
-/// The story up to the current moment.
+/// The story up to the current moment, or up to the one from which the user went back.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StoryView {
     /// The rows, the newest first.
@@ -36,6 +36,8 @@ pub struct StoryRow {
     pub term: Term,
     /// True for a fault or a violation.
     pub is_harmful: bool,
+    /// True if it lies after the current moment.
+    pub is_later: bool,
     /// `Votes` or `Steps`, if the open row lists some.
     pub contents: Option<&'static str>,
     /// The reason, while the row is open.
@@ -49,7 +51,7 @@ impl StoryView {
         if store.shows_records() {
             return None;
         }
-        let narrator = Narrator::of(&store.play, store.language);
+        let narrator = store.narrator();
         let story = narrator.story;
 
         let count = PAGE_ROWS + store.story.earlier_rows;
@@ -69,7 +71,13 @@ impl StoryView {
             if let Some((position, _)) = open
                 && open_row.as_ref().is_some_and(|it| it.position == row.position)
             {
-                view.reason = Some(narrator.reason(row, position));
+                let mut reason = narrator.reason(row, position);
+
+                // The cause of a violation is read from the current moment, which may not have it yet.
+                if view.is_later && matches!(row.event.kind, EventKind::Violation(..)) {
+                    reason.paragraphs.clear();
+                }
+                view.reason = Some(reason);
             }
             views.push(view);
         }
@@ -112,6 +120,7 @@ impl StoryRow {
             name_length,
             term: event.term(),
             is_harmful,
+            is_later: event.record > store.play.record(),
             contents,
             reason: None,
         }

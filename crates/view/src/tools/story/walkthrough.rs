@@ -1,0 +1,156 @@
+//! Watch what happened: the story as a lesson. It plays in a store of its own, so the run cannot change.
+
+use super::state::{Moment, Pace};
+use crate::state::choice::{Place, Tab, Tool};
+use crate::state::intent::Intent;
+use crate::state::msg::Msg;
+use crate::state::staging::Screen;
+use crate::state::store::{Request, Store};
+use playback::internal::{Health, Narrator};
+use scenario::internal::typography::{join, reading_length};
+use sim::Time;
+
+/// The time for a look at the picture of a step, and for each letter of its text, in milliseconds.
+const LOOK_MS: f64 = 1_200.0;
+const LETTER_MS: f64 = 45.0;
+/// The factor by which the way to the next step is faster than in a lesson.
+const FASTER: f64 = 2.0;
+
+impl Store {
+    /// Opens the walkthrough at a step, counted from 0.
+    pub(super) fn watch(&mut self, step: usize, is_automatic: bool) -> Option<Request> {
+        if !self.has_walkthrough() {
+            return None;
+        }
+        self.player.pause();
+
+        let mut inner = self.at_story_end();
+        let end = inner.moment();
+        let steps = inner.steps();
+        inner.play.write_notes(self.language, &steps);
+        inner.story.pace = Some(Pace { end, is_automatic, read_ms: 0.0 });
+        inner.show_notes();
+        inner.enter(Screen::Stage);
+        inner.play.go_to_note(step.min(steps.len() - 1));
+        inner.stop_at_end();
+
+        self.walkthrough = Some(Box::new(inner));
+        Some(Request::Focus(Place::Lesson))
+    }
+
+    /// Adds the steps to the run as notes, and opens them in the scenario editor.
+    pub(super) fn turn_steps_into_notes(&mut self) -> Option<Request> {
+        if !self.has_walkthrough() {
+            return None;
+        }
+        let steps = self.at_story_end().steps();
+        self.play.write_notes(self.language, &steps);
+        self.play.show_note_at(self.play.now());
+        self.past.revision += 1;
+        self.scenario.judged = None;
+
+        self.dialogs.close();
+        self.plan_stage();
+        self.show_panel(Tab::Lesson);
+        self.drawer.tool = Some(Tool::Text);
+        Some(Request::Focus(Place::Drawer))
+    }
+
+    /// Passes a message to the open walkthrough.
+    pub(super) fn control_walkthrough(&mut self, intent: Intent) -> Option<Request> {
+        let inner = self.walkthrough.as_mut()?;
+        let step = inner.play.lesson()?.place;
+        let pace = inner.story.pace.as_mut()?;
+
+        match intent {
+            Intent::Msg(Msg::Speak(language)) => {
+                let is_automatic = pace.is_automatic;
+                self.language = language;
+                self.watch(step, is_automatic);
+                return None;
+            }
+            Intent::Msg(Msg::Tick(ms)) => inner.follow_pace(ms),
+            Intent::Msg(Msg::PlayOrPause) => inner.toggle_pace(),
+            intent => {
+                // A reader who turns the steps, or asks about a word, keeps their own pace.
+                pace.is_automatic = false;
+                inner.dispatch(intent);
+            }
+        }
+        inner.stop_at_end();
+        if inner.play.lesson()?.place == step { None } else { Some(Request::Follow) }
+    }
+
+    /// A copy of the run at the moment at which its story ends. Share tells it up to the moment that it shares.
+    fn at_story_end(&self) -> Self {
+        let received = self.story.received.filter(|_| self.dialogs.open.is_none());
+        let Moment { time, record } = received.unwrap_or_else(|| self.story_end());
+
+        let mut play = self.play.clone();
+        play.end_comparison();
+        play.arrive_at(time, record);
+
+        let tools = self.toolbox.for_another_run();
+        let mut copy = Self::playing(play, String::new(), self.language, self.theme, tools);
+        copy.layout = self.layout.for_another_run();
+        copy.player.pause();
+        copy
+    }
+
+    /// The steps up to the current moment.
+    fn steps(&self) -> Vec<(Time, String)> {
+        let report = self.report(&Health::of(self.timeline().world()));
+        let outcome = join([report.sentence, report.other]);
+        let servers = self.timeline().branch().script().settings.servers;
+        Narrator::of(&self.play, self.language).walkthrough(servers, self.play.now(), &outcome)
+    }
+
+    /// Plays towards the next step, or waits until this one has been read.
+    fn follow_pace(&mut self, ms: f64) {
+        if self.is_moving() {
+            self.dispatch(Msg::Tick(FASTER * ms));
+
+            // A violation pauses a run, but a step is going to tell it.
+            if self.play.passage().is_some() {
+                self.player.play();
+            }
+            return;
+        }
+
+        let (Some(pace), Some(lesson)) = (&mut self.story.pace, self.play.lesson()) else { return };
+        let text = lesson.scenario.notes[lesson.place].text.read(self.language);
+        pace.read_ms += ms;
+        if pace.is_automatic && pace.read_ms >= LOOK_MS + LETTER_MS * reading_length(text) as f64 {
+            pace.read_ms = 0.0;
+            self.dispatch(Msg::NextNote);
+        }
+    }
+
+    /// Pauses, or goes on at once. After the last step, it starts again.
+    fn toggle_pace(&mut self) {
+        let was_playing = self.needs_time();
+        let Some(pace) = &mut self.story.pace else { return };
+        pace.is_automatic = !was_playing;
+        pace.read_ms = 0.0;
+
+        if was_playing {
+            self.player.pause();
+        } else if self.play.now() >= pace.end.time {
+            self.play.go_to_note(0);
+        } else if self.play.passage().is_some() {
+            self.player.play();
+        } else {
+            self.next_note();
+        }
+    }
+
+    /// Shows exactly the shared moment in the last step: later records can have the same time.
+    fn stop_at_end(&mut self) {
+        if let Some(pace) = &mut self.story.pace
+            && self.play.now() >= pace.end.time
+        {
+            pace.is_automatic = false;
+            self.play.arrive_at(pace.end.time, pace.end.record);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! The player's side of Watch what happened: when it is offered, and which messages it takes.
+
+use crate::state::intent::Intent;
+use crate::state::kind::Kind;
+use crate::state::msg::Msg;
+use crate::state::store::{Request, Store};
+use crate::state::tool_id::ToolId;
+use crate::tools::story::state::{Moment, StoryMsg};
+use sim::{BranchId, MarkKind};
+
+impl Store {
+    /// The store that is on the screen: that of the walkthrough while it is open.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn on_screen(&self) -> &Self {
+        self.walkthrough.as_deref().unwrap_or(self)
+    }
+
+    /// True if the run has actions or random faults to tell, and no notes that tell them.
+    pub(crate) fn has_walkthrough(&self) -> bool {
+        let has_notes = self.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        let has_actions = !self.timeline().branch().script().acts.is_empty()
+            || self.play.history().mark_of(MarkKind::Fault, 0).is_some();
+        let is_simulated = self.play.log().is_none() && self.editor.is_none();
+        has_actions
+            && !has_notes
+            && is_simulated
+            && self.embedded.is_none()
+            && self.code().is_none()
+    }
+
+    /// True if the walkthrough is the page's main offer.
+    pub(crate) fn offers_walkthrough(&self) -> bool {
+        self.story.received.is_some()
+            && self.timeline().current() == BranchId::default()
+            && !self.play.is_on_its_way()
+            && self.has_walkthrough()
+    }
+
+    /// The moment up to which the story is told: this one, or the run's end if the story is still to come.
+    pub(crate) fn story_end(&self) -> Moment {
+        let (time, record) = self.play.destination();
+        let first = self.timeline().branch().script().acts.first();
+        if record == 0 || first.is_some_and(|action| time < action.at) {
+            Moment { time: self.play.last_moment(), record: u64::MAX }
+        } else {
+            Moment { time, record }
+        }
+    }
+
+    /// Prepares a run that an address has opened: remembers its moment, and brings its actions into view.
+    pub(super) fn receive(&mut self) {
+        self.story.received = Some(self.story_end());
+
+        let (now, _) = self.play.destination();
+        let acts = &self.play.timeline().branch().script().acts;
+        let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some());
+        let Some((first, last)) = acts.first().zip(acts.last()) else { return };
+        if is_course || self.player.is_playing() {
+            return;
+        }
+
+        self.window.show(now);
+        if first.at < self.window.from || self.window.to() < last.at {
+            self.window.fit(now.max(last.at));
+        }
+    }
+
+    /// Gives the open walkthrough its messages, and closes it for others. Returns what is left for the run.
+    pub(super) fn filter_for_walkthrough(
+        &mut self,
+        intent: Intent,
+        requests: &mut Vec<Request>,
+    ) -> Option<Intent> {
+        let Some(inner) = &mut self.walkthrough else { return Some(intent) };
+        let class = intent.class();
+
+        #[allow(clippy::wildcard_enum_match_arm, reason = "the class decides about the others")]
+        let own = match intent {
+            Intent::Msg(Msg::StepForward) => Msg::NextNote.into(),
+            Intent::Msg(Msg::StepBack) => Msg::PreviousNote.into(),
+            Intent::Explain(_)
+            | Intent::Replay
+            | Intent::Msg(
+                Msg::Tick(_)
+                | Msg::PlayOrPause
+                | Msg::NextNote
+                | Msg::PreviousNote
+                | Msg::Dismiss
+                | Msg::Speak(_),
+            ) => intent,
+            Intent::LogWidth(_) | Intent::Msg(Msg::Paint(_) | Msg::Columns(_)) => {
+                inner.dispatch(intent.clone());
+                return Some(intent);
+            }
+            Intent::Screen(_) => return None,
+            _ if class.is_background => return Some(intent),
+            _ => {
+                // An action was meant for the moment on the screen, which is not that of the run.
+                self.walkthrough = None;
+                let is_dropped = class.kind == Kind::Changes || intent == Msg::CloseLesson.into();
+                return if is_dropped { None } else { Some(intent) };
+            }
+        };
+        requests.extend(self.delegate(ToolId::Story, own));
+        None
+    }
+
+    /// The step of the open walkthrough, for a visit.
+    pub(super) fn walkthrough_step(&self) -> Option<usize> {
+        Some(self.walkthrough.as_ref()?.play.lesson()?.place)
+    }
+
+    pub(super) fn resume_walkthrough(&mut self, step: Option<usize>) {
+        if let Some(step) = step {
+            self.delegate(ToolId::Story, Intent::Story(StoryMsg::ResumeWatching(step)));
+        }
+    }
+}
