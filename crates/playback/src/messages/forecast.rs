@@ -43,7 +43,8 @@ impl Forecast {
 
             // The cause of a stall, or its remedy, would pass for that of the violation.
             let origin = Circumstances::of(world, *record).origin(violation, language);
-            report.other = join([origin, say!(language, "forecast-now", sentence = present)]);
+            let now = say!(language, "forecast-now", sentence = present);
+            report.other = join([origin, now, wording.stale_leaders()]);
             report.figures.clear();
             if !violation.property.is_of_time() {
                 report.repairs.retain(|repair| repair.acts().is_empty());
@@ -166,18 +167,17 @@ impl Wording<'_> {
             // Those servers are needed only because others are missing.
             Some(obstacle @ (Condition::Stalled(_) | Condition::Wiped(_))) if is_stuck => {
                 let detail = self.situation.detail(obstacle, language);
-                return join([detail, self.absent().unwrap_or_default(), self.cause()]);
+                return join([
+                    detail,
+                    self.absent_beside_cause().unwrap_or_default(),
+                    self.cause(),
+                ]);
             }
             Some(obstacle) if is_stuck => self.situation.detail(obstacle, language),
             Some(_) | None => self.candidates(seen.candidates),
         };
 
-        // There is room for three sentences, and without an obstacle the figures take one.
-        if mechanism.is_empty() || is_stuck && self.obstacle().is_some() {
-            join([mechanism, self.cause(), self.other_faults()])
-        } else {
-            join([mechanism, self.cause()])
-        }
+        join([mechanism, self.cause(), self.other_faults()])
     }
 
     fn disagreement(&self) -> Option<String> {
@@ -251,13 +251,25 @@ impl Wording<'_> {
         let mut faults = Fault::all(self.world);
         faults.retain(|fault| !condition.is_some_and(|it| implies(it, *fault)));
         let sentence = match condition {
-            Some(Condition::Deposed { stale, .. }) => {
-                say!(self.language, "forecast-stale", servers = list(*stale, self.language))
-            }
+            Some(Condition::Deposed { .. }) => self.stale_leaders(),
             Some(condition) => self.situation.detail(condition, self.language),
             None => String::new(),
         };
         join([sentence, self.active_faults(faults)])
+    }
+
+    /// The sentence about leaders of older terms; empty if there are none.
+    fn stale_leaders(&self) -> String {
+        for condition in &self.health.conditions {
+            if let Condition::Deposed { stale, .. } = condition {
+                return say!(
+                    self.language,
+                    "forecast-stale",
+                    servers = list(*stale, self.language)
+                );
+            }
+        }
+        String::new()
     }
 
     fn active_faults(&self, mut faults: Vec<Fault>) -> String {
@@ -276,6 +288,16 @@ impl Wording<'_> {
         let absent =
             self.health.conditions.iter().find(|it| matches!(it, Condition::Absent { .. }))?;
         Some(absent.sentence(self.language))
+    }
+
+    /// The sentence about the absent voters, unless the cause names all of them.
+    fn absent_beside_cause(&self) -> Option<String> {
+        let absent =
+            self.health.conditions.iter().find(|it| matches!(it, Condition::Absent { .. }))?;
+        let is_cause =
+            |fault: &Fault| self.forecast.repair.iter().any(|it| it.faults.contains(fault));
+        let mut faults = Fault::all(self.world).into_iter().filter(|fault| implies(absent, *fault));
+        if faults.all(|fault| is_cause(&fault)) { None } else { self.absent() }
     }
 
     fn fates(&self) -> Vec<(RequestId, String)> {

@@ -89,8 +89,8 @@ impl Situation {
             | Self::NoMajority(..)
             | Self::Deaf(..)
             | Self::Split
-            | Self::FrozenLeader(_)
-            | Self::Leaderless => say!(language, "forecast-stuck-so", fact = fact),
+            | Self::FrozenLeader(_) => say!(language, "forecast-stuck-so", fact = fact),
+            Self::Leaderless => say!(language, "forecast-stuck-leaderless").to_owned(),
         }
     }
 

@@ -334,7 +334,10 @@ fn without_a_forecast_each_stuck_cluster_says_why_and_offers_its_repairs() {
 fn a_cluster_that_is_connected_but_stuck_says_so() {
     for (faults, other) in [
         ("at 400ms link all->S1 network latency 60s", "Faults: degraded links."),
-        ("at 400ms crash S1\nat 400ms set network.loss 99%", "Cause: network loss 99%."),
+        (
+            "at 400ms crash S1\nat 400ms set network.loss 99%",
+            "Cause: network loss 99%. Other faults: S1 is down.",
+        ),
     ] {
         let shown = headline(&mut open(&format!("{FIVE}{faults}\nend 6s"), 5_000));
         assert!(shown.sentence.ends_with(" no write commits."), "{shown:?}");
@@ -505,4 +508,17 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
     assert_eq!(lost(&mut store), (0, 12));
     store.dispatch(view::intent::Intent::ShowLosses(true));
     assert!(0 < lost(&mut store).0);
+}
+
+#[test]
+fn the_reason_names_a_crash_once_and_a_second_leader_after_a_violation() {
+    let three = "servers 3\nat 0us timeout S1\n";
+    let full = format!("{three}at 500ms crash S2\nat 600ms disk S3 full");
+    assert_eq!(headline(&mut open(&full, 2_000)).other.matches("S2 is down").count(), 1);
+
+    let split = format!(
+        "{three}at 500ms partition S1 | S2 S3\nat 600ms edit S1 members S1\nat 700ms put x 1 to S1"
+    );
+    let shown = headline(&mut open(&split, 2_000));
+    assert!(shown.is_violation && shown.other.ends_with("older term: S1."), "{shown:?}");
 }
