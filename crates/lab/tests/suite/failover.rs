@@ -200,6 +200,9 @@ fn the_text_hides_nothing_that_changes_the_meaning_of_its_numbers() {
         ("at 500ms crash S1 S2 S3; at 2s restart S1", "includes the wait for “restart S1”"),
         ("at 500ms disk leader stalled", "A real etcd deposes it"),
         ("profile consul", "are scaled"),
+        ("heartbeat 150ms", "one lost heartbeat can start an election"),
+        ("profile etcd-real", "the default 10ms..20ms one way"),
+        ("at 500ms cut S1->S2; end 2s", "a later end may show more"),
         ("election timeout 200ms", "not randomized"),
         (
             "rules off entries-on-disk; disk sync 50ms; at 1s put x 1; at 1045ms crash S1 S2 S3 S4 S5; at 1.1s restart S1 S2 S3 S4 S5",

@@ -120,16 +120,16 @@ fn observed(series: &Series) -> u64 {
     series.trials.iter().map(|trial| trial.duration).sum()
 }
 
-/// The sentence that no trial had a needless election, if that is so.
-pub(super) fn no_needless_elections(study: &Study, language: Language) -> Option<String> {
-    let mut trials = study.series.iter().flat_map(|series| &series.trials);
-    if trials.any(|trial| trial.needless_elections > 0) {
-        return None;
-    }
-
+/// The length of a run, which limits the needless elections that it can show.
+pub(super) fn duration(study: &Study, language: Language) -> Option<String> {
     let original = &study.series[0];
     let each = observed(original).checked_div(original.trials.len() as u64)?;
-    Some(say!(language, "trials-no-needless", time = rounded_time(each)))
+    let mut trials = study.series.iter().flat_map(|series| &series.trials);
+    Some(if trials.any(|trial| trial.needless_elections > 0) {
+        say!(language, "trials-duration", time = rounded_time(each))
+    } else {
+        say!(language, "trials-no-needless", time = rounded_time(each))
+    })
 }
 
 /// The conditions under which the numbers hold.
@@ -140,9 +140,15 @@ pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
         texts.push(say!(language, "trials-added-fault", time = rounded_time(plan.fault.at.0)));
     }
     texts.extend(other_actions(plan, language));
+    if let Some(from) = study.options.from.filter(|from| *from > plan.fault.at) {
+        texts.push(say!(language, "trials-late-change", from = from, fault = plan.fault.at));
+    }
+    if (2..100).contains(&study.options.seeds) {
+        texts.push(say!(language, "trials-few").to_owned());
+    }
 
     for series in study.variants() {
-        for text in model_warnings(&series.plan, language) {
+        for text in model_warnings(series, language) {
             if !texts.contains(&text) {
                 texts.push(text);
             }
@@ -169,7 +175,8 @@ fn other_actions(plan: &Plan, language: Language) -> Option<String> {
 }
 
 /// The ways in which a real cluster would differ.
-fn model_warnings(plan: &Plan, language: Language) -> Vec<String> {
+fn model_warnings(series: &Series, language: Language) -> Vec<String> {
+    let plan = &series.plan;
     let settings = plan.settings();
     let mut texts = Vec::new();
     if let Some(profile) = Profile::scaled_in(&settings) {
@@ -186,12 +193,28 @@ fn model_warnings(plan: &Plan, language: Language) -> Vec<String> {
         texts.push(say!(language, "trials-fixed-timeout", timeout = settings.election_timeout));
     }
 
-    let kinds = || plan.fault.acts.iter().map(ActKind::of);
-    if kinds().any(|kind| matches!(kind, ActKind::Disk(_))) {
-        texts.push(say!(language, "trials-etcd-disk").to_owned());
+    if 2 * settings.heartbeat.0 > settings.election_timeout.least.0 {
+        let timeout = settings.election_timeout;
+        texts.push(say!(
+            language,
+            "trials-slow-heartbeat",
+            heartbeat = settings.heartbeat,
+            timeout = timeout
+        ));
     }
-    if settings.raft.check_quorum && kinds().any(|kind| matches!(kind, ActKind::Link(_))) {
+    if settings.sites.is_empty() && settings.link.latency == sim::Settings::default().link.latency {
+        texts.push(say!(language, "trials-usual-latency", latency = settings.link.latency));
+    }
+
+    let cuts_links = plan.fault.acts.iter().any(|act| matches!(ActKind::of(act), ActKind::Link(_)));
+    if settings.raft.check_quorum && cuts_links && series.trials.iter().any(|it| !it.keeps_leader) {
         texts.push(say!(language, "trials-etcd-step-down").to_owned());
     }
     texts
+}
+
+/// The warning about a disk fault. It belongs to the answer, because a real cluster may do the opposite.
+pub(super) fn disk_warning(plan: &Plan, language: Language) -> Option<String> {
+    let hits_disk = plan.fault.acts.iter().any(|act| matches!(ActKind::of(act), ActKind::Disk(_)));
+    hits_disk.then(|| say!(language, "trials-etcd-disk").to_owned())
 }

@@ -100,7 +100,8 @@ impl Report {
 
         let mut answer = vec![sentence::answer(original, language)];
         answer.extend(sentence::awaited_action(original, language));
-        let mut footer = Vec::from_iter(notes::no_needless_elections(study, language));
+        answer.extend(notes::disk_warning(&original.plan, language));
+        let mut footer = Vec::from_iter(notes::duration(study, language));
         footer.push(say!(language, "trials-client").to_owned());
         Self {
             answer: join(answer),
