@@ -10,6 +10,7 @@ import { forecasts } from './support/forecasts.mjs';
 import { quantileOf, traceFrames } from './support/frames.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
+import { plotting } from './support/plotting.mjs';
 import { searching } from './support/searching.mjs';
 import { wrong } from './support/wrong.mjs';
 import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
@@ -193,6 +194,7 @@ try {
   if (isWanted('loading')) console.table(await loading(browser, folders));
   if (isWanted('frames')) console.table(await frames(browser, hosts.map((host) => host.url)));
   if (isWanted('forecasts')) console.table(await forecasts(browser, hosts.map((host) => host.url)));
+  if (isWanted('plotting')) console.table(await plotting(browser, dist.url));
   if (isWanted('others')) await others();
 } finally {
   await browser.close();

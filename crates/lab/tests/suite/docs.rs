@@ -135,6 +135,11 @@ fn the_figures_in_the_readme_equal_their_source() {
             seconds(first_screen, 2)
         ),
         format!("interactive after {}", seconds("share link, 1.6 Mbit/s, 150 ms", 2)),
+        format!(
+            "{:.2} s simulated, {:.2} s in a real etcd",
+            cell("simulator, to the new leader", 3) / 1e3,
+            cell("etcd, to the new leader", 3) / 1e3
+        ),
         format!("{:.1} million events per second", cell("none", 1) / 1e6),
         format!("{least} to {most} times as fast per proposal as TiKV's `raft` 0.7"),
     ];
