@@ -4,8 +4,11 @@
 use crate::{Outcome, minify, project};
 use std::fs;
 
+/// The file that names the sizes of all media queries.
+const LAYOUTS: &str = "layouts";
+
 /// In the order in which they apply.
-const FILES: [&str; 30] = [
+const FILES: [&str; 31] = [
     "tokens",
     "layout",
     "controls",
@@ -25,6 +28,7 @@ const FILES: [&str; 30] = [
     "share",
     "narrow",
     "card",
+    "tablet",
     "compare",
     "own-log",
     "embed",
@@ -50,10 +54,25 @@ pub(crate) fn of_tools() -> Outcome<String> {
 fn join(folder: &str, names: &[&str]) -> Outcome<String> {
     let mut all = String::new();
     for name in names {
-        let file = project::root().join(folder).join(name).with_extension("css");
-        all += &fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
+        all += &read(folder, name)?;
+    }
+
+    // Browsers do not read `@custom-media` yet.
+    for (name, query) in named_sizes(&read("web/styles", LAYOUTS)?) {
+        all = all.replace(&format!(" ({name})"), &format!(" {query}"));
     }
     minify::styles(&all)
+}
+
+fn read(folder: &str, name: &str) -> Outcome<String> {
+    let file = project::root().join(folder).join(name).with_extension("css");
+    fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))
+}
+
+/// The name and the query of each `@custom-media` line.
+fn named_sizes(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    text.lines()
+        .filter_map(|line| line.strip_prefix("@custom-media ")?.strip_suffix(';')?.split_once(' '))
 }
 
 /// Writes `target/page.css`, if that changes it.
@@ -72,6 +91,25 @@ mod tests {
     use super::*;
 
     #[test]
+    fn every_size_query_has_a_name() {
+        let layouts = read("web/styles", LAYOUTS).unwrap();
+        for (folder, names) in [("web/styles", &FILES[..]), ("web/styles/tools", &OF_TOOLS)] {
+            // `measures.css` is generated from the sizes of the pictures.
+            for file in names.iter().filter(|name| **name != "measures") {
+                for line in read(folder, file).unwrap().lines().filter(|it| it.contains("@media")) {
+                    let rest = named_sizes(&layouts).fold(line.to_owned(), |rest, (name, _)| {
+                        rest.replace(&format!(" ({name})"), "")
+                    });
+                    assert!(
+                        !["width", "height", "--"].iter().any(|it| rest.contains(it)),
+                        "{file}: {line}"
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
     fn no_file_of_styles_is_forgotten() {
         for (folder, names) in [("web/styles", &FILES[..]), ("web/styles/tools", &OF_TOOLS)] {
             let mut there: Vec<String> = fs::read_dir(project::root().join(folder))
@@ -79,6 +117,7 @@ mod tests {
                 .flatten()
                 .filter(|entry| entry.path().is_file())
                 .map(|entry| entry.path().file_stem().unwrap().to_string_lossy().into_owned())
+                .filter(|name| name != LAYOUTS)
                 .collect();
             let mut named = names.to_vec();
             there.sort();

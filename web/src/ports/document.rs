@@ -76,7 +76,7 @@ pub(crate) fn seed() -> u64 {
 
 /// True if the first screen is one column, which is higher than its window.
 pub(crate) fn scrolls() -> bool {
-    !media_matches("(min-width: 1000px)")
+    !media_matches("(min-width: 62.5em)")
 }
 
 /// Shows the page in full screen, or no more. A browser that refuses leaves it in its window.

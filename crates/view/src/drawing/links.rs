@@ -139,7 +139,7 @@ fn signs(link: &LinkView, from: Point, to: Point, ring: &Ring) -> Shape {
         shapes.push(label.at(from.toward(to, 0.42)).marked(Mark::LinkLabel));
     }
 
-    let middle = from.toward(to, 0.5);
+    let middle = clear_middle(from, to, ring);
     let arrow = icons::fault(Fault::LinkOneWay).at(middle).marked(Mark::OneWayCut);
     match link.cut {
         (true, true) => shapes.push(icons::lost().at(middle).scaled(0.5).marked(Mark::TwoWayCut)),
@@ -148,6 +148,18 @@ fn signs(link: &LinkView, from: Point, to: Point, ring: &Ring) -> Shape {
         (false, false) => {}
     }
     Shape::group(shapes).titled(&link.label)
+}
+
+/// The middle of a link, or the nearest point beside it that no other server covers.
+fn clear_middle(from: Point, to: Point, ring: &Ring) -> Point {
+    const SIGN_RADIUS: f64 = 7.0;
+    let middle = from.toward(to, 0.5);
+    let clearance = ring.radius + SIGN_RADIUS;
+    let mut others = ring.places().iter().map(|it| it.1).filter(|it| ![from, to].contains(it));
+    match others.find(|server| (1.0..clearance).contains(&server.distance(middle))) {
+        Some(server) => server.toward(middle, clearance / server.distance(middle)),
+        None => middle,
+    }
 }
 
 fn beside(from: Point, to: Point, by: f64) -> String {

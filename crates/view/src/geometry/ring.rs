@@ -50,6 +50,10 @@ const LANE: f64 = 5.0;
 /// The greatest ratio of the ring's width to its height, and of its height to its width.
 const WIDEST: f64 = 2.1;
 const TALLEST: f64 = 1.15;
+/// Below this width, a label has room only between small servers on a higher ring.
+const NARROW: f64 = 280.0;
+const TALLEST_IF_NARROW: f64 = 1.6;
+const MIN_LABELLED_RADIUS: f64 = 24.0;
 /// A border begins this far beyond the ring, as a share of its radius.
 const BEYOND: f64 = 1.28;
 
@@ -59,6 +63,7 @@ impl Ring {
     pub fn of(servers: NodeSet, size: Size) -> Self {
         let order: Vec<NodeId> = servers.iter().collect();
         let wished = (28.0 + (size.height - 228.0) * 0.045).clamp(26.0, 46.0);
+        let wished = if size.width < NARROW { wished.min(MIN_LABELLED_RADIUS) } else { wished };
         // Smaller servers need less room at the edges, which leaves more for the ring.
         let first = Self::with_margin(&order, size, wished, wished);
         Self::with_margin(&order, size, wished, first.radius)
@@ -115,9 +120,10 @@ impl Ring {
         let fit = |room: f64, margin: f64, extent: f64| {
             if extent < 0.01 { f64::INFINITY } else { (room - 2.0 * margin).max(20.0) / extent }
         };
+        let tallest = if size.width < NARROW { TALLEST_IF_NARROW } else { TALLEST };
         let across = fit(size.width, margin.width, right - left);
         let down = fit(size.height, margin.height, bottom - top);
-        let axes = (across.min(down * WIDEST), down.min(across * TALLEST));
+        let axes = (across.min(down * WIDEST), down.min(across * tallest));
         let axes = if axes.0.is_finite() && axes.1.is_finite() { axes } else { (0.0, 0.0) };
         let center = Point::new(
             size.width / 2.0 - axes.0 * (left + right) / 2.0,
@@ -235,7 +241,7 @@ impl Ring {
 }
 
 const fn has_labels(count: usize, radius: f64) -> bool {
-    count <= MAX_WITH_LABELS && 24.0 <= radius
+    count <= MAX_WITH_LABELS && MIN_LABELLED_RADIUS <= radius
 }
 
 /// The distance from the centre of a message's icon to its edge, at full size.
