@@ -235,3 +235,52 @@ test('manual mode shows the newest message with its entries, and drops those of 
   await click(page, 'Undo');
   assert.deepEqual(await names(), all);
 });
+
+test('a pointer that arrives 200 ms late still catches its message', async (t) => {
+  const page = await openLab(t, here, START);
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  let caught = 0;
+  for (let round = 0; caught < 7; round += 1) {
+    assert.ok(round < 100);
+    await page.keyboard.press(' ');
+    await page.clock.runFor(170);
+    const message = page.locator('[data-message^="1-2-"], [data-message^="2-1-"]');
+    if (await message.count() === 0) {
+      await page.keyboard.press(' ');
+      continue;
+    }
+
+    const [name, place] = [await message.getAttribute('data-message'), await centre(message.locator('.hit'))];
+    await page.clock.runFor(200);
+    await page.mouse.click(...place);
+    await page.clock.runFor(50);
+    assert.match(await title(page), /^S[12] → S[12]$/, name);
+    await page.mouse.move(700, 10);
+    caught += 1;
+  }
+});
+
+test('keys alone partition the network from its button', async (t) => {
+  const page = await openLab(t, here, START);
+  await page.locator('.composer .danger').focus();
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+  await page.locator('.composer:focus').waitFor();
+  for (const key of ['1', '2', 'Enter']) await page.keyboard.press(key);
+  await page.locator('.heal').waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Heal/ }).count(), 1);
+});
+
+test('the arrow keys reach every transition and definition from one tab stop per panel', async (t) => {
+  const page = await openLab(t, here, START, { ready: '.lab-card' });
+  for (const [panel, stop] of [['.roles', '.edge[tabindex="0"]'], ['.logs', 'thead .word:not([tabindex])'], ['.lab-card', '.card-state']]) {
+    const left = new Set(await page.locator(`${panel} :is(.edge, .word):visible`).allTextContents());
+    assert.ok(left.size > 1);
+    await page.locator(`${panel} ${stop}`).focus();
+    for (let press = 0; press < 20; press += 1) {
+      await page.keyboard.press('ArrowDown');
+      left.delete(await page.locator(':focus').textContent());
+    }
+    assert.deepEqual([...left], [], panel);
+  }
+});

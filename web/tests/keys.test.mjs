@@ -266,7 +266,8 @@ test('the same is done to several servers at once, by mouse, by keys and from th
 
   // From the menu of one, which is chosen then.
   await page.locator('[data-name=server-S1]').click({ button: 'right' });
-  await page.locator('.card-rows').getByRole('button', { name: 'Several…' }).click();
+  await page.locator('.card-rows').waitFor();
+  await page.keyboard.press('g');
   await becomes(() => chosen.count(), (count) => count === 1);
   assert.deepEqual(await page.locator('.composer button').allTextContents(), ['Crash', 'Freeze', 'Cancel']);
   await page.locator('[data-name=server-S2]').click();
@@ -276,12 +277,11 @@ test('the same is done to several servers at once, by mouse, by keys and from th
   await watched.assertClean();
 });
 
-test('on a phone several servers are chosen from the menu of one, and no button lies on a server', async (t) => {
+test('on a phone several servers are chosen from the cluster’s card, and no button lies on a server', async (t) => {
   const { watched, page } = await open(t, ELECTED, { width: 390, height: 844, hasTouch: true, isMobile: true });
-  await page.locator('[data-name=server-S3]').tap();
-  await page.locator('[data-name=server-S3]').tap();
+  await page.locator('[data-name=cluster-menu]').tap();
   await page.locator('.card-rows').getByRole('button', { name: 'Several…' }).tap();
-  for (const id of [1, 2, 4, 5]) await page.locator(`[data-name=server-S${id}]`).tap();
+  for (const id of [1, 2, 3, 4, 5]) await page.locator(`[data-name=server-S${id}]`).tap();
   await becomes(() => page.locator('.stage .server.is-chosen').count(), (count) => count === 5);
   await page.locator('.composer').getByRole('button', { name: 'Freeze', exact: true }).tap();
   await becomes(() => page.locator('.stage .server.is-frozen').count(), (count) => count === 5);

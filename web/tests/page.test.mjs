@@ -195,7 +195,8 @@ test('the messages on their way stay when the language changes', async (t) => {
   await leader();
   await inFlight(page);
   const before = await page.locator('[data-name=messages] > *').count();
-  await page.locator('.speak').selectOption('ko');
+  await page.locator('[data-name=main-menu]').click();
+  await page.locator('dialog .choice[lang=ko]').click();
   await page.waitForFunction(() => document.documentElement.lang === 'ko');
   await page.waitForFunction((before) => document.querySelectorAll('[data-name=messages] > *').length === before, before);
   await clean();
@@ -359,9 +360,10 @@ test('Next leads to the second note of a lesson, in every language', async (t) =
 test('the language and the colours change, and are kept for the next visit', async (t) => {
   const { page, button, leader, clean } = await open(t, ELECTED);
   await leader();
-  const languages = page.getByRole('combobox', { name: 'Language' });
-  assert.deepEqual(await languages.locator('option').evaluateAll((all) => all.map((it) => it.value)), CODES);
-  await languages.selectOption('ko');
+  await page.locator('.bar .more').click();
+  const languages = page.locator('dialog .choice[lang]');
+  assert.deepEqual(['en', ...await languages.evaluateAll((all) => all.map((it) => it.lang))], CODES);
+  await languages.getByText('한국어').click();
   await page.getByText('클러스터').first().waitFor();
   assert.equal(await page.locator('html').getAttribute('lang'), 'ko');
   const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);

@@ -67,7 +67,8 @@ test('a page that the browser translates while it plays goes on telling the trut
   await becomes(() => page.locator('.lab-card.is-selected .state').textContent(), (state) => state === '«Down»');
   assert.match(await page.locator('.lab-card.is-selected dl').innerText(), /commitIndex\s+–/);
   assert.match(await page.locator('.doings').textContent(), /^«Restart»/);
-  await page.locator('.speak').selectOption('ko');
+  await page.locator('[data-name=main-menu]').click();
+  await page.locator('dialog .choice[lang=ko]').click();
   await page.waitForFunction(() => document.documentElement.lang === 'ko');
   assert.match(await page.locator('.panel.logs h2').textContent(), /^«?로그»?$/);
   await watched.assertClean();

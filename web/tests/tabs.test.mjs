@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { ELECTED, settles, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
-import { click } from './support/lab.mjs';
+import { choose, click } from './support/lab.mjs';
 import { bePatient } from './support/patient.mjs';
 
 const here = together();
@@ -65,7 +65,7 @@ test('own lessons and progress survive a key in an older tab, and a removed less
 test('the colours of one tab do not reset the language of another', async (t) => {
   const open = await browser(t);
   const tabs = [await open('#lesson/three-roles'), await open(ELECTED)];
-  await tabs[1].locator('header select').selectOption('ko');
+  await choose(tabs[1], '한국어');
   await tabs[1].locator('html[lang=ko]').waitFor();
   await tabs[0].locator('.colours').click();
   await tabs[0].reload();

@@ -113,6 +113,7 @@ pub mod internal {
     pub use crate::state::tool_id::ToolGroup;
     pub use crate::text::{file_name, sources};
     pub use crate::tools::card::edit::{Editable, Editing};
+    pub use crate::tools::card::groups::CardRow;
     pub use crate::tools::card::view::{CardView, Subject};
     pub use crate::tools::compare::trials::state::TrialsMsg;
     pub use crate::tools::compare::trials::view::{StudyView, TrialProgress, TrialsView};

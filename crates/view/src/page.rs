@@ -25,6 +25,7 @@ use crate::tools::story::view::StoryView;
 use crate::tools::table::view::EditorView;
 use crate::tools::views::{Viewers, Views};
 use raft::{NodeId, RequestId};
+use scenario::internal::typography::reading_length;
 use scenario::internal::{edit_label, modifications};
 use sim::{Time, internal};
 use std::rc::Rc;
@@ -110,6 +111,8 @@ pub struct Page {
     pub sharing: Sharing,
     /// True if a lesson is presented in the lab.
     pub presents_lab: bool,
+    /// The lines that a phone keeps for the notes on the stage; none if they need all that it can spare.
+    pub note_lines: Option<usize>,
     /// True if Watch what happened is the main offer.
     pub offers_walkthrough: bool,
     /// True while a walkthrough plays, and false while it waits; none if another run is shown.
@@ -186,6 +189,7 @@ impl Page {
             has_overview: has_overview(store),
             has_no_run: store.embed_error().is_some(),
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
+            note_lines: note_lines(store),
             offers_walkthrough: store.offers_walkthrough(),
             walkthrough: store.story.pace.map(|_| store.needs_time()),
             log: tools.log,
@@ -248,4 +252,21 @@ fn stage_modifications(store: &Store) -> Option<String> {
         Some(past) => format!("{list} · {}", edit_label(past)),
         None => list,
     })
+}
+
+/// The lines of the longest note on a phone, so that the picture keeps its size from step to step.
+fn note_lines(store: &Store) -> Option<usize> {
+    const LETTERS_PER_LINE: usize = 32;
+    /// The picture of a walkthrough gives way to its few long steps instead.
+    const WALKTHROUGH_LINES: usize = 6;
+
+    let scenario = &store.play.lesson()?.scenario;
+    if store.story.pace.is_some() {
+        return Some(WALKTHROUGH_LINES);
+    }
+    if !scenario.teaching.is_empty() || store.screen() == Screen::Lab {
+        return None;
+    }
+    let lengths = scenario.notes.iter().map(|note| reading_length(note.text.read(store.language)));
+    Some(lengths.max()?.div_ceil(LETTERS_PER_LINE) + 1)
 }

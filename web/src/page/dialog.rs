@@ -167,7 +167,6 @@ fn menu(props: &Props) -> Html {
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }
                 }
                 { for tool_items }
-                { for language_items }
             </ul>
             <ul class="choices">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
@@ -176,6 +175,7 @@ fn menu(props: &Props) -> Html {
                     { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) }
                 }
                 { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
+                { for language_items }
                 { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
                 <li><a class="choice" href="#own">{ say!(language, "write-own") }</a></li>

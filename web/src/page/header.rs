@@ -16,7 +16,7 @@ use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
-/// The name, the lessons and the title; then the tools, the language, Share and the menu.
+/// The name, the lessons and the title; then the tools, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
     pub(crate) header: Part<frame::Header>,
@@ -98,7 +98,7 @@ impl Drawing for Header {
                     { button("primary watch", say!(language, "watch"), watch, dispatch) }
                 }
                 { self.undo_and_redo() }
-                if self.offers_last_run && header.title.is_empty() {
+                if self.offers_last_run && header.title.is_empty() && !self.offers_walkthrough {
                     <a class="continue-run" href={format!("#{}", ports::CONTINUE)}>
                         { say!(language, "scene.continue-run") }
                     </a>
@@ -123,7 +123,6 @@ impl Drawing for Header {
                 </span>
                 <span class="spring" />
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
-                { languages(*language, say!(language, "language"), &dispatch.reform(Msg::Speak)) }
                 <button
                     class={classes!("share-run", (!self.offers_walkthrough).then_some("primary"))}
                     disabled={*is_log}

@@ -8,7 +8,7 @@ use crate::panel::button::{button, on_click};
 use crate::panel::lesson::{NOTE, onward, steps, write_it};
 use crate::panel::pins::pinned;
 use crate::panel::question::{aims, verdict};
-use crate::panel::word::{with_glossary, word};
+use crate::panel::word::{Reach, definition, with_glossary};
 use crate::scene::{AGAIN, glyph, scene};
 use scenario::internal::typography::colon;
 use scenario::{Word, say};
@@ -30,7 +30,14 @@ impl App {
         let edit_logs = Intent::Edit(Edit::OpenInitial);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
-        let page_class = classes!("front", "is-lesson", presents.then_some("is-presented"));
+        let lines = self.page.note_lines.filter(|_| !presents);
+        let page_class = classes!(
+            "front",
+            "is-lesson",
+            presents.then_some("is-presented"),
+            lines.and_then(notes_class)
+        );
+
         html! {
             <div key={format!("{} stage", language.code())} class={page_class}>
                 { self.stage_bar() }
@@ -191,7 +198,7 @@ impl App {
             html! {
                 if let Some(asked) = telling.word {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
-                        { word(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), language) }
+                        { definition(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), Reach::Tab, language) }
                         { colon(language) }
                         { asked.says(language) }
                     </p>
@@ -282,5 +289,14 @@ impl App {
                 { for question.answers.iter().enumerate().map(answer) }
             </div>
         }
+    }
+}
+
+/// The classes that keep room for this many lines of a note on a phone.
+const fn notes_class(lines: usize) -> Option<&'static str> {
+    match lines {
+        0..=3 => Some("has-short-notes of-3-lines"),
+        4..=6 => Some("has-short-notes"),
+        _ => None,
     }
 }

@@ -36,6 +36,8 @@ use yew::prelude::*;
 pub(crate) const STAGE: &str = "stage";
 /// The button of the cluster's menu.
 pub(crate) const MENU_BUTTON: &str = "cluster-menu";
+/// The line of a selection of several servers.
+pub(crate) const COMPOSER: &str = "composer";
 /// The layer that messages are drawn into.
 pub(crate) const MESSAGES: &str = "messages";
 
@@ -173,7 +175,7 @@ fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &
             </button>
             if cluster.can_heal {
                 <button
-                    class="small heal"
+                    class="small primary heal"
                     aria-label={say!(language, "heal")}
                     onclick={send(Msg::Act(LinkAct::Heal().into()))}
                 >
@@ -220,7 +222,7 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
         }
     };
     html! {
-        <div key="composing" class="composer" role="group" aria-label={name}>
+        <div key="composing" data-name={COMPOSER} class="composer" tabindex="-1" role="group" aria-label={name}>
             <span role="status">{ composer.hint }</span>
             { for composer.makes.iter().map(make) }
             { button("small", say!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
@@ -250,9 +252,26 @@ impl Drawing for LinkTargets {
             }
         }
 
-        let pick = pick_link(&self.dispatch);
         bands.extend(self.ring.boxes().iter().map(|frame| self.site(frame)));
-        html! { <g class="ways" onclick={pick.clone()} oncontextmenu={pick}>{ for bands }</g> }
+
+        let dispatch = &self.dispatch;
+        let point = on_link(dispatch, Intent::PointAtLink);
+        let onpointermove = move |event: PointerEvent| {
+            if event.pointer_type() != "touch" && event.buttons() == 0 {
+                point.emit(event.into());
+            }
+        };
+        html! {
+            <g
+                class="ways"
+                onclick={on_link(dispatch, Intent::PressLink)}
+                oncontextmenu={on_link(dispatch, |one, other| Msg::Menu(MenuOf::Link(one, other)).into())}
+                {onpointermove}
+                onpointerout={dispatch.reform(|_| Intent::Hold(false))}
+            >
+                { for bands }
+            </g>
+        }
     }
 }
 
@@ -282,8 +301,8 @@ impl LinkTargets {
     }
 }
 
-/// The link that was clicked.
-fn pick_link(dispatch: &Dispatch) -> Callback<MouseEvent> {
+/// Sends an intent about the link under the pointer.
+fn on_link(dispatch: &Dispatch, intent: fn(NodeId, NodeId) -> Intent) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let name = event.target_dyn_into::<Element>().and_then(|it| it.get_attribute("data-link"));
@@ -291,7 +310,7 @@ fn pick_link(dispatch: &Dispatch) -> Callback<MouseEvent> {
         let server = |end: &str| NodeId::new(end.parse().ok()?);
         if let Some((one, other)) = ends.and_then(|(a, b)| server(a).zip(server(b))) {
             event.prevent_default();
-            dispatch.emit(Msg::Menu(MenuOf::Link(one, other)));
+            dispatch.emit(intent(one, other));
         }
     })
 }

@@ -2,9 +2,11 @@
 
 use crate::dispatch::Dispatch;
 use scenario::say;
+use sim::LinkAct;
 use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::Headline;
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -99,11 +101,17 @@ fn Contents(props: &Props) -> Html {
                 onpointerleave={release.reform(|_| ())}
                 onfocusout={release.reform(|_| ())}
             >
-                { for held.as_ref().unwrap_or(&headline.repairs).iter().enumerate().map(button) }
+                { for held.as_ref().unwrap_or(&headline.repairs).iter().enumerate().filter(|(_, it)| !is_heal(&it.1)).map(button) }
             </div>
             <p key="announcement" class="unseen" aria-live="polite">
                 <span key={announcement.to_string()}>{ announcement.as_str() }</span>
             </p>
         </>
     }
+}
+
+/// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
+fn is_heal(intent: &Intent) -> bool {
+    let heal = || LinkAct::Heal().into();
+    *intent == Msg::Act(heal()).into() || *intent == Msg::ActAll(vec![heal()]).into()
 }

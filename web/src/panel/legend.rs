@@ -1,7 +1,7 @@
 //! The meaning of the shapes in the ring and of the entries in the logs.
 
 use super::shape;
-use super::word::named;
+use super::word::{Reach, named};
 use scenario::say;
 use sim::MessageKind;
 use view::frame::{Cluster, Mark};
@@ -32,18 +32,18 @@ pub(super) fn entries(language: Language, is_log: bool) -> Html {
         <>
             <span>
                 { swatch("is-committed") }
-                { named("committed", say!(language, "legend-solid"), language) }
+                { named("committed", say!(language, "legend-solid"), Reach::Tab, language) }
             </span>
             <span>{ swatch("is-dashed") }{ say!(language, "legend-dashed") }</span>
             if !is_log {
                 <span>{ swatch("is-writing") }{ say!(language, "legend-hatched") }</span>
                 <span>
                     <b>{ "▲" }</b>
-                    { named("next", say!(language, "legend-next"), language) }
+                    { named("next", say!(language, "legend-next"), Reach::Arrows, language) }
                 </span>
                 <span>
                     <b>{ "◆" }</b>
-                    { named("match", say!(language, "legend-match"), language) }
+                    { named("match", say!(language, "legend-match"), Reach::Arrows, language) }
                 </span>
             }
         </>

@@ -4,7 +4,8 @@ use super::button::{on_click, on_key_press};
 use super::drawing::Drawing;
 use super::part::Part;
 use super::shape;
-use super::word::named;
+use super::walk::walk;
+use super::word::{Reach, named};
 use crate::dispatch::Dispatch;
 use raft::NodeId;
 use scenario::say;
@@ -44,17 +45,18 @@ impl Drawing for Roles {
                     <h2>{ say!(language, "panel.roles") }</h2>
                     if !majority.is_empty() {
                         <span key={majority.clone()} class="majority">
-                            { named("majority", majority, *language) }
+                            { named("majority", majority, Reach::Arrows, *language) }
                         </span>
                     }
                 </div>
                 <div data-name={DIAGRAM} class="diagram" translate="no">
                     <svg
                         viewBox={view_box}
+                        onkeydown={walk}
                         role="group"
                         aria-label={say!(language, "panel.roles")}
                     >
-                        { for transitions.into_iter().map(|it| transition(it, dispatch)) }
+                        { for transitions.into_iter().enumerate().map(|(place, it)| transition(it, place == 0, dispatch)) }
                         { for boxes.into_iter().map(|it| role_box(it, facts, *selected, dispatch)) }
                     </svg>
                 </div>
@@ -64,13 +66,13 @@ impl Drawing for Roles {
 }
 
 /// A transition is a button that leads to when it was last taken.
-fn transition(transition: Transition, dispatch: &Dispatch) -> Html {
+fn transition(transition: Transition, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
     let Transition { edge, is_taken, description, hint, line, shape } = transition;
     html! {
         <g
             class="edge"
             role="button"
-            tabindex="0"
+            tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-label={description}
             aria-disabled={(!is_taken).to_string()}
             onclick={on_click(dispatch, Msg::SeekEdge(edge))}

@@ -1,13 +1,21 @@
 //! Words that explain themselves: pointed at, or clicked.
 
+use super::walk::walk;
 use scenario::Word;
 use scenario::internal::typography::closing_length;
 use view::words::Language;
 use yew::prelude::*;
 
+/// The keys that lead to a definition. A panel has one tab stop for all of them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reach {
+    Tab,
+    Arrows,
+}
+
 /// The name of something, with its meaning. The label has both, or a screen reader would take
 /// the word "next" for the button Next.
-pub(crate) fn word(word: Word, text: &str, language: Language) -> Html {
+pub(crate) fn definition(word: Word, text: &str, reach: Reach, language: Language) -> Html {
     let says = word.says(language);
     html! {
         <button
@@ -16,6 +24,8 @@ pub(crate) fn word(word: Word, text: &str, language: Language) -> Html {
             title={says}
             aria-label={format!("{text}: {says}")}
             data-word={word.id()}
+            tabindex={(reach == Reach::Arrows).then_some("-1")}
+            onkeydown={walk}
         >
             { text.to_owned() }
         </button>
@@ -23,9 +33,9 @@ pub(crate) fn word(word: Word, text: &str, language: Language) -> Html {
 }
 
 /// The word of this id with its meaning; the plain text if there is none.
-pub(crate) fn named(id: &str, text: &str, language: Language) -> Html {
+pub(crate) fn named(id: &str, text: &str, reach: Reach, language: Language) -> Html {
     match Word::named(id) {
-        Some(known) => word(known, text, language),
+        Some(known) => definition(known, text, reach, language),
         None => html! { { text.to_owned() } },
     }
 }

@@ -61,6 +61,10 @@ pub enum Intent {
     /// True while the pointer is on a message. The run then waits, so that a click can hit it.
     #[doc(hidden)]
     Hold(bool),
+    /// The pointer is on a link. That holds the run if the link has a message.
+    PointAtLink(NodeId, NodeId),
+    /// A click on a link. While the run plays, it may have been aimed at a message.
+    PressLink(NodeId, NodeId),
     /// Open the field for a note at this moment, with the note that is there.
     #[doc(hidden)]
     BeginNote,

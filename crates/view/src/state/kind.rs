@@ -109,6 +109,7 @@ impl Intent {
             | Self::LogWidth(_)
             | Self::ShowLosses(_)
             | Self::FilterPending(_)
+            | Self::PointAtLink(..)
             | Self::Hold(_) => VIEW.background(),
             Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
             Self::Load(_) => VIEW.lab_only().background(),
@@ -121,7 +122,7 @@ impl Intent {
             Self::Pin(_) | Self::PinSelected | Self::TypeNote(_) | Self::RestoreDraft => {
                 RUN.draft()
             }
-            Self::ClusterMenu | Self::CardSection(_) => VIEW.prepares(),
+            Self::ClusterMenu | Self::CardSection(_) | Self::PressLink(..) => VIEW.prepares(),
             Self::CardEdit(CardEdit::Apply) => CHANGES,
             Self::CardEdit(_) | Self::Recoveries(_) => RUN.prepares(),
             Self::FollowLine(_) | Self::PresentDraft => OPENS,

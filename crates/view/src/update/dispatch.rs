@@ -76,7 +76,7 @@ impl Store {
         effects
     }
 
-    /// Turns a click on the stage into its message, and drops what the embed or the log does not allow. A message
+    /// Turns a click on the stage or a link into its message, and drops what the embed or the log does not allow. A message
     /// that opens another run closes the imported log first.
     fn admit(&mut self, mut intent: Intent) -> Option<Intent> {
         if self.play.log().is_none() {
@@ -85,6 +85,9 @@ impl Store {
             } else if intent == Intent::Advance {
                 intent = self.advance()?.into();
             }
+        }
+        if let Intent::PressLink(one, other) = intent {
+            intent = self.press_link(one, other).into();
         }
         let is_refused = self.embedded.as_ref().is_some_and(|it| !it.embed.accepts(&intent));
         let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
@@ -219,6 +222,9 @@ impl Store {
             Intent::Preview(id) => self.preview(id),
             Intent::FilterPending(server) => self.layout.pending_filter = server,
             Intent::Hold(is_held) => self.player.is_held = is_held,
+            Intent::PointAtLink(one, other) => {
+                self.player.is_held = self.message_between(one, other).is_some()
+            }
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
@@ -249,7 +255,7 @@ impl Store {
             Intent::Search(_) => requests.extend(self.delegate(ToolId::Find, intent)),
             Intent::Trials(_) => requests.extend(self.delegate(ToolId::Compare, intent)),
             // `admit` has replaced these.
-            Intent::Press(_) | Intent::Advance => {}
+            Intent::Press(_) | Intent::PressLink(..) | Intent::Advance => {}
         }
     }
 

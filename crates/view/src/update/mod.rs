@@ -1,6 +1,7 @@
 //! The effect of messages on the state, one file for each subject.
 
 mod address;
+mod catch;
 mod compose;
 mod dispatch;
 mod drafts;

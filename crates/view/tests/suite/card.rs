@@ -24,7 +24,7 @@ fn open(language: Language) -> Store {
     store
 }
 
-/// The messages of all buttons of the card, with each of its sections opened in turn.
+/// The messages of all buttons of the card, with each of its sections opened in turn, and of the cluster's card.
 fn offered(store: &mut Store) -> Vec<Msg> {
     let card = Page::of(store, false).card.unwrap();
     assert_eq!(card.actions.len(), 4, "{}", card.title);
@@ -37,7 +37,17 @@ fn offered(store: &mut Store) -> Vec<Msg> {
         rows.extend(opened.rows.clone());
     }
 
-    let items = card.actions.iter().chain(rows.iter().flat_map(|row| &row.items));
+    // The actions on the whole cluster are in its own card, and only there.
+    let mut cluster = store.clone();
+    cluster.dispatch(Intent::ClusterMenu);
+    let of_cluster = Page::of(&mut cluster, false).card.unwrap().rows.clone();
+    assert!(rows.iter().all(|row| !row.name.is_empty()));
+    assert!(
+        !rows.iter().flat_map(|row| &row.actions).any(|it| ["g", "y", "*"].contains(&it.0.key))
+    );
+    rows.extend(of_cluster);
+
+    let items = card.actions.iter().chain(rows.iter().flat_map(|row| &row.actions).map(|it| &it.0));
     items.map(|item| item.message.clone()).collect()
 }
 

@@ -29,4 +29,5 @@ mod tables;
 mod toolbox;
 mod trials;
 mod violations;
+mod walkthrough;
 mod written;

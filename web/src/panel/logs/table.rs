@@ -1,7 +1,7 @@
 //! Translates the log table to HTML. `picture/src/logs` does the same for pictures.
 
 use crate::panel::broken::of_kind;
-use crate::panel::word::named;
+use crate::panel::word::{Reach, named};
 use crate::panel::{pins, shape, standing_class, term_class};
 use raft::NodeId;
 use scenario::say;
@@ -75,9 +75,9 @@ fn percent(share: f64) -> String {
 fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
     let text = drawing.heading(column);
     let content = match column {
-        SideColumn::Commit => named("committed", text, drawing.language),
-        SideColumn::Applied => named("applied", text, drawing.language),
-        SideColumn::Store => named("store", text, drawing.language),
+        SideColumn::Commit => named("committed", text, Reach::Tab, drawing.language),
+        SideColumn::Applied => named("applied", text, Reach::Arrows, drawing.language),
+        SideColumn::Store => named("store", text, Reach::Arrows, drawing.language),
         SideColumn::Pinned(..) => text.into(),
     };
     html! { <th class={side_class(column)} scope="col">{ content }</th> }

@@ -2,20 +2,22 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use view::frame::{Item, MenuRow};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use view::frame::Item;
+use view::internal::CardRow;
 use yew::prelude::*;
 
-/// One action, or a named choice among several.
-pub(super) fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
-    let is_choice = !row.name.is_empty();
-    let hint = if is_choice { "" } else { &row.hint };
+/// A label with its value, and the actions beside it.
+pub(super) fn row(row: &CardRow, dispatch: &Dispatch) -> Html {
     html! {
-        <li class={is_choice.then_some("is-choice")}>
-            if is_choice { <span key={row.name.clone()} class="hint">{ &row.name }</span> }
-            { for row.items.iter().map(|it| action(it, hint, dispatch)) }
-            if is_choice && !row.hint.is_empty() { <span translate="no">{ &row.hint }</span> }
+        <li>
+            <span key={row.name.clone()} class="hint">
+                { &row.name }
+                { " " }
+                <b translate="no">{ &row.value }</b>
+            </span>
+            <div key="actions">
+                { for row.actions.iter().map(|(item, hint)| action(item, hint, dispatch)) }
+            </div>
         </li>
     }
 }
@@ -24,10 +26,15 @@ pub(super) fn row(row: &MenuRow, dispatch: &Dispatch) -> Html {
 pub(super) fn action(item: &Item, hint: &str, dispatch: &Dispatch) -> Html {
     let Item { label, key, message, refusal, is_harm, is_on } = item;
     let class = classes!("small", is_harm.then_some("danger"), is_on.then_some("is-on"));
+    let title = match refusal {
+        Some(reason) => reason.clone(),
+        None if key.is_empty() => hint.to_owned(),
+        None => format!("{} [{key}]", if hint.is_empty() { label } else { hint }),
+    };
     html! {
         <button
             {class}
-            title={refusal.as_deref().unwrap_or(hint).to_owned()}
+            {title}
             aria-disabled={refusal.is_some().then_some("true")}
             aria-pressed={is_on.then_some("true")}
             aria-keyshortcuts={(!key.is_empty()).then_some(*key)}
@@ -36,32 +43,5 @@ pub(super) fn action(item: &Item, hint: &str, dispatch: &Dispatch) -> Html {
             <span key={label.clone()}>{ label }</span>
             if !key.is_empty() { <kbd aria-hidden="true" data-key={*key} /> }
         </button>
-    }
-}
-
-/// Moves the focus up and down through the buttons.
-pub(super) fn walk(event: KeyboardEvent) {
-    let step: i32 = match event.key().as_str() {
-        "ArrowDown" => 1,
-        "ArrowUp" => -1,
-        _ => return,
-    };
-
-    let focused = event.target_dyn_into::<Element>();
-    let menu = focused.as_ref().and_then(|it| it.closest("section").ok().flatten());
-    let Some(Ok(buttons)) = menu.map(|menu| menu.query_selector_all("button")) else { return };
-    let count = buttons.length() as i32;
-    let place = (0..count).find(|place| {
-        let button = buttons.item(*place as u32).and_then(|it| it.dyn_into::<Element>().ok());
-        button.is_some() && button == focused
-    });
-
-    let next =
-        place.map_or(if step < 0 { count - 1 } else { 1.min(count - 1) }, |place| place + step);
-    let next = buttons.item(next.rem_euclid(count.max(1)) as u32);
-    if let Some(next) = next.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        event.prevent_default();
-        event.stop_propagation();
-        drop(next.focus());
     }
 }

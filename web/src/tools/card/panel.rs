@@ -1,12 +1,13 @@
 //! The card of a server, a message, a link or the cluster.
 
-use super::actions::{action, row, walk};
+use super::actions::{action, row};
 use super::edit::EditForm;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::drawing::Drawing;
 use crate::panel::entries::entries;
-use crate::panel::word::word;
+use crate::panel::walk::walk;
+use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
 use scenario::{Word, say};
 use std::rc::Rc;
@@ -74,16 +75,16 @@ impl CardPanel {
                     <ul class="card-rows">
                         { for card.rows.iter().map(|it| row(it, dispatch)) }
                         { for card.section_fields.iter().map(|(name, value)| html! {
-                            <li translate="no">{ *name }{ self.value(name, value) }</li>
+                            <li translate="no"><span class="hint">{ *name }</span><div>{ self.value(name, value) }</div></li>
                         }) }
                     </ul>
                 } else {
                     <div class="card-state" tabindex="0" translate="no">
+                        { entries(&card.entries) }
                         <dl>
                             { for card.fields.iter().map(|(name, value)| self.field(name, value)) }
                             if !card.peers.is_empty() { { self.peers() } }
                         </dl>
-                        { entries(&card.entries) }
                     </div>
                 }
                 <div class="card-sections">
@@ -120,8 +121,8 @@ impl CardPanel {
     fn field(&self, name: &'static str, value: &str) -> Html {
         let is_long = name.chars().count() + value.chars().count() > MAX_SHORT;
         let value = self.value(name, value);
-        let name =
-            Word::of_field(name).map_or_else(|| name.into(), |it| word(it, name, self.language));
+        let name = Word::of_field(name)
+            .map_or_else(|| name.into(), |it| definition(it, name, Reach::Arrows, self.language));
         html! { <div class={is_long.then_some("is-long")}><dt>{ name }</dt><dd>{ value }</dd></div> }
     }
 

@@ -1,9 +1,10 @@
 //! The list of forced recoveries, with the cost of each.
 
-use super::actions::{action, walk};
+use super::actions::action;
 use crate::dispatch::Dispatch;
 use crate::panel::MENU;
 use crate::panel::button::sign_button;
+use crate::panel::walk::walk;
 use scenario::say;
 use view::choice::MenuOf;
 use view::frame::{MenuSection, MenuView};

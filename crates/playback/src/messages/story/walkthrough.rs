@@ -122,6 +122,10 @@ impl Narrator<'_> {
             return None;
         }
 
+        if matches!(event.step(), Some(Step::Appended(..))) {
+            return Some(say!(self.language, "watch-appended").to_owned());
+        }
+
         let (text, rule) = self.paragraphs(event).into_iter().next()?;
         if Priority::of(event) > Priority::Loss && explained.contains(&rule) {
             return None;

@@ -131,7 +131,7 @@ impl Offer<'_> {
             say!(language, "several-means").into(),
             Composed::Several,
         ));
-        servers.push(self.row("", ClockAct::Align()));
+        servers.push(self.all_timers());
         let partition =
             compose("", language.part("act", "partition", 0), String::new(), Composed::Partition);
         let network = world.leader().map(|id| {
@@ -145,20 +145,13 @@ impl Offer<'_> {
             [partition, self.row("", LinkAct::Heal())].into_iter().chain(network).collect();
         let mut sections = vec![self.section("server", servers), self.section("network", network)];
         if self.store.code().is_none() {
-            let joins = world.next_server().into_iter().flat_map(|id| {
-                [
-                    (say!(language, "menu-add-voter", server = id), MemberAct::Add(id)),
-                    (say!(language, "menu-add-learner").to_owned(), MemberAct::AddLearner(id)),
-                ]
-                .map(|(label, act)| self.item(label, "", act))
-            });
             let change = compose(
                 "",
                 say!(language, "members"),
                 self.part("act", "members", 3),
                 Composed::Members,
             );
-            let mut rows = vec![self.choice("new-server", String::new(), joins.collect()), change];
+            let mut rows: Vec<Row> = self.new_server().into_iter().chain([change]).collect();
             let survivor = world.servers().iter().max_by_key(|it| it.running().is_some());
             rows.extend(survivor.map(|it| self.recovery(it.node().id())));
             sections.push(self.section("members", rows));
@@ -242,25 +235,26 @@ impl Offer<'_> {
             state(listens, say!(language, "listens"), "O", MemberAct::AddLearner(id)),
             out,
         ];
-        let joins = world.next_server().map(|next| {
-            vec![
-                self.item(
-                    say!(language, "menu-add-voter", server = next),
-                    "*",
-                    MemberAct::Add(next),
-                ),
-                self.item(
-                    say!(language, "menu-add-learner").to_owned(),
-                    "",
-                    MemberAct::AddLearner(next),
-                ),
-            ]
-        });
         let hint = self.part("act", "members", 3);
         let more = compose("a", say!(language, "members"), hint, Composed::Members);
-        let joins = joins.map(|items| self.choice("new-server", String::new(), items));
+
         let member = self.choice("member", String::new(), now);
-        [member].into_iter().chain(joins).chain([more, self.recovery(id)]).collect()
+        [member].into_iter().chain(self.new_server()).chain([more, self.recovery(id)]).collect()
+    }
+
+    /// The ways in which the next server can join, if there is room for one.
+    fn new_server(&self) -> Option<Row> {
+        let language = self.store.language;
+        let next = self.store.timeline().world().next_server()?;
+        let items = vec![
+            self.item(say!(language, "menu-add-voter", server = next), "*", MemberAct::Add(next)),
+            self.item(
+                say!(language, "menu-add-learner").to_owned(),
+                "",
+                MemberAct::AddLearner(next),
+            ),
+        ];
+        Some(self.choice("new-server", String::new(), items))
     }
 
     /// The row that opens the list of recoveries, which gives the reason for each one that is not possible.
@@ -292,11 +286,15 @@ impl Offer<'_> {
             let left = ends.since(self.store.timeline().now());
             fire.hint = say!(self.store.language, "menu-in", span = Span(left.0 / 1_000 * 1_000));
         }
+        vec![fire, self.all_timers()]
+    }
+
+    fn all_timers(&self) -> Row {
         let all = vec![
             self.item(self.part("menu", "align", 0), "y", ClockAct::Align()),
             self.item(self.part("menu", "spread", 0), "Y", ClockAct::Spread()),
         ];
-        vec![fire, self.choice("all-timers", String::new(), all)]
+        self.choice("all-timers", String::new(), all)
     }
 
     fn disk(&self, server: &sim::Server) -> Vec<Row> {
@@ -323,13 +321,9 @@ impl Offer<'_> {
         let slower = RATES.iter().rev().find(|rate| **rate < now).copied().unwrap_or(now);
         let faster = RATES.iter().find(|rate| now < **rate).copied().unwrap_or(now);
         let rates = vec![
-            self.item("−".to_owned(), "[", ClockAct::Rate(id, slower)),
-            self.item("+".to_owned(), "]", ClockAct::Rate(id, faster)),
-            self.item(
-                say_amount(Amount::Share(Clock::USUAL)),
-                "",
-                ClockAct::Rate(id, Clock::USUAL),
-            ),
+            self.item(self.part("menu", "slower", 0), "[", ClockAct::Rate(id, slower)),
+            self.item(self.part("menu", "faster", 0), "]", ClockAct::Rate(id, faster)),
+            self.item(self.part("menu", "usual-rate", 0), "", ClockAct::Rate(id, Clock::USUAL)),
         ];
         let jumped = Span(clock.jumped().unsigned_abs());
         let sign = if clock.jumped() < 0 { "−" } else { "+" };
@@ -450,7 +444,7 @@ impl Offer<'_> {
                     ],
                 ),
                 self.section("dials", self.dials(one, other)),
-                Section { name: String::new(), rows: vec![more] },
+                Section { name: say!(self.store.language, "more").to_owned(), rows: vec![more] },
             ],
         }
     }

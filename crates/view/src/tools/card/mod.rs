@@ -2,6 +2,7 @@
 
 mod actions;
 pub(crate) mod edit;
+pub(crate) mod groups;
 pub(crate) mod inspector;
 mod menu;
 mod recovery;

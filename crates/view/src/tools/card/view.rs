@@ -1,12 +1,14 @@
 //! The card: the state of one server, message or link, its main actions, and the others inside it.
 
 use super::edit::{self, Editable, Editing};
+use super::groups::CardRow;
 use super::inspector::{self, Inspector, PeerView};
 use super::menu::Offer;
 use super::site;
 use crate::frame::clock::span;
 use crate::frame::entries::{CarriedEntry, carried};
 use crate::frame::menu_items::{Item, MenuView, Row};
+use crate::state::choice::Composed;
 use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
@@ -15,7 +17,7 @@ use scenario::internal::typography::colon;
 use scenario::{Language, say, say_amount};
 use sim::internal::ActKind;
 use sim::internal::Field;
-use sim::{Amount, Fate, InFlight, LinkAct, MessageKind, Server};
+use sim::{Amount, ClockAct, Fate, InFlight, LinkAct, MessageKind, Server};
 
 /// The subject of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +60,7 @@ pub struct CardView {
     /// The group that is open.
     pub open: Option<CardSection>,
     /// The further actions that are shown. They take the place of the fields.
-    pub rows: Vec<Row>,
+    pub rows: Vec<CardRow>,
     /// The fields that follow those actions.
     pub section_fields: Vec<(&'static str, String)>,
     /// The fields that a click edits.
@@ -94,19 +96,22 @@ impl CardView {
             (Some(Selection::Site(position)), _) => {
                 return Some(Self {
                     actions: site::actions(store, position),
-                    rows: site::round_trips(store, position),
+                    rows: site::round_trips(store, position)
+                        .into_iter()
+                        .map(CardRow::of_choice)
+                        .collect(),
                     offers_failover: store.embedded.is_none(),
                     ..Self::of_state(Subject::Site, state?.clone())
                 });
             }
-            (None, Some(menu)) => return Some(Self::of_menu(Subject::Cluster, menu.clone())),
+            (None, Some(menu)) => return Some(Self::of_cluster(store, menu)),
             (None, None) if store.embedded.is_some() || store.composing.is_some() => return None,
             (None, None) => Self::of_server(store, world.server(world.leader()?)?, Subject::Leader),
         };
         if let Some(menu) = menu
             && !store.selected.is_recovery_open
         {
-            card.open(store.selected.section, menu, store.language);
+            card.open(store, menu);
         }
 
         card.editable = edit::editable(store);
@@ -154,9 +159,19 @@ impl CardView {
     }
 
     /// A card whose rows show its state, so that all are open.
-    fn of_menu(subject: Subject, menu: MenuView) -> Self {
-        let rows = menu.sections.into_iter().flat_map(|section| section.rows).collect();
-        Self { rows, ..Self::new(subject, menu.title) }
+    fn of_menu(subject: Subject, menu: &MenuView, is_shown: &dyn Fn(&Row) -> bool) -> Self {
+        let rows = menu.sections.iter().flat_map(|it| CardRow::of_section(it, is_shown)).collect();
+        Self { rows, ..Self::new(subject, menu.title.clone()) }
+    }
+
+    /// The ring has one button for Heal and Partition. The card has the other one, if it is possible.
+    fn of_cluster(store: &Store, menu: &MenuView) -> Self {
+        let can_heal = store.timeline().world().allows(&LinkAct::Heal().into()).is_ok();
+        let is_copy = |item: &Item| {
+            item.message == Msg::Act(LinkAct::Heal().into())
+                || item.message == Msg::Compose(Composed::Partition) && !can_heal
+        };
+        Self::of_menu(Subject::Cluster, menu, &|row| !row.items.iter().any(is_copy))
     }
 
     fn of_server(store: &Store, server: &Server, subject: Subject) -> Self {
@@ -214,33 +229,38 @@ impl CardView {
         };
 
         let actions = offer.main_link_actions(one, other);
-        let mut card =
-            Self { state, actions, ..Self::of_menu(Subject::Link, offer.link(one, other)) };
 
         // The main actions cut and restore each direction.
-        card.rows.retain(|row| !row.items.iter().any(is_cut));
-        card
+        let is_shown = |row: &Row| !row.items.iter().any(is_cut);
+        Self { state, actions, ..Self::of_menu(Subject::Link, &offer.link(one, other), &is_shown) }
     }
 
-    /// Shows the rows of one section, apart from those that are main actions.
-    fn open(&mut self, section: CardSection, menu: &MenuView, language: Language) {
-        self.open = Some(section);
+    /// Shows the rows of the open section. The main actions and those of the cluster keep only their keys there.
+    fn open(&mut self, store: &Store, menu: &MenuView) {
+        let section = store.selected.section;
+        let is_main = |item: &Item| self.actions.iter().any(|it| it.message == item.message);
+        let is_shown =
+            |row: &Row| !row.items.iter().all(|item| is_main(item) || is_of_cluster(item, store));
+
         for part in &menu.sections {
             let mut sections = self.sections.iter().map(|(section, _)| *section);
-            if sections.find(|it| name(*it, language) == part.name).unwrap_or_default() != section {
-                continue;
-            }
-            for row in &part.rows {
-                let is_main = row
-                    .items
-                    .iter()
-                    .all(|item| self.actions.iter().any(|it| it.message == item.message));
-                if !is_main {
-                    self.rows.push(row.clone());
-                }
+            let owner = sections.find(|it| name(*it, store.language) == part.name);
+            if owner.unwrap_or_default() == section {
+                self.rows.extend(CardRow::of_section(part, &is_shown));
             }
         }
+        self.open = Some(section);
     }
+}
+
+/// True for an action on all timers, on several servers or on a new one.
+fn is_of_cluster(item: &Item, store: &Store) -> bool {
+    let Msg::Act(act) = &item.message else {
+        return item.message == Msg::Compose(Composed::Several);
+    };
+    let adds_server = act.joins().is_some_and(|id| store.timeline().world().server(id).is_none());
+    adds_server
+        || matches!(ActKind::of(act), ActKind::Clock(ClockAct::Align() | ClockAct::Spread()))
 }
 
 /// The name of a section, which is also that of its part of the menu.

@@ -1,0 +1,47 @@
+//! Catching a message, which crosses its link faster than a hand moves.
+
+use crate::state::choice::MenuOf;
+use crate::state::msg::Msg;
+use crate::state::store::Store;
+use raft::NodeId;
+use sim::{MessageId, Time};
+
+/// The real time by which a click may come after the picture that it was aimed at, the likeliest first.
+const DELAYS_MS: [f64; 4] = [200.0, 100.0, 0.0, 300.0];
+
+impl Store {
+    /// The message on this link that arrives first.
+    pub(super) fn message_between(&self, one: NodeId, other: NodeId) -> Option<MessageId> {
+        let is_on_link = |id: MessageId| [(one, other), (other, one)].contains(&(id.from, id.to));
+        let messages = self.timeline().world().messages().filter(|it| is_on_link(it.id));
+        let first = messages.min_by_key(|it| it.arrives_at)?;
+        if self.play.log().is_none() { Some(first.id) } else { None }
+    }
+
+    /// The meaning of a click on a link: the message that has just passed there, or else the link.
+    pub(super) fn press_link(&mut self, one: NodeId, other: NodeId) -> Msg {
+        let is_playing =
+            self.player.is_playing() && !self.play.is_manual() && self.play.log().is_none();
+        let caught = if is_playing { self.catch(one, other) } else { None };
+        caught.map_or(Msg::Menu(MenuOf::Link(one, other)), Msg::SelectMessage)
+    }
+
+    /// Finds that message. If it has arrived since, the run goes back to it, but not beyond an action.
+    fn catch(&mut self, one: NodeId, other: NodeId) -> Option<MessageId> {
+        let now = self.play.now();
+        let in_flight: Vec<MessageId> =
+            self.timeline().world().messages().map(|it| it.id).collect();
+        let acts = &self.timeline().branch().script().acts;
+        let last_action = acts.iter().rfind(|it| it.at <= now).map_or(Time::ZERO, |it| it.at);
+
+        let caught = DELAYS_MS.into_iter().find_map(|ms| {
+            let delay = (1_000.0 * ms * self.player.rate()) as u64;
+            self.play.leap_to(Time(now.0.saturating_sub(delay)).max(last_action));
+            self.message_between(one, other)
+        });
+        if caught.is_none_or(|id| in_flight.contains(&id)) {
+            self.play.leap_to(now);
+        }
+        caught
+    }
+}
