@@ -118,3 +118,11 @@ fn sentences_name_a_member_unless_another_has_had_that_name() {
         &[],
     );
 }
+
+#[test]
+fn the_summary_names_a_slow_disk_once() {
+    let slow = ["05.000", "14.000", "15.000"]
+        .map(|at| format!("a1 {at} wal: sync duration of 3.1s, expected less than 1s"));
+    let (text, _) = show("slow-again", &[ELECTED, REPLACED, &slow.join("\n")]);
+    assert_eq!(text.lines().next().unwrap().matches("slow disk").count(), 1, "{text}");
+}

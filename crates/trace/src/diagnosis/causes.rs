@@ -69,7 +69,10 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
     };
     sim::ascend(&mut causes, |it| it.rank);
     causes.dedup_by(|later, earlier| {
-        later.finding.quote == earlier.finding.quote && later.rank == Rank::Past
+        let is_slow = |cause: &OutageCause<'_>| cause.finding.symptom == Symptom::Slow;
+        let is_same_disk =
+            is_slow(later) && is_slow(earlier) && later.finding.server == earlier.finding.server;
+        (later.finding.quote == earlier.finding.quote || is_same_disk) && later.rank == Rank::Past
     });
     causes
 }
