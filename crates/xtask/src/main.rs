@@ -7,6 +7,7 @@ mod command;
 mod cycles;
 mod first;
 mod languages;
+mod layouts;
 mod loader;
 mod measure;
 mod minify;

@@ -1,11 +1,8 @@
 //! The styles of the page as one file: many files compress two kilobytes worse, and are as
 //! many requests more. Trunk asks for it before each build (`Trunk.toml`).
 
-use crate::{Outcome, minify, project};
+use crate::{Outcome, layouts, minify, project};
 use std::fs;
-
-/// The file that names the sizes of all media queries.
-const LAYOUTS: &str = "layouts";
 
 /// In the order in which they apply.
 const FILES: [&str; 31] = [
@@ -56,23 +53,12 @@ fn join(folder: &str, names: &[&str]) -> Outcome<String> {
     for name in names {
         all += &read(folder, name)?;
     }
-
-    // Browsers do not read `@custom-media` yet.
-    for (name, query) in named_sizes(&read("web/styles", LAYOUTS)?) {
-        all = all.replace(&format!(" ({name})"), &format!(" {query}"));
-    }
-    minify::styles(&all)
+    minify::styles(&layouts::expand(all))
 }
 
 fn read(folder: &str, name: &str) -> Outcome<String> {
     let file = project::root().join(folder).join(name).with_extension("css");
     fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))
-}
-
-/// The name and the query of each `@custom-media` line.
-fn named_sizes(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    text.lines()
-        .filter_map(|line| line.strip_prefix("@custom-media ")?.strip_suffix(';')?.split_once(' '))
 }
 
 /// Writes `target/page.css`, if that changes it.
@@ -92,18 +78,12 @@ mod tests {
 
     #[test]
     fn every_size_query_has_a_name() {
-        let layouts = read("web/styles", LAYOUTS).unwrap();
         for (folder, names) in [("web/styles", &FILES[..]), ("web/styles/tools", &OF_TOOLS)] {
             // `measures.css` is generated from the sizes of the pictures.
             for file in names.iter().filter(|name| **name != "measures") {
                 for line in read(folder, file).unwrap().lines().filter(|it| it.contains("@media")) {
-                    let rest = named_sizes(&layouts).fold(line.to_owned(), |rest, (name, _)| {
-                        rest.replace(&format!(" ({name})"), "")
-                    });
-                    assert!(
-                        !["width", "height", "--"].iter().any(|it| rest.contains(it)),
-                        "{file}: {line}"
-                    );
+                    assert!(!line.contains("width") && !line.contains("height"), "{file}: {line}");
+                    assert!(!layouts::expand(line.to_owned()).contains("--"), "{file}: {line}");
                 }
             }
         }
@@ -117,7 +97,6 @@ mod tests {
                 .flatten()
                 .filter(|entry| entry.path().is_file())
                 .map(|entry| entry.path().file_stem().unwrap().to_string_lossy().into_owned())
-                .filter(|name| name != LAYOUTS)
                 .collect();
             let mut named = names.to_vec();
             there.sort();
