@@ -278,8 +278,8 @@ test('the arrow keys reach every transition and definition from one tab stop per
     assert.ok(left.size > 1);
     await page.locator(`${panel} ${stop}`).focus();
     for (let press = 0; press < 20; press += 1) {
-      await page.keyboard.press('ArrowDown');
       left.delete(await page.locator(':focus').textContent());
+      await page.keyboard.press('ArrowDown');
     }
     assert.deepEqual([...left], [], panel);
   }

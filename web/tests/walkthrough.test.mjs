@@ -70,3 +70,17 @@ test('short notes leave a phone’s height to the picture, and nothing covers th
   assert.ok(scene.height > 664 / 2, `${scene.height}`);
   assert.ok(replay.y + replay.height <= note.y + 1);
 });
+
+test('the bracket of committed entries follows a way back in the story', async (t) => {
+  const page = await openLab(t, here, run('at 400ms put x 1\nat 600ms put y 2\nat 800ms put z 3'), { reducedMotion: 'reduce' });
+  await page.keyboard.press('End');
+  for (const [write, index] of [['x = 1', 2], ['z = 3', 4], ['y = 2', 3]]) {
+    await click(page, new RegExp(`committed ${write}. Steps`));
+    await click(page, 'Go there');
+    assert.equal(await page.locator('.story-row.is-later').count(), 4 - index);
+
+    const cell = await page.locator('.logs tbody tr').first().locator('td').nth(index - 1).boundingBox();
+    const bracket = await page.locator('.committed-bracket').boundingBox();
+    assert.ok(Math.abs(bracket.x + bracket.width - cell.x - cell.width) < 2, write);
+  }
+});

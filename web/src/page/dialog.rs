@@ -175,13 +175,15 @@ fn menu(props: &Props) -> Html {
                     { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) }
                 }
                 { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
-                { for language_items }
-                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
                 <li><a class="choice" href="#own">{ say!(language, "write-own") }</a></li>
                 <li>
                     <a class="choice" href="#start">{ say!(language, "new-here") }</a>
                 </li>
+            </ul>
+            <ul class="choices is-row">
+                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
+                { for language_items }
             </ul>
             { super::recent_runs::list(*language) }
             <p class="hint">

@@ -20,7 +20,7 @@ use playback::internal::failover::Bracket;
 use playback::{Playback, Visit};
 use raft::NodeId;
 use scenario::Pin;
-use sim::{Settings, Span, Time};
+use sim::{BranchId, Settings, Span, Time};
 
 /// The maximum size of the changes that survive a reload. Browsers limit the size of a history entry.
 const MAX_SAVED_BYTES: usize = 50_000;
@@ -286,6 +286,7 @@ impl Store {
             trial_origin: self.compare.trials.origin.clone(),
             bracket: self.compare.trials.bracket.map(Bracket::word),
             received: self.story.received.map(Moment::saved),
+            story_left_at: self.story.left_at.map(|(branch, moment)| (branch.0, moment.saved())),
             walkthrough: self.walkthrough_step(),
         }
     }
@@ -372,6 +373,8 @@ impl Store {
         }
         self.window = Window { from: Time(view.window.0), length: Span(view.window.1.max(1)) };
         self.console.type_in(view.input.clone());
+        self.story.left_at =
+            view.story_left_at.map(|(branch, moment)| (BranchId(branch), Moment::restored(moment)));
         self.compare.trials.origin.clone_from(&view.trial_origin);
         self.compare.trials.bracket = view.bracket.as_deref().and_then(Bracket::from_word);
         if let Some(word) = &view.selection {

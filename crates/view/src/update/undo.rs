@@ -53,6 +53,7 @@ impl Store {
             trial_origin: old.trial_origin,
             bracket: old.bracket,
             received: old.received,
+            story_left_at: old.story_left_at,
             dialog: None,
             ..current
         });

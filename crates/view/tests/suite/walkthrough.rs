@@ -187,6 +187,18 @@ fn going_back_dims_the_later_rows_until_the_reader_acts() {
 
     store.dispatch(Msg::Act(LinkAct::Heal().into()));
     assert!(rows(&mut store).iter().all(|it| !it.1));
+    store.dispatch(Msg::Undo);
+    assert_eq!(rows(&mut store), [later, past].concat());
+}
+
+#[test]
+fn a_lost_write_heads_its_step_and_returns_in_the_outcome() {
+    let lines = "servers 3; rules off entries-on-disk; disk sync 50ms; at 1s put pay 40; \
+                 at 1045ms crash S1 S2 S3; at 1.1s restart S1 S2 S3";
+    let notes = watch(&mut recipient(lines, 2_000));
+    let step = notes.iter().find(|it| it.starts_with("pay = 40 was acknowledged"));
+    assert_eq!(step.map(|it| it.matches("lost").count()), Some(1), "{notes:#?}");
+    assert!(notes.last().unwrap().contains("lost"), "{notes:#?}");
 }
 
 #[test]

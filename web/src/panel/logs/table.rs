@@ -54,9 +54,11 @@ pub(super) fn draw(
 /// The bracket below the committed indexes. Embeds and pictures have a legend instead.
 fn bracket(drawing: &LogsDrawing) -> Html {
     let columns = drawing.committed_columns();
+
+    // Chromium can keep the old width of a cell whose `colspan` alone has changed, so the row is replaced.
     html! {
         <tfoot aria-hidden="true">
-            <tr>
+            <tr key={columns}>
                 <td />
                 if columns > 0 {
                     <td class="committed-bracket" colspan={columns.to_string()}>

@@ -83,12 +83,13 @@ impl Narrator<'_> {
         let mut explained = Vec::new();
         let mut rest = rows.as_slice();
         for time in step_times(&rows, end) {
+            let earlier = &rows[..rows.len() - rest.len()];
             let (skipped, later) = rest.split_at(rest.partition_point(|it| it.event.time < time));
             let (here, later) = later.split_at(later.partition_point(|it| it.event.time == time));
             rest = later;
 
             let (told, untold) = most_important(here.iter(), Priority::Detail);
-            let mut sentences: Vec<String> = told.iter().map(|row| self.sentence(row)).collect();
+            let mut sentences = self.sentences(&told);
             if time == Time::ZERO {
                 sentences.insert(0, say!(language, "watch-start", count = servers));
             }
@@ -98,10 +99,10 @@ impl Narrator<'_> {
             }
             sentences.extend(self.explanation(&told, &mut explained));
 
-            // The outcome repeats the losses, which its own sentence no longer shows.
-            let earlier =
-                if time == end { &rows[..rows.len() - rest.len() - here.len()] } else { skipped };
-            sentences.extend(self.losses(earlier.iter().chain(untold.iter().copied())));
+            // The outcome repeats the lost writes, which its own sentence does not show.
+            let repeated = if time == end { earlier } else { &[] };
+            let repeated = repeated.iter().filter(|row| row.event.step().is_some());
+            sentences.extend(self.losses(repeated.chain(skipped).chain(untold.iter().copied())));
 
             let omitted = skipped.iter().chain(untold).filter(|row| {
                 matches!(Priority::of(row.event), Priority::TurningPoint | Priority::Request)
@@ -113,6 +114,15 @@ impl Narrator<'_> {
             steps.push((time, within_limit(join(sentences))));
         }
         steps
+    }
+
+    /// The sentences of simultaneous rows. A lost write comes first, because a step's first sentence is its heading.
+    fn sentences(&self, rows: &[&Row<'_>]) -> Vec<String> {
+        let is_loss = |row: &&Row<'_>| {
+            row.event.step().is_some() && Priority::of(row.event) <= Priority::Loss
+        };
+        let (losses, others): (Vec<_>, Vec<_>) = rows.iter().copied().partition(is_loss);
+        losses.into_iter().chain(others).map(|row| self.sentence(row)).collect()
     }
 
     /// The reason for the most important of these rows. A usual rule is explained only once.
@@ -131,7 +141,10 @@ impl Narrator<'_> {
             return None;
         }
         explained.push(rule);
-        Some(text)
+
+        // The reason of a violation may quote another of these rows.
+        let rest = rows.iter().fold(text, |text, row| text.replace(&self.sentence(row), ""));
+        Some(rest.trim().to_owned())
     }
 
     /// The violations and lost writes among these rows, each with its time.
@@ -159,12 +172,11 @@ fn step_times(rows: &[Row<'_>], end: Time) -> Vec<Time> {
     let mut times = vec![Time::ZERO, end];
     times.dedup();
 
+    let priorities = priorities(rows);
     let mut causes = Vec::new();
     for priority in Priority::ALL {
-        let mut places: Vec<usize> = (0..rows.len())
-            .rev()
-            .filter(|place| Priority::of(rows[*place].event) == priority)
-            .collect();
+        let mut places: Vec<usize> =
+            (0..rows.len()).rev().filter(|place| priorities[*place] == priority).collect();
         if priority == Priority::Violation {
             // Later violations often follow from the first.
             places.reverse();
@@ -185,6 +197,19 @@ fn step_times(rows: &[Row<'_>], end: Time) -> Vec<Time> {
         }
     }
     times
+}
+
+/// The priority of each row. Of the elections between two actions, only the first and the last are turning points.
+fn priorities(rows: &[Row<'_>]) -> Vec<Priority> {
+    let mut priorities: Vec<Priority> = rows.iter().map(|row| Priority::of(row.event)).collect();
+    let turns: Vec<usize> =
+        (0..rows.len()).filter(|place| priorities[*place] == Priority::TurningPoint).collect();
+    for three in turns.windows(3) {
+        if !three.iter().any(|place| is_action(rows[*place].event)) {
+            priorities[three[1]] = Priority::Detail;
+        }
+    }
+    priorities
 }
 
 /// The places of the rows that lead to the loss at this place.
