@@ -173,19 +173,19 @@ test('without the player, Cancel returns to the first screen and Retry opens the
 test('a language arrives when it is chosen, also for the open lesson', async (t) => {
   const { page, answer } = await open(t, '#lesson/cut-off-leader;lab', /_ko\.txt$/);
   answer((route) => route.abort());
-  await page.locator('header select').selectOption({ label: '한국어' });
+  await choose(page, '한국어');
   await button(page, 'Retry').waitFor();
-  assert.equal(await page.locator('header select').inputValue(), 'en');
+  assert.equal(await page.locator('html').getAttribute('lang'), 'en');
   answer();
   await button(page, 'Retry').click();
   await page.locator('.lesson .note').getByText('서버 다섯 대 모두에서').waitFor();
-  assert.equal(await page.locator('header select').inputValue(), 'ko');
+  assert.equal(await page.locator('html').getAttribute('lang'), 'ko');
 });
 
 test('a language that arrives late translates the open example run', async (t) => {
   const { page } = await open(t, '#lab;rules');
   await page.getByRole('button', { name: 'A leader that can send but not receive' }).click();
-  await page.locator('header select').selectOption({ label: '한국어' });
+  await choose(page, '한국어');
   await page.locator('header').getByText('말은 들리지만 아무것도 듣지 못하는 리더').waitFor();
 });
 

@@ -82,7 +82,7 @@ test('a language is kept only for its readers, also across a new build', async (
   await page.goto(dist.lab);
   await kept(page);
   assert.deepEqual(await korean(), [0]);
-  await page.locator('header select').selectOption({ label: '한국어' });
+  await choose(page, '한국어');
   await becomes(korean, (it) => it[0] === 3);
   await publish(folder, 'next');
   await page.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });

@@ -25,7 +25,7 @@ fn sender(lines: &str, ms: u64) -> Store {
 }
 
 fn recipient(lines: &str, ms: u64) -> Store {
-    open(&sender(lines, ms).link().unwrap())
+    open(&sender(lines, ms).link().expect("a link"))
 }
 
 fn page(store: &mut Store) -> Page {
@@ -171,7 +171,13 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
 }
 
 fn rows(store: &mut Store) -> Vec<(String, bool)> {
-    page(store).story.unwrap().rows.iter().map(|it| (it.sentence.clone(), it.is_later)).collect()
+    page(store)
+        .story
+        .expect("a story")
+        .rows
+        .iter()
+        .map(|it| (it.sentence.clone(), it.is_later))
+        .collect()
 }
 
 #[test]
