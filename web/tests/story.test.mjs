@@ -30,7 +30,8 @@ test('a row opens without moving the run, Go there moves it, and stepping shows 
 
   await click(page, 'Go there');
   assert.equal(await clock(page), '0:01.262');
-  assert.equal((await rows(page))[0], 'S4 won term 4 with S3 and S5.');
+  assert.equal(await page.locator('.story-row:not(.is-later) .sentence').first().textContent(), 'S4 won term 4 with S3 and S5.');
+  assert.equal((await rows(page))[0], 'S4 committed y = 2.');
 
   await page.keyboard.press('ArrowRight');
   await page.locator('.why .newest').waitFor();

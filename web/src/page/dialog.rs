@@ -168,7 +168,7 @@ fn menu(props: &Props) -> Html {
                 }
                 { for tool_items }
             </ul>
-            <ul class="choices">
+            <ul class="choices is-pairs">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
                 { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
                 if !is_log {

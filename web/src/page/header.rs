@@ -46,7 +46,6 @@ impl Drawing for Header {
             tool,
             is_log,
             is_editing,
-            is_violated,
             is_foreign,
             back_to_code,
             dispatch,
@@ -57,18 +56,12 @@ impl Drawing for Header {
         let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_stillness()));
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
-        let departure = if *is_violated { "is-broken" } else { "is-modified" };
         let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));
         let bar_class = classes!(
             "bar",
             (!header.is_standard && !is_log && !is_foreign).then_some("has-warning"),
             (self.can_redo || self.offers_last_run || self.offers_walkthrough)
                 .then_some("is-crowded")
-        );
-        let badge_class = classes!(
-            "badge",
-            (!header.is_standard).then_some(departure),
-            header.is_paxos.then_some("is-paxos")
         );
         html! {
             <header class={bar_class}>
@@ -113,14 +106,7 @@ impl Drawing for Header {
                         { &header.title }
                     </span>
                 }
-                <span
-                    key={header.raft.clone()}
-                    class={badge_class}
-                    title={format!("{}. {}", header.raft, header.engine)}
-                    data-engine={header.engine.clone()}
-                >
-                    { for items(&header.raft) }
-                </span>
+                { self.badge() }
                 <span class="spring" />
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 <button
@@ -148,6 +134,27 @@ impl Drawing for Header {
 }
 
 impl Header {
+    /// The kind of Raft that runs.
+    fn badge(&self) -> Html {
+        let Self { header, is_violated, .. } = self;
+        let departure = if *is_violated { "is-broken" } else { "is-modified" };
+        let badge_class = classes!(
+            "badge",
+            (!header.is_standard).then_some(departure),
+            header.is_paxos.then_some("is-paxos")
+        );
+        html! {
+            <span
+                key={header.raft.clone()}
+                class={badge_class}
+                title={format!("{}. {}", header.raft, header.engine)}
+                data-engine={header.engine.clone()}
+            >
+                { for items(&header.raft) }
+            </span>
+        }
+    }
+
     /// Undo stays while there is Redo, or one click too many on it would redo.
     fn undo_and_redo(&self) -> Html {
         let Self { header, can_redo, language, dispatch, .. } = self;

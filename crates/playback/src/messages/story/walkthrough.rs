@@ -3,6 +3,7 @@
 use super::narrator::Narrator;
 use crate::clock;
 use raft::Rule;
+use scenario::internal::explain_violation_in;
 use scenario::internal::typography::join;
 use scenario::limits::LONGEST_TEXT;
 use scenario::say;
@@ -136,15 +137,17 @@ impl Narrator<'_> {
             return Some(say!(self.language, "watch-appended").to_owned());
         }
 
+        // The writes of a violation have rows of their own.
+        if let EventKind::Violation(violation, _) = &event.kind {
+            return Some(explain_violation_in(self.world?, event.record, violation, self.language));
+        }
+
         let (text, rule) = self.paragraphs(event).into_iter().next()?;
         if Priority::of(event) > Priority::Loss && explained.contains(&rule) {
             return None;
         }
         explained.push(rule);
-
-        // The reason of a violation may quote another of these rows.
-        let rest = rows.iter().fold(text, |text, row| text.replace(&self.sentence(row), ""));
-        Some(rest.trim().to_owned())
+        Some(text)
     }
 
     /// The violations and lost writes among these rows, each with its time.
