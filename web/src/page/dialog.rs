@@ -168,13 +168,14 @@ fn menu(props: &Props) -> Html {
                 }
                 { for tool_items }
             </ul>
-            <ul class="choices is-pairs">
+            <ul class="choices">
                 { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
                 { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
                 if !is_log {
                     { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) }
                 }
                 { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
+                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
                 <li><a class="choice" href="#own">{ say!(language, "write-own") }</a></li>
                 <li>
@@ -182,7 +183,6 @@ fn menu(props: &Props) -> Html {
                 </li>
             </ul>
             <ul class="choices is-row">
-                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
                 { for language_items }
             </ul>
             { super::recent_runs::list(*language) }
