@@ -62,8 +62,10 @@ pub enum Intent {
     #[doc(hidden)]
     Hold(bool),
     /// The pointer is on a link. That holds the run if the link has a message.
+    #[doc(hidden)]
     PointAtLink(NodeId, NodeId),
     /// A click on a link. While the run plays, it may have been aimed at a message.
+    #[doc(hidden)]
     PressLink(NodeId, NodeId),
     /// Open the field for a note at this moment, with the note that is there.
     #[doc(hidden)]
