@@ -240,25 +240,19 @@ test('a pointer that arrives 200 ms late still catches its message', async (t) =
   const page = await openLab(t, here, START);
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
-  let caught = 0;
-  for (let round = 0; caught < 7; round += 1) {
-    assert.ok(round < 100);
-    await page.keyboard.press(' ');
-    await page.clock.runFor(170);
-    const message = page.locator('[data-message^="1-2-"], [data-message^="2-1-"]');
-    if (await message.count() === 0) {
-      await page.keyboard.press(' ');
-      continue;
-    }
+  await page.keyboard.press(' ');
 
-    const [name, place] = [await message.getAttribute('data-message'), await centre(message.locator('.hit'))];
-    await page.clock.runFor(200);
-    await page.mouse.click(...place);
-    await page.clock.runFor(50);
-    assert.match(await title(page), /^S[12] → S[12]$/, name);
-    await page.mouse.move(700, 10);
-    caught += 1;
-  }
+  // `walkthrough.rs` tries every moment of a flight.
+  const message = page.locator('[data-message^="1-2-"], [data-message^="2-1-"]');
+  await becomes(async () => {
+    await page.clock.runFor(170);
+    return message.count();
+  }, (count) => count === 1);
+  const place = await centre(message.locator('.hit'));
+  await page.clock.runFor(200);
+  await page.mouse.click(...place);
+  await page.clock.runFor(50);
+  assert.match(await title(page), /^S[12] → S[12]$/);
 });
 
 test('keys alone partition the network from its button', async (t) => {
