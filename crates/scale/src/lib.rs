@@ -1,6 +1,6 @@
 //! The amount of work in heavy tests, as a percentage in `RAFT_PLAYGROUND_SCALE`.
 //!
-//! The default is 20. `.ci/run` sets 100, and a longer run by hand sets more:
+//! The default is 20. `.ci/run --strict` sets 100, and a longer run by hand sets more:
 //!
 //! ```sh
 //! RAFT_PLAYGROUND_SCALE=10000 cargo test --release -p sim --test suite storms
