@@ -12,7 +12,7 @@ EXTENDS Naturals, FiniteSets, Sequences, TLC
 VARIABLES messages, elections, allLogs, currentTerm, state, votedFor, log, commitIndex,
           votesResponded, votesGranted, voterLog, nextIndex, matchIndex
 
-\* The number of steps taken, and for each server the client_values commitIndex since it started: in
+\* The number of steps taken, and for each server the greatest commitIndex since it started: in
 \* Figure 2 it never decreases, and raft.tla lowers it on an old message.
 VARIABLES taken, committed
 
