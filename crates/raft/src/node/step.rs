@@ -80,6 +80,7 @@ impl Node {
         if self.try_deny_disruptive_vote(from, term, &body, out) {
             return;
         }
+
         if self.variants.ignore_stale && term < self.current_term() && expects_response(&body) {
             return out.fired(Fired::StaleRequest { ours: self.current_term(), theirs: term });
         }
@@ -164,8 +165,8 @@ impl Node {
                 out.effect(Effect::Stop(Timer::Heartbeat));
                 out.effect(Effect::Reset(Timer::Election));
                 // A server that was catching up may remain a learner.
-                let caught_up = old.catch_up.map(|catch_up| catch_up.request);
-                let waiting = old.proposals.requests().chain(caught_up);
+                let catch_up_request = old.catch_up.map(|catch_up| catch_up.request);
+                let waiting = old.proposals.requests().chain(catch_up_request);
                 for id in waiting {
                     out.effect(Effect::Reply(id, Answer::Unknown));
                 }
@@ -178,14 +179,15 @@ impl Node {
     #[inline]
     pub(crate) fn flush(&mut self, out: &mut impl Out) {
         loop {
-            let first = self.durable.requested_index();
-            let new = self.persist_entries(out);
+            let previous_index = self.durable.requested_index();
+            let new_entries = self.persist_entries(out);
             let pending = core::mem::take(&mut self.pending);
             match self.role {
                 Role::Follower(_) => self.send_acknowledgement(pending, out),
                 Role::PreCandidate(_) | Role::Candidate(_) => {}
-                Role::Leader(_) => self.flush_leader(pending, (first, &new), out),
+                Role::Leader(_) => self.flush_leader(pending, (previous_index, &new_entries), out),
             }
+
             self.apply_committed(out);
             self.check_waiting_work(out);
             if self.pending.send_to.is_empty() && !self.pending.start_round {
@@ -203,11 +205,11 @@ impl Node {
                 self.serve_forwarded_reads(out)
             }
             Role::Leader(leader) => {
-                let reads = !leader.reads.unconfirmed.is_empty();
+                let has_unconfirmed_reads = !leader.reads.unconfirmed.is_empty();
                 if self.configurations.latest.is_joint() {
                     self.leave_joint(out);
                 }
-                if reads {
+                if has_unconfirmed_reads {
                     self.confirm_reads(out);
                 }
                 self.step_down_if_removed_early(out);
@@ -245,12 +247,14 @@ impl Node {
         let was_checking = self.config.check_quorum;
         self.config = Config { voters: self.config.voters, paxos: self.config.paxos, ..config };
         let Role::Leader(leader) = &mut self.role else { return };
+
         if !was_checking && config.check_quorum {
             leader.recent_active = NodeSet::EMPTY;
             out.effect(Effect::Reset(Timer::Election));
         } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
             out.effect(Effect::Stop(Timer::Election));
         }
+
         // The new settings may allow more messages or a commit at once.
         self.pending.send_to = NodeSet::ALL;
         self.pending.check_commit = true;

@@ -71,10 +71,12 @@ impl Node {
         let matches = self.match_indexes(leader, self.config.off);
         let replicas: NodeSet =
             matches.filter(|(_, matched)| index <= *matched).map(|(id, _)| id).collect();
+
         let copies = replicas.and(quorum.voters).len() as u32;
         if quorum.is_joint() {
             quorum.report_quorum_counts(Rule::Commits, replicas, copies, out);
         }
+
         out.fired(Fired::Commits { index, copies, needed: quorum.majority() });
         self.report_if_commit_premature(index, out);
     }

@@ -154,11 +154,13 @@ impl Node {
         let earlier = self.backtrack_index(previous, conflict);
         let Some((sender, leader)) = self.split_leader() else { return };
         let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
+
         let next_index =
             if backtracks { earlier.max(peer.match_index.next()) } else { previous.next() };
         peer.become_probe(next_index, sender.config.batch);
         out.fired(Fired::StepsBack { follower, next_index });
         sender.send_probe(peer, out);
+
         // The bug that this rule prevents: the follower's hint is taken for an acknowledgement.
         if sender.config.skips_disabled(Rule::RefusalMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());

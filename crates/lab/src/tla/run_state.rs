@@ -16,7 +16,7 @@ pub(super) struct RunState {
 }
 
 impl RunState {
-    /// True if the specification gives the same.
+    /// True if the specification's server has the same variables.
     pub(super) fn matches(&self, server: &Server) -> bool {
         self.difference(server).is_none()
     }
@@ -49,7 +49,7 @@ pub(super) struct Reader {
 
 impl Reader {
     /// The variables of the server `i`.
-    pub(super) fn found(&mut self, world: &World, i: Id) -> Outcome<RunState> {
+    pub(super) fn read(&mut self, world: &World, i: Id) -> Outcome<RunState> {
         let server = world.servers().get(i).ok_or("it has three servers")?;
         let node = server.node();
         if node.log().compacted().index != Index::ZERO {
@@ -72,7 +72,7 @@ impl Reader {
                     return Err("it has no such role".to_owned());
                 }
             },
-            voted_for: node.voted_for().map(place),
+            voted_for: node.voted_for().map(spec_id),
             log,
             commit: if is_down { 0 } else { index(node.commit_index()) },
         })
@@ -83,17 +83,17 @@ impl Reader {
             Payload::Noop => Ok(0),
             Payload::Configuration(_) => Err("its members never change".to_owned()),
             Payload::Command(_) => {
-                let known = self.commands.iter().position(|it| it == payload);
-                Ok(1 + known.unwrap_or_else(|| {
-                    self.commands.push(payload.clone());
-                    self.commands.len() - 1
-                }))
+                if let Some(position) = self.commands.iter().position(|known| known == payload) {
+                    return Ok(position + 1);
+                }
+                self.commands.push(payload.clone());
+                Ok(self.commands.len())
             }
         }
     }
 }
 
-pub(super) fn place(id: NodeId) -> Id {
+pub(super) fn spec_id(id: NodeId) -> Id {
     usize::from(id.number()) - 1
 }
 
