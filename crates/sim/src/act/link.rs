@@ -34,7 +34,7 @@ verbs! {
 impl LinkAct {
     pub(super) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
         match self {
-            Self::Partition(groups) if apart(cluster, groups)? == cluster.partition => {
+            Self::Partition(groups) if partition_of(cluster, groups)? == cluster.partition => {
                 Err(Refusal::SamePartition)
             }
             Self::Heal() if cluster.partition.is_whole() && cluster.links.is_usual() => {
@@ -70,7 +70,7 @@ impl LinkAct {
     ) -> Result<(), Refusal> {
         match self {
             Self::Partition(groups) => {
-                cluster.partition = apart(cluster, groups)?;
+                cluster.partition = partition_of(cluster, groups)?;
                 cluster.drop_disconnected_messages(consequences);
             }
             Self::Heal() => {
@@ -108,7 +108,7 @@ fn any(cluster: &Cluster, links: LinkSelector, is_so: impl Fn((NodeId, NodeId)) 
     links.among(cluster.all()).any(is_so)
 }
 
-fn apart(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {
+fn partition_of(cluster: &Cluster, groups: &[NodeSet]) -> Result<Partition, Refusal> {
     Partition::of(cluster.all(), groups).ok_or(Refusal::NotGroups)
 }
 

@@ -24,7 +24,7 @@ verbs! {
         /// Starts a server with the contents of its disk.
         Restart(server: NodeId as DOWN) = 1 "restart",
             Prior::LATER.while_down(96).then(Leaves::Up);
-        /// One that is down gets an empty disk in the place of its own.
+/// Replaces the disk of a crashed server with an empty one.
         Wipe(server: NodeId as DOWN) = 13 "wipe", Prior::LATER;
         /// Freezes the server: messages to it wait, and its timers stop.
         Pause(server: NodeId as UP) = 11 "pause", Prior::LATER;
@@ -42,7 +42,7 @@ verbs! {
 }
 
 impl ServerAct {
-    /// The timer of a server runs out now.
+    /// The action that lets a server's timer expire now.
     #[must_use]
     pub const fn timeout(server: NodeId, timer: Timer) -> Self {
         match timer {
@@ -113,8 +113,8 @@ impl ServerAct {
             Self::Crash(id) => crash(cluster, *id, consequences),
             Self::CrashTorn(id) => {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
-                let own = cluster.settings.own.filter(|own| own.servers.contains(*id));
-                let can_tear = !own.is_some_and(|own| own.program.needs_atomic_writes());
+                let user_code = cluster.settings.own.filter(|own| own.servers.contains(*id));
+                let can_tear = user_code.is_none_or(|own| !own.program.needs_atomic_writes());
                 if can_tear && let Some(server) = cluster.servers.get_mut(position) {
                     server.disk.tear();
                 }
@@ -153,11 +153,13 @@ pub(super) fn awake(cluster: &Cluster, id: NodeId) -> Result<&Running, Refusal> 
 
 /// Refuses unless this timer of the server is counting down.
 fn require_timer(cluster: &Cluster, id: NodeId, timer: Timer) -> Result<(), Refusal> {
-    let runs = awake(cluster, id)?.runs(timer);
-    runs.map(|_| ()).ok_or(Refusal::NoSuchTimer(id, timer))
+    match awake(cluster, id)?.runs(timer) {
+        Some(_) => Ok(()),
+        None => Err(Refusal::NoSuchTimer(id, timer)),
+    }
 }
 
-/// The timers of Raft, both of them.
+/// Both timers of a server.
 pub(super) const TIMERS: [Timer; 2] = [Timer::Election, Timer::Heartbeat];
 
 fn pause(cluster: &mut Cluster, id: NodeId) {
@@ -177,10 +179,12 @@ fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
     let Some(running) = cluster.running_mut(id) else { return };
     let Some(frozen) = running.frozen.take() else { return };
+
     cluster.step_server(id, Input::Settings(config), consequences);
     for input in frozen.waiting {
         cluster.step_server(id, input, consequences);
     }
+
     cluster.queue.release(id, now);
     for timer in TIMERS {
         let countdown = cluster.running_mut(id).and_then(|running| *running.timer(timer));
@@ -221,16 +225,20 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     cluster.record_role_change(position, &before, consequences);
 }
 
+/// Starts a server from its disk. With a corrupt entry there, it refuses to start.
+
 pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
     let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
+
     if let Some(corrupt) = server.disk.corrupt() {
         server.status = Status::Refuses(corrupt);
         consequences.corrupt = Some((id, corrupt));
         return;
     }
+
     server.node = Node::new(id, config, server.disk.durable().clone());
     server.status =
         Status::Up(Running { memory: server.restarts_with.take(), ..Running::default() });
@@ -242,11 +250,13 @@ fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let Some(position) = cluster.slot(id) else { return };
     let Some(server) = cluster.servers.get_mut(position) else { return };
     let before = server.summary();
+
     server.disk.replace();
     server.cached_machine = None;
     server.restarts_with = None;
     server.commit_at_crash = Index::ZERO;
     server.status = Status::Down;
+
     server.node.crash(server.disk.durable().clone());
     server.tally.truncate(server.node.log().last_index());
     cluster.record_role_change(position, &before, consequences);

@@ -1,4 +1,4 @@
-//! The watch over agreement: "the leader retries AppendEntries RPCs indefinitely […] until all followers
+//! The liveness of replication: "the leader retries AppendEntries RPCs indefinitely […] until all followers
 //! eventually store all log entries" (§5.3). A member that its leader reaches never stalls while it
 //! lacks a committed entry.
 
@@ -10,14 +10,14 @@ use raft::{Index, NodeId, Role};
 
 /// The number of election timeouts without an action before the watch begins, and for which a member may
 /// then make no progress. How long it takes to catch up depends on what it lacks, so only a stall counts.
-const TIMEOUTS: u64 = 10;
+const MAX_STALLED_TIMEOUTS: u64 = 10;
 
 /// The members that lack committed entries.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AgreementWatch {
     /// The time since which no action happened and the leader is the same.
-    began: Time,
-    behind: Vec<Lagging>,
+    quiet_since: Time,
+    lagging: Vec<Lagging>,
 }
 
 /// A member that lacks committed entries.
@@ -31,7 +31,7 @@ struct Lagging {
     is_reported: bool,
 }
 
-/// All that changes while a member catches up.
+/// The values that change while a member catches up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Progress {
     next_index: Index,
@@ -44,8 +44,8 @@ impl Progress {
     /// True if the member has come closer since an earlier state. A `nextIndex` that moves back and forth
     /// brings it no closer, so only a lower one counts.
     fn is_beyond(self, earlier: Self) -> bool {
-        self.next_index < earlier.next_index
-            || Self { next_index: earlier.next_index, ..self } != earlier
+        let has_other_change = Self { next_index: earlier.next_index, ..self } != earlier;
+        self.next_index < earlier.next_index || has_other_change
     }
 }
 
@@ -58,24 +58,25 @@ impl AgreementWatch {
         leader: &Server,
         quiet_since: Time,
     ) -> Option<(NodeId, Index)> {
-        let Span(max) = cluster.settings.election_timeout.most;
-        let timeouts = TIMEOUTS * cluster.settings.liveness_factor();
-        let limit = Span(max.saturating_mul(timeouts));
+        let Span(longest_timeout) = cluster.settings.election_timeout.most;
+        let timeouts = MAX_STALLED_TIMEOUTS * cluster.settings.liveness_factor();
+        let limit = Span(longest_timeout.saturating_mul(timeouts));
         if cluster.now.since(quiet_since) <= limit
             || !cluster.settings.is_timely()
             || !is_healthy(leader)
         {
             return None;
         }
-        if self.began != quiet_since {
-            *self = Self { began: quiet_since, behind: Vec::new() };
+
+        if self.quiet_since != quiet_since {
+            *self = Self { quiet_since, lagging: Vec::new() };
         }
 
         let Role::Leader(state) = leader.node.role() else { return None };
         let mut stalled = None;
         for peer in &state.peers {
             let Some(follower) = lagging_follower(cluster, leader, peer.id) else {
-                self.behind.retain(|behind| behind.server != peer.id);
+                self.lagging.retain(|lagging| lagging.server != peer.id);
                 continue;
             };
 
@@ -89,18 +90,18 @@ impl AgreementWatch {
                 },
             };
 
-            match self.behind.iter_mut().find(|behind| behind.server == peer.id) {
-                Some(behind) if !progress.is_beyond(behind.progress) => {
-                    if cluster.now.since(behind.since) > limit && !behind.is_reported {
-                        behind.is_reported = true;
+            match self.lagging.iter_mut().find(|lagging| lagging.server == peer.id) {
+                Some(lagging) if !progress.is_beyond(lagging.progress) => {
+                    if cluster.now.since(lagging.since) > limit && !lagging.is_reported {
+                        lagging.is_reported = true;
                         stalled = stalled.or(Some((peer.id, progress.commit_index.next())));
                     }
                 }
-                Some(behind) => {
-                    behind.progress = progress;
-                    behind.since = cluster.now;
+                Some(lagging) => {
+                    lagging.progress = progress;
+                    lagging.since = cluster.now;
                 }
-                None => self.behind.push(Lagging {
+                None => self.lagging.push(Lagging {
                     server: peer.id,
                     progress,
                     since: cluster.now,

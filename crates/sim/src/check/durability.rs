@@ -1,6 +1,6 @@
 //! Durability: a committed entry is on the disks of a majority (§5.3), and no acknowledged write is lost.
 //!
-//! By Log Matching the latest entry speaks for all earlier ones. Where that fails, every entry is looked for.
+//! By Log Matching, a log with the latest entry has all earlier ones. Once that fails, every entry is checked.
 
 use crate::check::properties::Checks;
 use crate::check::violation::{Property, Violation};
@@ -20,7 +20,7 @@ pub(crate) struct Durability {
     /// The configurations under which entries were committed, each with the first such index. The last is in force.
     configurations: Vec<(Index, Configuration)>,
     /// True if the last committed entry is on too few disks. Reported once, until it is on enough again.
-    is_short: bool,
+    lacks_majority: bool,
     /// The last committed index, and the number of conflicts, at the previous check.
     checked: (Index, usize),
     /// True if a log or a disk may have lost an entry since then.
@@ -62,22 +62,22 @@ impl Durability {
         checks: &mut Checks,
         servers: &[Server],
         unknown: NodeSet,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         let commits = (checks.committed_through(), checks.conflicts().len());
         if self.checked == commits && !self.may_have_lost {
             return;
         }
 
-        self.check_last_commit(checks, servers, broken);
+        self.check_last_commit(checks, servers, violations);
         if self.may_have_lost {
             self.checked = (Index::ZERO, 0);
         }
         if checks.compares_every_entry() {
-            self.check_every_commit(checks, servers, unknown, broken);
+            self.check_every_commit(checks, servers, unknown, violations);
         }
         if self.may_have_lost {
-            self.check_writes(checks, servers, broken);
+            self.check_writes(checks, servers, violations);
         }
 
         self.checked = commits;
@@ -90,10 +90,10 @@ impl Durability {
         checks: &mut Checks,
         servers: &[Server],
         unknown: NodeSet,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         self.checked = (Index::ZERO, 0);
-        self.check_every_commit(checks, servers, unknown, broken);
+        self.check_every_commit(checks, servers, unknown, violations);
     }
 
     /// The configuration under which an index was committed.
@@ -102,21 +102,28 @@ impl Durability {
         found.map(|(_, configuration)| *configuration).unwrap_or_default()
     }
 
+    /// Checks that the last committed entry is on a majority of the disks.
     fn check_last_commit(
         &mut self,
         checks: &Checks,
         servers: &[Server],
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         let last = checks.committed_through();
         let Some(term) = checks.committed_term(last) else { return };
 
         let holders = disks_with(servers, last, &|_, disk| checks.holds(&disk.log, last, term));
-        let is_short = !is_majority(&self.configuration_at(last), holders);
-        if is_short && !self.is_short {
-            broken.extend(violation(Property::CommittedIsKept, servers, holders, last, term));
+        let lacks_majority = !is_majority(&self.configuration_at(last), holders);
+        if lacks_majority && !self.lacks_majority {
+            violations.extend(missing_entry_violation(
+                Property::CommittedIsKept,
+                servers,
+                holders,
+                last,
+                term,
+            ));
         }
-        self.is_short = is_short;
+        self.lacks_majority = lacks_majority;
     }
 
     /// Looks for each unchecked commit on a majority: of the members that committed it, or of the present ones.
@@ -126,7 +133,7 @@ impl Durability {
         checks: &mut Checks,
         servers: &[Server],
         unknown: NodeSet,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         if checks.is_violated(Property::CommittedIsKept) {
             return;
@@ -149,24 +156,27 @@ impl Durability {
             ));
         }
 
-        let present = self.configuration_at(last);
-        for (index, entry, configuration, dissenter) in commits {
+        let current_members = self.configuration_at(last);
+        for (index, entry, configuration, conflicting_committer) in commits {
             let holders = unknown.or(disks_with(servers, index, &|server, disk| {
                 checks.contains(server.node.id(), disk, index, &entry)
             }));
-            if !is_majority(&configuration, holders)
-                && !is_majority(&present, holders)
-                && let Some(short) =
-                    violation(Property::CommittedIsKept, servers, holders, index, entry.term)
-            {
-                // Of several entries at one index, the server that committed it tells which is meant.
-                let short = Violation {
-                    server: dissenter.unwrap_or(short.server),
-                    other: dissenter,
-                    ..short
-                };
-                return checks.report_secondary(short, broken);
+            if is_majority(&configuration, holders) || is_majority(&current_members, holders) {
+                continue;
             }
+
+            let property = Property::CommittedIsKept;
+            let Some(mut violation) =
+                missing_entry_violation(property, servers, holders, index, entry.term)
+            else {
+                continue;
+            };
+            // Of several entries at one index, the server that committed it tells which is meant.
+            if let Some(committer) = conflicting_committer {
+                violation.server = committer;
+                violation.other = Some(committer);
+            }
+            return checks.report_secondary(violation, violations);
         }
     }
 
@@ -176,7 +186,7 @@ impl Durability {
         &mut self,
         checks: &mut Checks,
         servers: &[Server],
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         let (latest, term) = self.acknowledged;
         let has_latest =
@@ -191,7 +201,7 @@ impl Durability {
             if is_kept(checks, servers, *index, entry) {
                 kept.push((*index, entry.clone()));
             } else {
-                lost = violation(
+                lost = missing_entry_violation(
                     Property::AcknowledgedIsKept,
                     servers,
                     NodeSet::EMPTY,
@@ -204,9 +214,9 @@ impl Durability {
         let Some(lost) = lost else { return };
         self.writes = kept;
         if has_latest {
-            checks.report_secondary(lost, broken);
+            checks.report_secondary(lost, violations);
         } else {
-            broken.push(lost);
+            violations.push(lost);
         }
     }
 }
@@ -262,14 +272,14 @@ fn request_in(entry: &Entry) -> Option<Asked> {
 }
 
 /// A violation that names the first server without the entry.
-fn violation(
+fn missing_entry_violation(
     property: Property,
     servers: &[Server],
     holders: NodeSet,
     index: Index,
     term: Term,
 ) -> Option<Violation> {
-    let without = servers.iter().find(|server| !holders.contains(server.node.id()));
-    let server = without.or(servers.first())?.node.id();
+    let first_without_entry = servers.iter().find(|server| !holders.contains(server.node.id()));
+    let server = first_without_entry.or(servers.first())?.node.id();
     Some(Violation { property, server, other: None, term, index })
 }

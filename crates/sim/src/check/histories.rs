@@ -1,4 +1,4 @@
-//! The memory of the checks about histories that differ from the one that was committed first.
+//! The checks' record of histories that differ from the one that was committed first.
 
 use crate::sorted::Sorted;
 use raft::{Chunked, Configuration, Entry, Index, LogPosition, NodeId, Term};

@@ -1,4 +1,4 @@
-//! The watch over liveness: while a majority is up, connected and left alone, there is a leader within
+//! The liveness of elections: while a majority is up, connected and left alone, there is a leader within
 //! twenty election timeouts. Raft promises it under the timing requirement of §5.6 only.
 
 use crate::check::violation::Property;
@@ -11,7 +11,7 @@ use crate::time::{Span, Time};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, VoteResult};
 
-/// Since when there is nothing to wait for.
+/// The state of the check that a leader is elected in time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LeaderWatch {
     /// The time since which no action happened and the leader, or its absence, is the same.
@@ -29,13 +29,6 @@ impl Default for LeaderWatch {
 /// The number of election timeouts within which a majority must elect a leader.
 const MAX_LEADERLESS_TIMEOUTS: u64 = 20;
 
-impl LeaderWatch {
-    /// Restarts the check after an action, or after a change of leader.
-    pub(crate) fn restart(&mut self, now: Time) {
-        *self = Self { since: now, is_reported: false };
-    }
-}
-
 /// The part of the cluster that the check reads.
 pub(crate) struct ClusterView<'a, C> {
     pub(crate) now: Time,
@@ -46,15 +39,20 @@ pub(crate) struct ClusterView<'a, C> {
 }
 
 impl LeaderWatch {
+    /// Restarts the check after an action, or after a change of leader.
+    pub(crate) fn restart(&mut self, now: Time) {
+        *self = Self { since: now, is_reported: false };
+    }
+
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without
     /// a leader.
     pub(crate) fn check(
         &mut self,
         cluster: &ClusterView<'_, impl Fn(NodeId, NodeId) -> bool>,
     ) -> Option<Property> {
-        let Span(max) = cluster.settings.election_timeout.most;
+        let Span(longest_timeout) = cluster.settings.election_timeout.most;
         let timeouts = MAX_LEADERLESS_TIMEOUTS * cluster.settings.liveness_factor();
-        let is_overdue = cluster.now.since(self.since).0 > max.saturating_mul(timeouts);
+        let is_overdue = cluster.now.since(self.since).0 > longest_timeout.saturating_mul(timeouts);
         if !is_overdue || self.is_reported || !cluster.settings.is_timely() {
             return None;
         }
@@ -86,17 +84,20 @@ impl LeaderWatch {
     }
 }
 
-/// True if these servers are a majority in each of their configurations. A server that is no member
-/// might disturb the others (thesis §4.2.3).
+/// True if these servers are a majority in each of their configurations, and are all members of it. A
+/// non-member might disrupt the others (thesis §4.2.3).
 fn is_quorum(healthy: &[&Server]) -> bool {
-    let present: NodeSet = healthy.iter().map(|server| server.node.id()).collect();
-    let mut all = healthy.iter();
-    !present.is_empty()
-        && all.all(|server| {
-            let configuration = server.node.configuration().0;
-            let agreed = configuration.vote_result(present, NodeSet::EMPTY);
-            agreed == VoteResult::Won && present.without(configuration.members()).is_empty()
-        })
+    let ids: NodeSet = healthy.iter().map(|server| server.node.id()).collect();
+    if ids.is_empty() {
+        return false;
+    }
+
+    healthy.iter().all(|server| {
+        let (configuration, _) = server.node.configuration();
+        let is_majority = configuration.vote_result(ids, NodeSet::EMPTY) == VoteResult::Won;
+        let are_all_members = ids.without(configuration.members()).is_empty();
+        is_majority && are_all_members
+    })
 }
 
 /// True if the server is up and not frozen, and its disk and clock are normal.

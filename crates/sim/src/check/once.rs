@@ -24,27 +24,31 @@ pub(crate) struct Once {
     entries: Chunked<Execution>,
     /// The entries that diverged histories have applied beside those.
     diverged: Vec<Execution>,
-    /// The entry in which each request of a session took effect, by the request's number from 1 on;
-    /// at 0 those without effect.
+    /// For each session, the index at which each request took effect, by the request's number from 1 on.
+    /// A request that a later one has overtaken has index 0.
     effects: Sorted<Index, Chunked<Index>>,
-    /// The requests that took effect after one of a higher number, by session and number: few.
+    /// The indexes of overtaken requests that took effect after all, by session and number.
     late: Sorted<(Index, u64), Index>,
 }
 
 impl Once {
-    /// Judges an applied request. True if it breaks the promise: it took effect twice, or not on every
+    /// Records an applied request. True if that is a violation: it took effect twice, or not on every
     /// server.
     pub(crate) fn check(&mut self, index: Index, request: &Asked, executed: bool) -> bool {
         let Some(serial) = request.serial() else { return false };
-        let position = self.entries.partition_point(|it| it.index < index);
+
+        // Each further server must treat the entry as the first one did.
+        let position = self.entries.partition_point(|execution| execution.index < index);
         let mut known = self.entries.get(position).into_iter().chain(self.diverged.iter().rev());
-        if let Some(first) = known.find(|it| it.index == index && it.request.is_attempt_of(request))
+        if let Some(first) = known
+            .find(|execution| execution.index == index && execution.request.is_attempt_of(request))
         {
             return first.executed != executed;
         }
 
         let is_repeated =
             executed && self.record_effect(index, serial) && self.has_executed(request);
+
         let execution = Execution { index, request: request.clone(), executed };
         if position == self.entries.len() {
             self.entries.push(execution);
@@ -56,7 +60,7 @@ impl Once {
 
     fn has_executed(&self, request: &Asked) -> bool {
         let mut all = self.entries.iter_from(0).chain(&self.diverged);
-        all.any(|it| it.executed && it.request.is_attempt_of(request))
+        all.any(|execution| execution.executed && execution.request.is_attempt_of(request))
     }
 
     /// True if two histories have applied different requests.
@@ -78,10 +82,13 @@ impl Once {
     fn record_effect(&mut self, index: Index, serial: Serial) -> bool {
         let effects = self.effects.entry(serial.session, Chunked::default);
         let position = serial.number.saturating_sub(1) as usize;
-        if let Some(before) = effects.get(position) {
-            let late = (serial.session, serial.number);
-            return Index::ZERO < *before || self.late.insert(late, index).is_some();
+        if let Some(earlier_effect) = effects.get(position) {
+            if *earlier_effect > Index::ZERO {
+                return true;
+            }
+            return self.late.insert((serial.session, serial.number), index).is_some();
         }
+
         while effects.len() < position {
             effects.push(Index::ZERO);
         }

@@ -9,7 +9,7 @@ use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
-use raft::{Body, Chunked, Entries, Index, Log, LogPosition, Message, Node, NodeId, Payload, Term};
+use raft::{Chunked, Index, Log, LogPosition, Node, NodeId, Payload, Term};
 
 /// An unbroken run of entries of one term, as some server first wrote them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ struct Stretch {
     term: Term,
     first: Index,
     /// The term of the entry before the first.
-    previous: Term,
+    previous_term: Term,
     payloads: Chunked<Payload>,
 }
 
@@ -66,8 +66,8 @@ pub(crate) struct Checks {
     /// The violations that are in the initial state, or that only a run's whole history shows. Released scenarios
     /// could not list them, so no scenario has to.
     pub(crate) secondary: Vec<Violation>,
-    /// True once two logs or two state machines have disagreed. An entry then no longer speaks for those before
-    /// it, and its term no longer identifies its operation.
+    /// True once two logs or two state machines have disagreed. A matching entry then no longer implies that those
+    /// before it match, and its term no longer identifies its operation.
     has_diverged: bool,
     /// The violations in the current record that only a comparison of every operation shows. Digests do not count
     /// them, because they are older than that comparison.
@@ -76,27 +76,33 @@ pub(crate) struct Checks {
     pub(crate) once: Once,
 }
 
-/// The properties that a server's two successive states break, and at which index.
-fn violated_between(before: &Summary, after: &Summary) -> impl Iterator<Item = (Property, Index)> {
-    let in_one_term = before.term == after.term;
-    let stays_leader = before.standing == RoleKind::Leader && after.standing == RoleKind::Leader;
+/// Checks the properties of two successive states of one server.
+fn check_transition(
+    before: &Summary,
+    after: &Summary,
+    node: &Node,
+    violations: &mut Vec<Violation>,
+) {
+    if after.term < before.term {
+        violations.push(violation_by(node, Property::TermNeverFalls, Index::ZERO));
+    }
+    let is_same_term = before.term == after.term;
     let has_changed_vote = before.voted_for.is_some() && before.voted_for != after.voted_for;
-    let has_index_fallen = after.commit < before.commit || after.applied < before.applied;
-    let in_order = after.applied <= after.commit && after.commit <= after.last;
+    if is_same_term && has_changed_vote {
+        violations.push(violation_by(node, Property::OneVotePerTerm, Index::ZERO));
+    }
 
-    [
-        (after.term < before.term, Property::TermNeverFalls, Index::ZERO),
-        (in_one_term && has_changed_vote, Property::OneVotePerTerm, Index::ZERO),
-        (has_index_fallen, Property::CommitNeverFalls, after.commit),
-        (!in_order, Property::IndexesInOrder, after.commit),
-        (
-            in_one_term && stays_leader && after.last < before.last,
-            Property::LeaderAppendOnly,
-            after.last.next(),
-        ),
-    ]
-    .into_iter()
-    .filter_map(|(is_broken, property, index)| is_broken.then_some((property, index)))
+    if after.commit < before.commit || after.applied < before.applied {
+        violations.push(violation_by(node, Property::CommitNeverFalls, after.commit));
+    }
+    if after.applied > after.commit || after.commit > after.last {
+        violations.push(violation_by(node, Property::IndexesInOrder, after.commit));
+    }
+
+    let stays_leader = before.standing == RoleKind::Leader && after.standing == RoleKind::Leader;
+    if is_same_term && stays_leader && after.last < before.last {
+        violations.push(violation_by(node, Property::LeaderAppendOnly, after.last.next()));
+    }
 }
 
 /// A violation that involves only this server, in its current term.
@@ -107,44 +113,6 @@ fn violation_by(node: &Node, property: Property, index: Index) -> Violation {
 /// A term, and the candidate that a server voted for in it.
 pub type SentVote = (Term, NodeId);
 
-/// The vote that a message gives. A request for votes is a vote for its sender.
-fn vote_in(Message { from: server, to, term, body }: &Message) -> Option<SentVote> {
-    let candidate = match body {
-        Body::RequestVoteRequest { .. } | Body::PaxosVoteRequest { .. } => *server,
-        Body::RequestVoteResponse { granted: true }
-        | Body::PaxosVoteResponse { granted: true, .. } => *to,
-        Body::RequestVoteResponse { granted: false }
-        | Body::PaxosVoteResponse { granted: false, .. }
-        | Body::AppendEntriesRequest { .. }
-        | Body::AppendEntriesResponse { .. }
-        | Body::ReadIndexRequest { .. }
-        | Body::ReadIndexResponse { .. }
-        | Body::PreVoteRequest { .. }
-        | Body::PreVoteResponse { .. }
-        | Body::InstallSnapshotRequest { .. }
-        | Body::InstallSnapshotResponse { .. }
-        | Body::TimeoutNow => return None,
-    };
-    Some((*term, candidate))
-}
-
-/// The violation, if a vote contradicts the last one that the server sent.
-fn second_vote(
-    server: NodeId,
-    last: Option<SentVote>,
-    (term, candidate): SentVote,
-) -> Option<Violation> {
-    let property = Property::OneVotePerTerm;
-    let other = Some(candidate);
-    last.filter(|(in_term, first)| *in_term == term && *first != candidate).map(|_| Violation {
-        property,
-        server,
-        other,
-        term,
-        index: Index::ZERO,
-    })
-}
-
 /// The position of an index in the list of committed entries.
 fn committed_position(index: Index) -> usize {
     index.previous().0 as usize
@@ -154,14 +122,6 @@ impl Checks {
     /// The checks of a cluster that elects leaders as in Paxos, or as in Raft.
     pub(crate) fn of(is_paxos: bool) -> Self {
         Self { is_paxos, ..Self::default() }
-    }
-
-    /// Takes in the entries of an initial log. Whether such logs can occur is a question for `table`.
-    pub(crate) fn know(&mut self, log: &Log) {
-        for (index, entry) in log.iter_from(Index(1)) {
-            let previous = log.term_at(index.previous()).unwrap_or_default();
-            self.has_diverged |= !self.record_write(entry.term, index, previous, &entry.payload);
-        }
     }
 
     /// The last index that is known to be committed.
@@ -182,7 +142,7 @@ impl Checks {
     /// committed operation counts, in whatever term.
     pub(crate) fn holds(&self, log: &Log, index: Index, term: Term) -> bool {
         if self.is_paxos
-            && Index::ZERO < index
+            && index > Index::ZERO
             && let Some(committed) = self.committed.get(committed_position(index))
         {
             return self.has_committed_entry(log, index, committed);
@@ -201,111 +161,20 @@ impl Checks {
 
     /// True if the entry that was written at this position is committed.
     pub(crate) fn is_committed(&self, LogPosition { term, index }: LogPosition) -> bool {
-        let committed =
-            if index == Index::ZERO { None } else { self.committed.get(committed_position(index)) };
-        let Some(committed) = committed else {
+        if index == Index::ZERO {
             return false;
-        };
-        committed.term == term
-            || self.is_paxos
-                && self
-                    .written_at(term, index)
-                    .is_some_and(|it| Some(it) == committed.operation.as_ref())
-    }
-
-    fn written_at(&self, term: Term, index: Index) -> Option<&Payload> {
-        let of_term = self.written.iter().filter(|stretch| stretch.term == term);
-        let mut within = of_term.filter_map(|stretch| {
-            stretch.payloads.get(index.0.checked_sub(stretch.first.0)? as usize)
-        });
-        within.next()
-    }
-
-    /// `node` writes `entries` after `previous`.
-    pub(crate) fn on_write(
-        &mut self,
-        before: &Summary,
-        node: &Node,
-        previous: Index,
-        entries: &Entries,
-        violations: &mut Vec<Violation>,
-    ) {
-        if before.standing == RoleKind::Leader
-            && before.term == node.current_term()
-            && previous < before.last
-        {
-            violations.push(violation_by(node, Property::LeaderAppendOnly, previous.next()));
         }
-
-        let mut index = previous;
-        for entry in entries.as_slice() {
-            let previous = node.log().term_at(index).unwrap_or_default();
-            index = index.next();
-            if !self.record_write(entry.term, index, previous, &entry.payload) {
-                self.has_diverged = true;
-                violations.push(violation_by(node, Property::LogMatching, index));
-            }
-        }
-    }
-
-    /// Records the first write of an entry, which checks Log Matching by induction. False if an earlier write at
-    /// this index and term had another payload or, except in Paxos, another previous term.
-    fn record_write(
-        &mut self,
-        term: Term,
-        index: Index,
-        previous: Term,
-        payload: &Payload,
-    ) -> bool {
-        let start = self.written.partition_point(|stretch| stretch.term < term);
-        let end = self.written.partition_point(|stretch| stretch.term <= term);
-        let of_term = &mut self.written[start..end];
-        for stretch in of_term.iter().filter(|stretch| stretch.first <= index) {
-            let within = (index.0 - stretch.first.0) as usize;
-            if let Some(known) = stretch.payloads.get(within) {
-                let known_previous = if within == 0 { stretch.previous } else { term };
-                return known == payload && (self.is_paxos || known_previous == previous);
-            }
-        }
-
-        // This is the first write of the entry. It extends the stretch that ends just before it, or starts one.
-        if previous == term
-            && let Some(stretch) = of_term
-                .iter_mut()
-                .find(|stretch| stretch.first.0 + stretch.payloads.len() as u64 == index.0)
-        {
-            stretch.payloads.push(payload.clone());
+        let Some(committed) = self.committed.get(committed_position(index)) else { return false };
+        if committed.term == term {
             return true;
         }
 
-        let mut payloads = Chunked::default();
-        payloads.push(payload.clone());
-        self.written.insert(end, Stretch { term, first: index, previous, payloads });
-        true
+        // In Paxos, a later leader may have committed the same operation in its own term.
+        let Some(operation) = &committed.operation else { return false };
+        self.is_paxos && self.written_at(term, index) == Some(operation)
     }
 
-    /// A server sends `message`.
-    pub(crate) fn on_sent(&mut self, message: &Message, violations: &mut Vec<Violation>) {
-        let Some(vote) = vote_in(message) else { return };
-        let server = message.from;
-        let Some(last) = self.votes.insert(server, vote) else { return };
-        if last == vote {
-            return;
-        }
-
-        violations.extend(second_vote(server, Some(last), vote));
-        self.has_revisited_term |= vote.0 < last.0;
-        if self.has_revisited_term {
-            let own = self.earlier_votes.iter_from(0).filter(|(voter, _)| *voter == server);
-            let second = own.into_iter().find_map(|(_, it)| second_vote(server, Some(*it), vote));
-            if let Some(violation) = second {
-                self.report_secondary(violation, violations);
-            }
-        }
-        self.earlier_votes.push((server, last));
-    }
-
-    /// `node` applied the request at `index`, and executed its command or not.
+    /// Checks that the request which `node` has applied at `index` takes effect only once.
     pub(crate) fn on_request(
         &mut self,
         node: &Node,
@@ -318,9 +187,7 @@ impl Checks {
             return;
         }
 
-        let property = Property::AppliedOnce;
-        let term = node.current_term();
-        let violation = Violation { property, server: node.id(), other: None, term, index };
+        let violation = violation_by(node, Property::AppliedOnce, index);
         if self.has_diverged || self.once.has_diverged() {
             self.report_secondary(violation, violations);
         } else {
@@ -349,11 +216,7 @@ impl Checks {
         servers: &[Server],
         violations: &mut Vec<Violation>,
     ) {
-        for (property, index) in violated_between(before, after) {
-            let server = node.id();
-            let term = after.term;
-            violations.push(Violation { property, server, other: None, term, index });
-        }
+        check_transition(before, after, node, violations);
 
         let is_elected = after.standing == RoleKind::Leader
             && (before.standing != RoleKind::Leader || before.term != after.term);
@@ -361,7 +224,7 @@ impl Checks {
             self.on_elected(node.id(), after.term, node.log(), violations);
         }
 
-        // Of what a snapshot brought its last entry speaks for all before it (Log Matching).
+        // By Log Matching, it is enough to check the last entry of a restored snapshot.
         let mut index = before.applied.max(node.log().compacted().index.previous());
         while index < after.applied {
             index = index.next();
@@ -376,6 +239,7 @@ impl Checks {
         }
     }
 
+    /// Checks Election Safety and Leader Completeness for a new leader.
     fn on_elected(
         &mut self,
         leader: NodeId,
@@ -384,13 +248,13 @@ impl Checks {
         violations: &mut Vec<Violation>,
     ) {
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
-            Ok(at) => {
+            Ok(position) => {
                 let property = Property::ElectionSafety;
-                let other = self.leaders.get(at).map(|(_, other)| *other);
+                let other = self.leaders.get(position).map(|(_, other)| *other);
                 let index = Index::ZERO;
                 violations.push(Violation { property, server: leader, other, term, index });
             }
-            Err(at) => self.leaders.insert(at, (term, leader)),
+            Err(position) => self.leaders.insert(position, (term, leader)),
         }
 
         let mut missing = if self.is_paxos {
@@ -402,6 +266,7 @@ impl Checks {
             missing = self.first_missing(term, log);
             self.unhashed += usize::from(missing.is_some());
         }
+
         if let Some((index, by)) = missing {
             let property = Property::LeaderCompleteness;
             let other = Some(by);
@@ -409,22 +274,26 @@ impl Checks {
         }
     }
 
-    /// The committed entry that a leader of this term lacks, and the server that committed it. Log Matching makes
-    /// the last entry that was committed in an earlier term speak for all before it.
+    /// The last entry that was committed before this term, if a leader's log lacks it, and the server that committed
+    /// it. By Log Matching, a log with that entry has all earlier ones.
     fn missing_last_commit(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
         let mut last = self.committed_through();
         while let Some(committed) = self.committed.get(committed_position(last))
-            && Index::ZERO < last
+            && last > Index::ZERO
         {
             if committed.learned_in < term {
-                return (!log.holds(last, committed.term)).then_some((last, committed.by));
+                return if log.holds(last, committed.term) {
+                    None
+                } else {
+                    Some((last, committed.by))
+                };
             }
             last = last.previous();
         }
         None
     }
 
-    /// The same from a comparison of every entry, for Paxos and for logs that have diverged.
+    /// Like [`Self::missing_last_commit`], but compares every entry, for Paxos and for logs that have diverged.
     fn first_missing(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
         for (committed, index) in self.committed.iter_from(0).zip((1..).map(Index)) {
             let is_present = self.has_committed_entry(log, index, committed)
@@ -445,7 +314,7 @@ impl Checks {
         index
     }
 
-    /// A forced recovery applies the entries of `node` up to `last`. Only the first violation of each property is
+    /// Checks the entries of `node` that a forced recovery applies, up to `last`. Only the first violation of each property is
     /// reported, and digests count at most one.
     pub(crate) fn on_recovery(
         &mut self,
@@ -457,31 +326,35 @@ impl Checks {
         let unhashed_before = self.unhashed;
         let known_conflicts = self.conflicts.len();
 
-        let by_terms = self.committed_prefix(node.log(), last);
+        let matching_prefix = self.committed_prefix(node.log(), last);
         let mut found = Vec::new();
-        for index in by_terms.next().0..=last.0 {
+        for index in matching_prefix.next().0..=last.0 {
             self.on_applied(node, Index(index), servers, &mut found);
         }
-        let is_hashed = self.unhashed - unhashed_before < found.len();
+        let unhashed_found = self.unhashed - unhashed_before;
+        let has_hashed_violation = found.len() > unhashed_found;
+
+        // After a divergence, even entries with the committed terms can hold other operations.
         if self.has_diverged {
-            for index in 1..=by_terms.0 {
+            for index in 1..=matching_prefix.0 {
                 self.on_applied(node, Index(index), servers, &mut found);
             }
         }
 
-        let mut firsts: Vec<Violation> = Vec::new();
+        let mut distinct: Vec<Violation> = Vec::new();
         for violation in found {
-            if firsts.iter().all(|it| it.property != violation.property) {
-                firsts.push(violation);
+            if distinct.iter().all(|earlier| earlier.property != violation.property) {
+                distinct.push(violation);
             }
         }
-        self.unhashed = unhashed_before + firsts.len() - usize::from(is_hashed);
-        violations.extend(firsts);
+        self.unhashed = unhashed_before + distinct.len() - usize::from(has_hashed_violation);
+        violations.extend(distinct);
 
         // The survivor commits these entries as the only voter.
         for conflict in &mut self.conflicts[known_conflicts..] {
             conflict.configuration = raft::Configuration::of([node.id()].into_iter().collect());
         }
+
         self.on_reset(node);
         if self.has_diverged {
             self.extend_lineage(node, Index::ZERO, last);
@@ -489,7 +362,8 @@ impl Checks {
         }
     }
 
-    /// `node` learned that its entry at `index` is committed, and applied it.
+    /// Checks State Machine Safety for the entry that `node` has applied at `index`. The first server to apply an
+    /// index defines the committed entry there.
     fn on_applied(
         &mut self,
         node: &Node,
@@ -511,10 +385,12 @@ impl Checks {
             if !is_same_entry || known.differs_from(log, index) {
                 self.unhashed += usize::from(is_same_entry);
                 self.has_diverged = true;
+
                 let property = Property::StateMachineSafety;
                 // A server that restored this index from a snapshot did not apply the entry in its log.
-                let is_restored = node.snapshot().is_some_and(|it| index <= it.last.index);
-                let other = (!is_restored).then_some(known.by);
+                let is_restored =
+                    node.snapshot().is_some_and(|snapshot| index <= snapshot.last.index);
+                let other = if is_restored { None } else { Some(known.by) };
                 violations.push(Violation { property, server: by, other, term: learned_in, index });
                 self.add_conflict(node, index);
             }
@@ -551,3 +427,5 @@ pub(crate) mod monitor;
 mod restored;
 #[cfg(test)]
 mod tests;
+mod votes;
+mod writes;

@@ -27,13 +27,14 @@ pub(crate) fn missed_write(requests: &Requests, read: &RequestLife) -> Option<In
     match keys_read(read)? {
         Keys::One(key) => keys.push(key),
         prefix @ Keys::Beginning(_) => {
-            for key in history.before_read().filter_map(|it| key_written(command(it)?)) {
+            for key in history.before_read().filter_map(|request| key_written(command(request)?)) {
                 if prefix.has(key) && !keys.contains(&key) {
                     keys.push(key);
                 }
             }
         }
     }
+
     keys.into_iter().find_map(|key| history.missed_change(key, value_read(read, key)?))
 }
 
@@ -50,19 +51,23 @@ impl<'a> History<'a> {
         (0..ended.len()).rev().filter_map(|position| ended.get(position))
     }
 
-    /// Those that ended before the read began.
+    /// The requests that ended before the read began, the latest first.
     fn before_read(&self) -> impl Iterator<Item = &'a RequestLife> {
-        self.ended().filter(|request| request.records.1 < self.read_start)
+        self.ended().filter(|request| end_record(request) < self.read_start)
     }
 
+    /// The result of [`missed_write`] for one key, for which the read returned `value`.
     fn missed_change(&self, key: &str, value: Option<&str>) -> Option<Index> {
-        let mut sources =
-            self.ended().filter(|it| reply(it).is_some() && self.may_have_written(it, key, value));
-        let source_end = sources.next().map_or(0, |source| source.records.1);
+        // The source is the latest acknowledged write that can have given this value.
+        let source = self
+            .ended()
+            .find(|request| reply(request).is_some() && self.may_have_written(request, key, value));
+        let source_end = source.map_or(0, end_record);
 
+        // The read has missed any contradicting request that lies wholly between the source and the read.
         let mut missed = None;
-        for request in self.before_read().take_while(|it| it.records.1 > source_end) {
-            if let Some(index) = contradicts(request, key, value)
+        for request in self.before_read().take_while(|request| end_record(request) > source_end) {
+            if let Some(index) = contradicting_index(request, key, value)
                 && first_attempt_record(self.requests, request) > source_end
             {
                 missed = missed.max(Some(index));
@@ -71,27 +76,37 @@ impl<'a> History<'a> {
         let missed = missed?;
 
         // A write without a reply may take effect at any time.
-        let mut open = self.ended().filter(|it| is_unknown(it)).chain(self.requests.pending());
-        if open.any(|it| self.may_have_written(it, key, value)) { None } else { Some(missed) }
+        let mut unanswered =
+            self.ended().filter(|request| is_unknown(request)).chain(self.requests.pending());
+        if unanswered.any(|request| self.may_have_written(request, key, value)) {
+            None
+        } else {
+            Some(missed)
+        }
     }
 
     /// True if this request may have set a key to this value, apart from later appends.
     fn may_have_written(&self, request: &RequestLife, key: &str, value: Option<&str>) -> bool {
         let written = match command(request) {
             Some(
-                Command::Put { key: own, value } | Command::CompareAndSet { key: own, value, .. },
-            ) if own == key => value.as_str(),
-            Some(Command::Delete { key: own }) if Keys::of(own).has(key) => "",
+                Command::Put { key: written_key, value }
+                | Command::CompareAndSet { key: written_key, value, .. },
+            ) if written_key == key => value.as_str(),
+            Some(Command::Delete { key: written_key }) if Keys::of(written_key).has(key) => "",
             Some(_) | None => return false,
         };
 
         // No value is empty, so the empty text can stand for an absent key.
         let Some(appended) = value.unwrap_or_default().strip_prefix(written) else { return false };
-        appended.is_empty()
-            || self.ended().chain(self.requests.pending()).any(|other| {
-                matches!(command(other), Some(Command::Append { key: own, value })
-                    if own == key && appended.starts_with(value.as_str()))
-            })
+        if appended.is_empty() {
+            return true;
+        }
+
+        let mut commands = self.ended().chain(self.requests.pending()).filter_map(command);
+        commands.any(|command| {
+            let Command::Append { key: written_key, value: suffix } = command else { return false };
+            written_key == key && appended.starts_with(suffix.as_str())
+        })
     }
 
     /// The index of an acknowledged `push` whose line is missing from the reply to a query.
@@ -104,8 +119,10 @@ impl<'a> History<'a> {
                 continue;
             }
 
-            let is_missing = match pairs.get((number.0 - first.0.max(1)) as usize) {
+            let position = (number.0 - first.0.max(1)) as usize;
+            let is_missing = match pairs.get(position) {
                 Some((_, found)) => **found != **line,
+                // A reply that was cut short says nothing about later lines.
                 None => !more,
             };
             if is_missing {
@@ -116,8 +133,9 @@ impl<'a> History<'a> {
     }
 }
 
-/// The index of a write, or 0 for a read, if a key cannot have this value after it without being set again.
-fn contradicts(request: &RequestLife, key: &str, value: Option<&str>) -> Option<Index> {
+/// The index of a successful request after which `key` cannot have `value`, unless it is set again. A read has
+/// index 0.
+fn contradicting_index(request: &RequestLife, key: &str, value: Option<&str>) -> Option<Index> {
     let (index, _) = reply(request)?;
     if let Some(seen) = value_read(request, key) {
         let may_have_grown = value.unwrap_or_default().starts_with(seen.unwrap_or_default());
@@ -125,10 +143,12 @@ fn contradicts(request: &RequestLife, key: &str, value: Option<&str>) -> Option<
     }
 
     let is_missed = match command(request)? {
-        Command::Put { key: own, .. } | Command::CompareAndSet { key: own, .. } => own == key,
-        Command::Delete { key: own } => Keys::of(own).has(key),
-        Command::Append { key: own, value: suffix } => {
-            own == key && !value.unwrap_or_default().contains(suffix.as_str())
+        Command::Put { key: written_key, .. } | Command::CompareAndSet { key: written_key, .. } => {
+            written_key == key
+        }
+        Command::Delete { key: written_key } => Keys::of(written_key).has(key),
+        Command::Append { key: written_key, value: suffix } => {
+            written_key == key && !value.unwrap_or_default().contains(suffix.as_str())
         }
         Command::Get { .. } | Command::Push { .. } | Command::Query { .. } => false,
     };
@@ -139,6 +159,11 @@ fn contradicts(request: &RequestLife, key: &str, value: Option<&str>) -> Option<
 fn first_attempt_record(requests: &Requests, request: &RequestLife) -> u64 {
     let first = request.again.and_then(|first| requests.find(first));
     first.unwrap_or(request).records.0
+}
+
+/// The record in which a request ended.
+const fn end_record(request: &RequestLife) -> u64 {
+    request.records.1
 }
 
 const fn command(request: &RequestLife) -> Option<&Command> {
@@ -183,7 +208,8 @@ fn keys_read(request: &RequestLife) -> Option<Keys<'_>> {
     None
 }
 
-/// The value of a key, or its absence, if such a read has shown it.
+/// The value that a linearizable read has shown for a key: `Some(None)` if the key was absent, and `None` if the
+/// request says nothing about it.
 fn value_read<'a>(request: &'a RequestLife, key: &str) -> Option<Option<&'a str>> {
     if !keys_read(request)?.has(key) {
         return None;
@@ -193,6 +219,7 @@ fn value_read<'a>(request: &'a RequestLife, key: &str) -> Option<Option<&'a str>
     if let Response::Value(value) = response {
         return Some(value.as_deref());
     }
+
     let Response::Found { pairs, more } = response else { return None };
     let value = pairs.iter().find(|(other, _)| **other == *key).map(|(_, value)| &**value);
     if value.is_none() && *more { None } else { Some(value) }

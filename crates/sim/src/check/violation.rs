@@ -66,7 +66,7 @@ impl Property {
     /// The properties of Figure 3.
     pub const FIGURE_3: &'static [Self] = Self::ALL.split_at(5).0;
 
-    /// True if it says that something happens in time. That depends on the network.
+    /// True if it is a liveness property, which depends on the network's timing.
     #[must_use]
     pub const fn is_of_time(self) -> bool {
         matches!(self, Self::LeaderInTime | Self::AgreementInTime)
@@ -74,7 +74,7 @@ impl Property {
 
     /// True if a digest counts a violation. Later properties are not counted, so that the digests
     /// of old runs stay.
-    pub(crate) const fn is_of_digests(self) -> bool {
+    pub(crate) const fn is_hashed(self) -> bool {
         (self as usize) <= Self::IndexesInOrder as usize
     }
 
@@ -123,13 +123,13 @@ impl Property {
 /// A property that does not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The broken property.
+    /// The violated property.
     pub property: Property,
-    /// The server that broke it.
+    /// The server that violated it.
     pub server: NodeId,
     /// The other server concerned, if there is one.
     pub other: Option<NodeId>,
-    /// The term in which it broke.
+    /// The term in which it was violated.
     pub term: Term,
     /// The index of the entry concerned; 0 where it is about no entry.
     pub index: Index,

@@ -1,13 +1,15 @@
-//! The points at which the cluster runs the checks of durability and of clients' replies.
+//! The points at which the cluster runs the checks of durability, of liveness and of clients' replies.
 
+use crate::check::liveness::ClusterView;
 use crate::check::reads::missed_write;
 use crate::check::violation::{Property, Violation};
 use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatus};
 use crate::cluster::consequences::Consequences;
-use crate::cluster::state::Cluster;
+use crate::cluster::state::{Cluster, are_connected};
 use crate::machine::key_values::is_write;
+use crate::time::Span;
 use alloc::vec::Vec;
-use raft::Index;
+use raft::{Index, NodeId, Timer};
 
 impl Cluster {
     /// The violations of the initial state.
@@ -34,6 +36,62 @@ impl Cluster {
             self.durability.on_removal();
         }
         self.check_durability(consequences);
+    }
+
+    /// Checks liveness when a server's timer expires. Election timers keep expiring without a leader, and the
+    /// heartbeat timer with one.
+    pub(crate) fn check_liveness(
+        &mut self,
+        id: NodeId,
+        timer: Timer,
+        consequences: &mut Consequences,
+    ) {
+        // No progress is due while faults keep coming.
+        if self.random_faults.is_some() {
+            return;
+        }
+
+        let Some(position) = self.slot(id) else { return };
+        let Self { settings, servers, partition, links, .. } = self;
+        let cluster = ClusterView {
+            now: self.now,
+            settings,
+            servers,
+            connects: |from, to| {
+                are_connected(partition, links, from, to)
+                    && links.of(from, to, settings) == &settings.link
+            },
+        };
+        let Some(server) = servers.get(position) else { return };
+        let term = server.node.current_term();
+
+        let violation = match timer {
+            Timer::Election => self.leader_watch.check(&cluster).map(|property| Violation {
+                property,
+                server: id,
+                other: None,
+                term,
+                index: Index::ZERO,
+            }),
+            Timer::Heartbeat => {
+                let quiet_since = self.leader_watch.since;
+                let stalled = self.agreement_watch.check(&cluster, server, quiet_since);
+                stalled.map(|(follower, index)| Violation {
+                    property: Property::AgreementInTime,
+                    server: follower,
+                    other: Some(id),
+                    term,
+                    index,
+                })
+            }
+        };
+        let Some(violation) = violation else { return };
+
+        // A link that is still held up by an earlier, longer latency is not timely.
+        let one_way = Span(settings.longest_round_trip().0.div_ceil(2));
+        if !settings.link.in_order || self.traffic.clear_at() <= self.now + one_way {
+            consequences.violations.push(violation);
+        }
     }
 
     /// Checks the replies of a server's step, which are the ended requests from position `first` on.

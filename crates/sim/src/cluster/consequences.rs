@@ -63,7 +63,7 @@ pub struct Consequences {
 }
 
 impl Consequences {
-    /// The sign of an edited message in `passed_over`, since this released struct cannot grow. It is never disabled.
+    /// Marks an edited message in `passed_over`, since this released struct cannot grow. The rule is never disabled.
     const EDITED: Rule = Rule::Disregards;
 
     pub(crate) fn mark_as_edited(&mut self) {

@@ -13,6 +13,7 @@ use crate::time::Span;
 use raft::{Input, NodeId, Write, WriteId};
 
 impl Cluster {
+    /// Checks a server's write, and queues it on its disk.
     pub(super) fn persist(
         &mut self,
         id: NodeId,
@@ -23,9 +24,10 @@ impl Cluster {
     ) {
         let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
+
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
-            let violated = &mut consequences.violations;
-            self.checks.on_write(before, &server.node, *previous, entries, violated);
+            let violations = &mut consequences.violations;
+            self.checks.on_write(before, &server.node, *previous, entries, violations);
             server.tally.count_appended(*previous, entries.len(), self.now);
             if *previous < before.last {
                 self.durability.on_removal();
@@ -41,6 +43,7 @@ impl Cluster {
         self.begin_sync(id);
     }
 
+    /// Starts a sync, if writes are waiting and the disk is free.
     fn begin_sync(&mut self, id: NodeId) {
         let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
@@ -49,6 +52,7 @@ impl Cluster {
         }
     }
 
+    /// Draws the duration of the current sync, and queues its end.
     fn schedule_sync(&mut self, id: NodeId) {
         let Some(server) = self.server(id) else { return };
         let server_key = u64::from(id.number());
@@ -56,6 +60,7 @@ impl Cluster {
         let Span(duration) =
             self.draws.within(Purpose::DiskSync, server_key, disk.syncs(), self.settings.disk_sync);
         let slowdown = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
+
         let start = self.now.max(disk.batch_deadline());
         self.queue.set(id, Alarm::Sync, start + Span(duration * slowdown));
     }
@@ -66,15 +71,17 @@ impl Cluster {
         let Some(server) = self.servers.get_mut(slot) else { return };
         let was_stalled = server.disk.state() == DiskState::Stalled;
         server.disk.set_state(state);
-        match (state, server.disk.is_syncing()) {
-            (DiskState::Stalled, _) => self.queue.stop(id, Alarm::Sync),
-            (DiskState::Fine | DiskState::Slow | DiskState::Full, true) if was_stalled => {
-                self.schedule_sync(id);
-            }
-            (DiskState::Fine | DiskState::Slow | DiskState::Full, _) => self.begin_sync(id),
+
+        if state == DiskState::Stalled {
+            self.queue.stop(id, Alarm::Sync);
+        } else if was_stalled && server.disk.is_syncing() {
+            self.schedule_sync(id);
+        } else {
+            self.begin_sync(id);
         }
     }
 
+    /// Ends a sync: notifies the server of each of its writes, and starts the next sync.
     pub(crate) fn complete_sync(
         &mut self,
         id: NodeId,
@@ -86,10 +93,10 @@ impl Cluster {
             return Err(Refusal::NothingToSync(id));
         }
 
-        let writes = server.disk.syncing();
-        let rewrites = server.disk.rewrites();
+        let write_count = server.disk.syncing();
+        let replaces_entries = server.disk.rewrites();
         self.queue.stop(id, Alarm::Sync);
-        for _ in 0..writes {
+        for _ in 0..write_count {
             let disk = self.servers.get_mut(slot).map(|server| &mut server.disk);
             let Some(write) = disk.and_then(Disk::complete_one) else { break };
             self.step_server(id, Input::Persisted(write), consequences);
@@ -99,7 +106,7 @@ impl Cluster {
         }
 
         // Only a write that replaces entries can remove a committed one from a majority.
-        if rewrites {
+        if replaces_entries {
             self.durability.on_removal();
             self.check_durability(consequences);
         }

@@ -111,6 +111,7 @@ impl Field {
         matches!(self, Self::VoteGranted | Self::Term | Self::Data)
     }
 
+    /// True if an edit can give the field this value.
     const fn accepts(self, value: u64) -> bool {
         match self {
             Self::VoteGranted => value <= 1,
@@ -128,7 +129,9 @@ impl Field {
         let value = match (self, word.to_ascii_lowercase().as_str()) {
             (Self::VoteGranted, "false") | (Self::Data, "empty") | (Self::VotedFor, "none") => 0,
             (Self::VoteGranted, "true") | (Self::Role, "leader") => 1,
-            (Self::VotedFor, name) => name.strip_prefix('s')?.parse().ok().filter(|it| *it > 0)?,
+            (Self::VotedFor, name) => {
+                name.strip_prefix('s')?.parse().ok().filter(|number| *number > 0)?
+            }
             (Self::Term | Self::CurrentTerm | Self::LastLogIndex, number) => number.parse().ok()?,
             (Self::VoteGranted | Self::Data | Self::Members | Self::Role, _) => return None,
         };
@@ -223,7 +226,7 @@ impl Edit {
 }
 
 impl PastEdit {
-    /// `voteGranted: false → true`.
+    /// The change as text, such as `voteGranted: false → true`.
     #[must_use]
     pub fn change(&self) -> String {
         let Edit { field, value, .. } = self.edit;
@@ -249,6 +252,7 @@ impl Edits {
         positions
     }
 
+    /// True if this message, or the one that it duplicates, was edited.
     pub(crate) fn has_changed(&self, id: MessageId) -> bool {
         !self.past.is_empty() && !self.positions(EditTarget::Message(id)).is_empty()
     }

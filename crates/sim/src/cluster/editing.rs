@@ -38,6 +38,7 @@ pub enum EditRefusal {
 }
 
 impl EditRefusal {
+    /// The [`Refusal`] that stands for this reason. [`Self::of`] is the inverse.
     pub(crate) const fn released(self, is_paxos: bool) -> Refusal {
         match self {
             Self::OtherAlgorithm if is_paxos => Refusal::NotInPaxos,
@@ -92,13 +93,15 @@ impl Cluster {
         let mut promotes_members = false;
         let old = match edit.target {
             EditTarget::Message(id) => {
-                self.queue.find(id).and_then(|it| edit.field.of_message(&it.message))
+                self.queue.find(id).and_then(|flight| edit.field.of_message(&flight.message))
             }
             EditTarget::Server(id) => {
                 let server = self.server(id).ok_or(EditRefusal::NoServer(id))?;
                 // The value comes first, because no change of state would make it valid.
                 self.check_value(server, edit)?;
                 check_state(server, edit.field)?;
+
+                // The edit makes all members voters, so the same members can still be a change.
                 promotes_members = edit.field == Field::Members
                     && *server.node.configuration().0 != Configuration::of(as_set(edit.value));
                 replaced_value(server, edit)
@@ -109,6 +112,7 @@ impl Cluster {
         if old == edit.value && !promotes_members { Err(EditRefusal::Unchanged) } else { Ok(old) }
     }
 
+    /// Checks that the new value names only existing servers, and is within the limits of the server's log.
     fn check_value(
         &self,
         server: &Server,
@@ -116,24 +120,31 @@ impl Cluster {
     ) -> Result<(), EditRefusal> {
         let node = &server.node;
         let last = node.log().last_position();
-        let mut named = None;
-        let mut nearest = value;
+
+        let mut highest_server = None;
+        let mut nearest_valid = value;
         match field {
-            Field::Members => named = as_set(value).iter().last(),
-            Field::VotedFor => named = NodeId::new(value as u8),
+            Field::Members => highest_server = as_set(value).iter().last(),
+            Field::VotedFor => highest_server = NodeId::new(value as u8),
             // A lower term would let the server append entries whose terms fall.
-            Field::CurrentTerm => nearest = value.max(last.term.0),
+            Field::CurrentTerm => nearest_valid = value.max(last.term.0),
             Field::LastLogIndex => {
                 let in_snapshot = node.snapshot().map_or(0, |snapshot| snapshot.last.index.0);
-                nearest = value.max(in_snapshot).min(last.index.0);
+                nearest_valid = value.max(in_snapshot).min(last.index.0);
             }
             Field::Role | Field::VoteGranted | Field::Term | Field::Data => {}
         }
 
-        if let Some(id) = named.filter(|id| self.server(*id).is_none()) {
+        if let Some(id) = highest_server
+            && self.server(id).is_none()
+        {
             return Err(EditRefusal::NoServer(id));
         }
-        if nearest == value { Ok(()) } else { Err(EditRefusal::Limit(node.id(), nearest)) }
+        if nearest_valid == value {
+            Ok(())
+        } else {
+            Err(EditRefusal::Limit(node.id(), nearest_valid))
+        }
     }
 
     /// Makes an edit that is allowed.
@@ -214,7 +225,9 @@ fn check_state(server: &Server, field: Field) -> Result<(), EditRefusal> {
         return Err(EditRefusal::WrongState(id));
     }
 
-    if let (Field::LastLogIndex, Some(index)) = (field, server.disk.corrupt()) {
+    if field == Field::LastLogIndex
+        && let Some(index) = server.disk.corrupt()
+    {
         return Err(EditRefusal::CorruptDisk(id, index));
     }
     if field != Field::Members && server.disk.waiting() > 0 {

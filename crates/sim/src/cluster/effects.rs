@@ -7,12 +7,10 @@ use crate::cluster::console::Stamped;
 use crate::cluster::output::StepOutput;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
-use crate::network::flight::MessageKind;
-use crate::network::message::InFlight;
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::{Status, Summary};
 use alloc::sync::Arc;
-use raft::{Answer, Effect, Input, NodeId};
+use raft::{Answer, Effect, Input, Node, NodeId};
 
 impl Cluster {
     /// Passes `input` to a server, and performs its effects. A server that is down receives nothing, and a paused
@@ -34,8 +32,12 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let exception =
-            if let Input::Receive(message) = &input { self.exception_for(message) } else { None };
+        let ineffective_rule = if let Input::Receive(message) = &input {
+            self.ineffective_rule(message)
+        } else {
+            None
+        };
+
         let Some(slot) = self.slot(id) else { return };
         let Some(server) = self.servers.get_mut(slot) else { return };
         let Status::Up(running) = &mut server.status else { return };
@@ -61,7 +63,7 @@ impl Cluster {
             }
             _ => {
                 server.node.step(now, input, output);
-                if let Some(rule) = exception {
+                if let Some(rule) = ineffective_rule {
                     debug_assert!(!rule.can_be_off(), "it would be taken for a disabled rule");
                     output.passed_over = output.passed_over.or(raft::internal::set_of(rule));
                 }
@@ -69,6 +71,35 @@ impl Cluster {
         }
 
         self.perform_output(id, slot, &before, results, consequences);
+    }
+
+    /// Starts a server whose `Node` has just been created.
+    pub(crate) fn start(&mut self, id: NodeId, consequences: &mut Consequences) {
+        if let Some(slot) = self.slot(id) {
+            self.checks.on_reset(&self.servers[slot].node);
+        }
+        self.change_node(id, &|node, output| node.start(output), consequences);
+    }
+
+    /// Changes a server other than by a step, and performs the effects.
+    pub(super) fn change_node(
+        &mut self,
+        id: NodeId,
+        change: &dyn Fn(&mut Node, &mut StepOutput),
+        consequences: &mut Consequences,
+    ) {
+        let Some(position) = self.slot(id) else { return };
+        let Some(server) = self.servers.get_mut(position) else { return };
+        let before = server.summary();
+
+        let mut output = core::mem::take(&mut self.output);
+        let mut results = StepResults::default();
+        change(&mut server.node, &mut output);
+
+        for effect in output.effects.drain(..) {
+            self.perform_effect(id, position, &before, effect, &mut results, consequences);
+        }
+        self.output = output;
     }
 
     /// Records the rules in `self.output`, performs its effects, and checks the properties.
@@ -90,21 +121,22 @@ impl Cluster {
             self.collect_program_output(id, &mut output, consequences);
         }
 
-        let ended = self.requests.ended().len();
+        let ended_before = self.requests.ended().len();
         for effect in output.effects.drain(..) {
             self.perform_effect(id, slot, before, effect, results, consequences);
         }
         self.output = output;
 
         self.check_properties(slot, before, consequences);
-        if self.requests.ended().len() > ended {
-            self.check_replies(slot, ended, consequences);
+        if self.requests.ended().len() > ended_before {
+            self.check_replies(slot, ended_before, consequences);
         }
 
         // Requests that waited for a session are sent in the same record. The digest depends on this order.
         for request in core::mem::take(&mut results.released) {
             self.deliver_request(request, results, consequences);
         }
+
         for (index, state) in core::mem::take(&mut results.snapshots) {
             self.step_server(id, Input::SnapshotTaken(index, state), consequences);
         }
@@ -127,8 +159,8 @@ impl Cluster {
             }
             if let Some(value) = output.fault.clone() {
                 console.faults.push(Stamped { record, time, server, value });
-                if let Some(it) = self.running_mut(server) {
-                    it.is_stopped = true;
+                if let Some(running) = self.running_mut(server) {
+                    running.is_stopped = true;
                 }
             }
         }
@@ -148,11 +180,12 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         debug_assert!(slot < self.servers.len());
-        let committed = self.checks.committed_through();
+        let committed_before = self.checks.committed_through();
         let Some(server) = self.servers.get(slot) else { return };
+
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
-        if committed < self.checks.committed_through() {
-            self.durability.on_commit(committed.next(), *server.node.configuration().0);
+        if self.checks.committed_through() > committed_before {
+            self.durability.on_commit(committed_before.next(), *server.node.configuration().0);
         }
 
         self.check_durability(consequences);
@@ -205,7 +238,7 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         debug_assert!(
-            self.servers.get(slot).is_some_and(|it| it.running().is_some()),
+            self.servers.get(slot).is_some_and(|server| server.running().is_some()),
             "{id} is down"
         );
 
@@ -220,42 +253,21 @@ impl Cluster {
                 results.responses = self.apply(slot, first, last, consequences);
             }
             Effect::Reply(request, answer) => {
-                let log = self.servers.get(slot).map(|server| server.node.log());
-                if let (Answer::Applied { index }, Some(log)) = (&answer, log) {
-                    self.durability
-                        .on_acknowledged(*index, log.term_at(*index).unwrap_or_default());
+                if let Answer::Applied { index } = answer
+                    && let Some(server) = self.servers.get(slot)
+                {
+                    let term = server.node.log().term_at(index).unwrap_or_default();
+                    self.durability.on_acknowledged(index, term);
                 }
                 self.reply(slot, request, answer, results, consequences);
             }
             Effect::TakeSnapshot(index) => {
                 let Some(server) = self.servers.get(slot) else { return };
-                let off = server.node.config().off;
-                let state = server.running().map(|it| (index, it.machine.encode(off)));
-                results.snapshots.extend(state);
+                let Some(running) = server.running() else { return };
+                let state = running.machine.encode(server.node.config().off);
+                results.snapshots.push((index, state));
             }
             Effect::Restore => self.restore_snapshot(id, slot, consequences),
-        }
-    }
-
-    /// Adds a delivered message to the statistics.
-    pub(crate) fn count_arrival(&mut self, flight: &InFlight) {
-        let id = flight.id;
-        let after = self.now.since(flight.sent_at);
-        let now = self.now;
-
-        let Some(from) = self.slot(id.from) else { return };
-        if let Some(sender) = self.servers.get_mut(from) {
-            sender.tally.count_arrived(after);
-        }
-
-        let Some(to) = self.slot(id.to) else { return };
-        if let Some(server) = self.servers.get_mut(to) {
-            server.tally.count_received(
-                MessageKind::from(&flight.message.body),
-                id.from,
-                after,
-                now,
-            );
         }
     }
 }

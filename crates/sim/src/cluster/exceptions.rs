@@ -7,11 +7,12 @@ use crate::cluster::state::Cluster;
 use raft::{Body, Index, Message, Role, Rule, Verdict};
 
 impl Cluster {
-    /// The rule that the receiver of this message is about to pass over. It is one that cannot be off.
-    pub(super) fn exception_for(&self, message: &Message) -> Option<Rule> {
+    /// The rule that a reader would expect this message to trigger, but that will have no effect, such as the
+    /// counting of a duplicated vote. It is never one that can be disabled.
+    pub(super) fn ineffective_rule(&self, message: &Message) -> Option<Rule> {
         if let Body::AppendEntriesResponse { verdict, .. } = message.body {
             let Verdict::Refused { previous, .. } = verdict else { return None };
-            return self.exception_for_rejection(message, previous);
+            return self.ineffective_rule_for_rejection(message, previous);
         }
 
         let (tally, rule) = match (self.server(message.to)?.node.role(), &message.body) {
@@ -29,8 +30,8 @@ impl Cluster {
         if tally.votes.contains(message.from) { Some(rule) } else { None }
     }
 
-    /// The same for a follower that rejects an index which it has acknowledged, and has lost since.
-    fn exception_for_rejection(&self, rejection: &Message, previous: Index) -> Option<Rule> {
+    /// The ineffective rule, if a follower rejects an index that it has acknowledged and has lost since.
+    fn ineffective_rule_for_rejection(&self, rejection: &Message, previous: Index) -> Option<Rule> {
         let node = &self.server(rejection.to)?.node;
         let Role::Leader(leader) = node.role() else { return None };
         let progress = leader.peers.iter().find(|peer| peer.id == rejection.from)?;

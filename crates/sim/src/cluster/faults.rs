@@ -13,21 +13,21 @@ impl Faults {
     /// The faults that a newcomer expects: servers that crash or pause, and links that are cut.
     pub const USUAL: Self = Self(0b000_111);
 
-    /// True if the fault with this place is in the set.
+    /// True if the fault at this position of [`Self::IDS`] is in the set.
     #[must_use]
     pub const fn has(self, position: usize) -> bool {
-        self.0 >> position & 1 == 1
+        (self.0 >> position) & 1 == 1
     }
 
     /// The set with this fault added, or removed if it was in it.
     #[must_use]
     pub const fn switched(self, position: usize) -> Self {
-        Self(self.0 ^ 1 << position)
+        Self(self.0 ^ (1 << position))
     }
 
     /// True if the set names only existing faults, and at least one.
     pub(crate) const fn is_proper(self) -> bool {
-        0 < self.0 && self.0 >> Self::IDS.len() == 0
+        self.0 != 0 && self.0 >> Self::IDS.len() == 0
     }
 }
 

@@ -1,4 +1,4 @@
-//! The loading of a cluster's initial state. Whether that state can occur is a question for `table`.
+//! The loading of a cluster's initial state. `explore` decides whether that state can occur.
 
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
@@ -38,21 +38,23 @@ impl Cluster {
         for server in &mut self.servers {
             let id = server.node.id();
             let disk = self.settings.start.disk(id, all);
-            self.checks.know(&disk.log);
+            self.checks.record_initial_log(&disk.log);
             server.node = Node::new(id, config, disk.clone());
             server.disk = Disk::with_contents(disk);
         }
     }
 
-    /// Applies the committed entries, and makes the leader lead. Neither is a record.
+    /// Applies the committed entries, and starts the initial leader. Neither leaves a record.
     #[inline(never)]
     pub(super) fn load_initial_roles(&mut self) {
         let rows = self.settings.start.rows(self.settings.servers);
         let unrecorded = &mut Consequences::default();
-        let probes_from_start = PROBES_FROM_START <= self.settings.revision;
+        let probes_from_start = self.settings.revision >= PROBES_FROM_START;
 
         for (slot, (id, row)) in self.all().iter().zip(&rows).enumerate() {
-            let Some(before) = self.servers.get(slot).map(|it| it.summary()) else { continue };
+            let Some(before) = self.servers.get(slot).map(|server| server.summary()) else {
+                continue;
+            };
             self.change_node(
                 id,
                 &|node, output| {

@@ -14,25 +14,24 @@ use raft::Timer;
 pub const STEP: Span = Span::ms(1);
 
 impl Cluster {
-    /// The oldest message on the link of `id`, which has the number 0.
+    /// Resolves an `id` with the number 0 to the oldest eligible message on its link. None for any other number.
     pub(crate) fn oldest(
         &self,
         id: MessageId,
-        fits: &dyn Fn(&InFlight) -> bool,
+        is_eligible: &dyn Fn(&InFlight) -> bool,
     ) -> Option<MessageId> {
         if id.number != 0 {
             return None;
         }
 
-        let on_link = self
-            .queue
-            .messages()
-            .filter(|flight| flight.id.from == id.from && flight.id.to == id.to && fits(flight));
+        let on_link = self.queue.messages().filter(|flight| {
+            flight.id.from == id.from && flight.id.to == id.to && is_eligible(flight)
+        });
         let oldest = on_link.min_by_key(|flight| (flight.sent_at, flight.id.number))?;
         Some(oldest.id)
     }
 
-    /// Handles a change of the setting.
+    /// Handles a change of the setting `manual`. When the mode ends, messages and timers get their time back.
     pub(crate) fn switch_manual(&mut self) {
         let since = self.manual.since;
         self.manual = Manual { since: self.now, released: Vec::new() };

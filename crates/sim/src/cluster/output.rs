@@ -11,7 +11,7 @@ pub(crate) struct StepOutput {
     pub(crate) rules: Vec<Fired>,
     pub(crate) passed_over: RuleSet,
     pub(crate) counted: Vec<(Rule, Sums)>,
-    /// The messages of another program, with their notes.
+    /// The messages of a user server, with their notes.
     pub(crate) annotated_messages: Vec<(Message, Note)>,
     pub(crate) printed: Vec<Note>,
     pub(crate) fault: Option<Fault>,

@@ -1,8 +1,8 @@
 //! The pending events, ordered by time, then by insertion.
 //!
-//! Messages come and go in any number and lie in a heap of small keys. Of timers and syncs each
-//! server has one at most, and an election timer is reset with every heartbeat: they have fixed
-//! places, of which the soonest is known.
+//! There can be any number of messages, so a heap of small keys orders them. A server has at most one of
+//! each alarm, and every heartbeat resets an election timer. So alarms have fixed positions in a list, and
+//! the queue remembers the soonest.
 
 use crate::network::message::{Fate, InFlight, MessageId};
 use crate::time::Time;
@@ -25,9 +25,9 @@ const CLUSTER_ALARMS: usize = 2;
 pub(crate) enum Next<'a> {
     Message(&'a InFlight),
     Alarm(NodeId, Alarm),
-    /// See [`Queue::set_trouble`].
+    /// See [`Queue::set_random_fault`].
     RandomFault,
-    /// See [`Queue::set_patience`].
+    /// See [`Queue::set_client_timeout`].
     ClientTimeout,
 }
 
@@ -44,16 +44,18 @@ impl Alarm {
     const ALL: [Self; 4] =
         [Self::Timer(Timer::Election), Self::Timer(Timer::Heartbeat), Self::Sync, Self::Batch];
 
-    const fn place(self, server: NodeId) -> usize {
-        let own = match self {
+    /// The position of a server's alarm in `Queue::alarms`.
+    const fn position(self, server: NodeId) -> usize {
+        let offset = match self {
             Self::Timer(Timer::Election) => 0,
             Self::Timer(Timer::Heartbeat) => 1,
             Self::Sync => 2,
             Self::Batch => 3,
         };
-        (server.number() as usize - 1) * Self::ALL.len() + own
+        (server.number() as usize - 1) * Self::ALL.len() + offset
     }
 
+    /// The inverse of [`Self::position`].
     fn at(position: usize) -> Option<(NodeId, Self)> {
         let server = u8::try_from(position / Self::ALL.len() + 1).ok().and_then(NodeId::new)?;
         Some((server, Self::ALL[position % Self::ALL.len()]))
@@ -63,21 +65,23 @@ impl Alarm {
 /// The queue.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
-    asked: u64,
-    /// The messages, wherever there was room.
+    /// The number of events so far, which orders those at the same time.
+    insertions: u64,
+    /// The messages, in no order.
     flights: Vec<Option<InFlight>>,
+    /// The empty positions in `flights`.
     free: Vec<usize>,
-    /// The first message to end is on top; the last number is its place.
+    /// The key of each message, with its position in `flights`. The earliest is on top.
     order: BinaryHeap<Reverse<(Key, usize)>>,
     alarms: Vec<Key>,
-    /// The place of the first alarm.
+    /// The position of the earliest alarm.
     soonest: usize,
 }
 
 impl Queue {
     pub(crate) fn new(servers: u8) -> Self {
         Self {
-            asked: 0,
+            insertions: 0,
             flights: Vec::new(),
             free: Vec::new(),
             order: BinaryHeap::new(),
@@ -87,23 +91,23 @@ impl Queue {
         }
     }
 
-    fn key(&mut self, at: Time) -> Key {
-        self.asked += 1;
-        (at, self.asked)
+    fn next_key(&mut self, at: Time) -> Key {
+        self.insertions += 1;
+        (at, self.insertions)
     }
 
-    /// One more server has alarms, none of them set.
+    /// Adds the alarms of a new server, none of them set.
     pub(crate) fn grow(&mut self) {
-        let servers = self.alarms.len() - CLUSTER_ALARMS;
-        self.alarms.splice(servers..servers, [NEVER; Alarm::ALL.len()]);
-        if servers <= self.soonest {
+        let end_of_servers = self.alarms.len() - CLUSTER_ALARMS;
+        self.alarms.splice(end_of_servers..end_of_servers, [NEVER; Alarm::ALL.len()]);
+        if self.soonest >= end_of_servers {
             self.soonest += Alarm::ALL.len();
         }
     }
 
     /// Adds a message in flight.
     pub(crate) fn send(&mut self, flight: InFlight) {
-        let key = self.key(flight.happens_at());
+        let key = self.next_key(flight.happens_at());
         let position = match self.free.pop() {
             Some(position) => {
                 self.flights[position] = Some(flight);
@@ -119,7 +123,7 @@ impl Queue {
 
     /// Sets an alarm, or replaces it.
     pub(crate) fn set(&mut self, server: NodeId, alarm: Alarm, at: Time) {
-        self.set_alarm_at(alarm.place(server), at);
+        self.set_alarm_at(alarm.position(server), at);
     }
 
     /// Schedules the next random fault.
@@ -132,7 +136,7 @@ impl Queue {
         self.stop_alarm_at(self.alarms.len() - 1);
     }
 
-    /// Sets the next client timeout.
+    /// Sets or cancels the next client timeout. An unchanged one keeps its order among simultaneous events.
     pub(crate) fn set_client_timeout(&mut self, at: Option<Time>) {
         let position = self.alarms.len() - CLUSTER_ALARMS;
         match at {
@@ -145,7 +149,7 @@ impl Queue {
 
     #[inline]
     fn set_alarm_at(&mut self, position: usize, at: Time) {
-        let key = self.key(at);
+        let key = self.next_key(at);
         self.alarms[position] = key;
         if key < self.alarms[self.soonest] {
             self.soonest = position;
@@ -156,11 +160,11 @@ impl Queue {
 
     /// True if this alarm is set.
     pub(crate) fn is_set(&self, server: NodeId, alarm: Alarm) -> bool {
-        self.alarms[alarm.place(server)] != NEVER
+        self.alarms[alarm.position(server)] != NEVER
     }
 
     pub(crate) fn stop(&mut self, server: NodeId, alarm: Alarm) {
-        self.stop_alarm_at(alarm.place(server));
+        self.stop_alarm_at(alarm.position(server));
     }
 
     #[inline]
@@ -180,28 +184,31 @@ impl Queue {
     pub(crate) fn first_at(&self) -> Option<Time> {
         let message = self.order.peek().map_or(Time::NEVER, |Reverse((key, _))| key.0);
         let first = message.min(self.alarms[self.soonest].0);
-        (first != Time::NEVER).then_some(first)
+        if first == Time::NEVER { None } else { Some(first) }
     }
 
     /// The next event, with its time.
     pub(crate) fn first(&self) -> Option<(Time, Next<'_>)> {
-        let alarm = self.alarms[self.soonest];
-        match self.order.peek() {
-            Some(Reverse((message, position))) if *message < alarm && message.0 != Time::NEVER => {
-                Some((message.0, Next::Message(self.flights[*position].as_ref()?)))
-            }
-            Some(_) | None if alarm == NEVER => None,
-            Some(_) | None if self.soonest + 1 == self.alarms.len() => {
-                Some((alarm.0, Next::RandomFault))
-            }
-            Some(_) | None if self.soonest + CLUSTER_ALARMS == self.alarms.len() => {
-                Some((alarm.0, Next::ClientTimeout))
-            }
-            Some(_) | None => {
-                let (server, what) = Alarm::at(self.soonest)?;
-                Some((alarm.0, Next::Alarm(server, what)))
-            }
+        let alarm_key = self.alarms[self.soonest];
+        if let Some(Reverse((key, position))) = self.order.peek()
+            && *key < alarm_key
+            && key.0 != Time::NEVER
+        {
+            return Some((key.0, Next::Message(self.flights[*position].as_ref()?)));
         }
+        if alarm_key == NEVER {
+            return None;
+        }
+
+        let next = if self.soonest == self.alarms.len() - 1 {
+            Next::RandomFault
+        } else if self.soonest == self.alarms.len() - CLUSTER_ALARMS {
+            Next::ClientTimeout
+        } else {
+            let (server, alarm) = Alarm::at(self.soonest)?;
+            Next::Alarm(server, alarm)
+        };
+        Some((alarm_key.0, next))
     }
 
     /// The messages in flight, ordered by their end.
@@ -209,11 +216,11 @@ impl Queue {
         self.ordered().into_iter().filter_map(|position| self.flights[position].as_ref())
     }
 
-    /// The places of the messages in order. Shared by all callers, because each would otherwise
+    /// The positions of the messages, earliest first. Shared by all callers, because each would otherwise
     /// compile a sort of its own.
     #[inline(never)]
     fn ordered(&self) -> Vec<usize> {
-        // The last to end is the least of the heap's reversed order.
+        // The keys are reversed, so this puts the latest message first.
         let order = self.order.clone().into_sorted_vec();
         order.into_iter().rev().map(|Reverse((_, position))| position).collect()
     }
@@ -260,24 +267,25 @@ impl Queue {
         }
     }
 
-    /// Takes these messages off the network, the first to end first.
+    /// Takes the wanted messages off the network, earliest first.
     #[inline(never)]
-    pub(crate) fn take_all(&mut self, of: &dyn Fn(&InFlight) -> bool) -> Vec<InFlight> {
+    pub(crate) fn take_all(&mut self, is_wanted: &dyn Fn(&InFlight) -> bool) -> Vec<InFlight> {
         let mut taken = Vec::new();
         for position in self.ordered() {
-            if let Some(flight) = self.flights[position].take_if(|flight| of(flight)) {
+            if let Some(flight) = self.flights[position].take_if(|flight| is_wanted(flight)) {
                 taken.push(flight);
                 self.free.push(position);
             }
         }
+
         let Self { order, flights, .. } = self;
         order.retain(|Reverse((_, position))| flights[*position].is_some());
         taken
     }
 
-    /// The same, and names them.
-    pub(crate) fn drop_all(&mut self, of: &dyn Fn(&InFlight) -> bool) -> Vec<MessageId> {
-        self.take_all(of).into_iter().map(|flight| flight.id).collect()
+    /// Like [`Self::take_all`], but returns only their identifiers.
+    pub(crate) fn drop_all(&mut self, is_wanted: &dyn Fn(&InFlight) -> bool) -> Vec<MessageId> {
+        self.take_all(is_wanted).into_iter().map(|flight| flight.id).collect()
     }
 }
 

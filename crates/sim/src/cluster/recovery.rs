@@ -75,7 +75,7 @@ impl Server {
 }
 
 pub(crate) fn snapshot_index(disk: &Persistent) -> Index {
-    disk.snapshot.as_ref().map_or(Index::ZERO, |it| it.last.index)
+    disk.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last.index)
 }
 
 /// Applies a disk's snapshot and its entries up to `last`, and passes each result to `on_applied`.
@@ -85,8 +85,10 @@ pub(crate) fn replay(
     off: RuleSet,
     on_applied: &mut dyn FnMut(Index, Asked, Applied),
 ) -> StateMachine {
-    let restored = disk.snapshot.as_ref().and_then(|it| StateMachine::decode(&it.state));
+    let restored =
+        disk.snapshot.as_ref().and_then(|snapshot| StateMachine::decode(&snapshot.state));
     let mut machine = restored.unwrap_or_default();
+
     let entries = disk.log.iter_from(snapshot_index(disk).next());
     for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
         let Payload::Command(bytes) = &entry.payload else { continue };

@@ -26,23 +26,23 @@ pub enum Refusal {
     NothingToSync(NodeId),
     /// The server has applied nothing since its last snapshot.
     NothingToCompact(NodeId),
-    /// The server leads already.
+    /// The server is the leader already.
     Leads(NodeId),
-    /// The leader is handing over already.
+    /// The leader is transferring leadership already.
     HandsOver(NodeId),
     /// The server is such a member already.
     SameMember(NodeId),
-    /// The server is no member.
+    /// The server is not a member.
     NoMember(NodeId),
-    /// Just these are the members already.
+    /// The cluster has exactly these members already.
     SameMembers,
     /// The change would leave no voter, or make a server both voter and learner.
     NotMembers,
-    /// The network is whole.
+    /// The network has no partition.
     NotPartitioned,
     /// A partition needs two groups at least, none empty, and no server in two of them.
     NotGroups,
-    /// The network is divided just so already.
+    /// The network has this partition already.
     SamePartition,
     /// No link is named, or all of them are cut already.
     NothingToCut,
@@ -64,7 +64,7 @@ pub enum Refusal {
     NotOnDisk(NodeId, Index),
     /// The entry on the server's disk is corrupt.
     Corrupt(NodeId, Index),
-    /// The server's clock runs so already.
+    /// The server's clock has this rate already.
     SameRate(NodeId),
     /// A clock can run from a tenth to ten times as fast.
     NoSuchRate,
@@ -78,7 +78,7 @@ pub enum Refusal {
     NoSuchSpan,
     /// No server that is up believes that it leads.
     NoLeader,
-    /// Paxos, as it is stated here, has no changes of the servers.
+    /// Paxos mode has no membership changes, snapshots, edits or forced recoveries.
     NotInPaxos,
     /// The setting cannot change while the cluster runs.
     OnlyForANewRun(&'static Setting),
@@ -88,9 +88,9 @@ pub enum Refusal {
     SameSetting(&'static Setting),
     /// The request does not exist.
     NoSuchRequest(RequestId),
-    /// The request was answered, and there is nothing to ask again.
+    /// The request was answered, so there is nothing to retry.
     Answered(RequestId),
-    /// The first request was asked again already, as the second.
+    /// The first request has been retried already, as the second.
     AskedAgain(RequestId, RequestId),
     /// The request was not made by a client itself.
     NotAClients(RequestId),
@@ -169,18 +169,22 @@ impl Command {
     /// The reason why a client cannot ask for this command, if there is one.
     #[must_use]
     pub fn objection(&self) -> Option<Refusal> {
-        let (_, parts) = self.parts();
-        if !parts.into_iter().flatten().all(Self::fits) {
+        let (_, arguments) = self.parts();
+        let has_valid_arguments = arguments.into_iter().flatten().all(Self::fits);
+        if !has_valid_arguments {
             return Some(Refusal::BadCommand);
         }
+
         match self {
             Self::Put { key, .. } | Self::Append { key, .. } | Self::CompareAndSet { key, .. } => {
-                let is_one = matches!(Keys::of(key), Keys::One(_));
-                (!is_one).then_some(Refusal::ManyKeys)
+                match Keys::of(key) {
+                    Keys::One(_) => None,
+                    Keys::Beginning(_) => Some(Refusal::ManyKeys),
+                }
             }
             Self::Query { first, last } => {
-                let is_range = Index::ZERO < *first && first <= last;
-                (!is_range).then_some(Refusal::NoRange)
+                let is_range = *first > Index::ZERO && first <= last;
+                if is_range { None } else { Some(Refusal::NoRange) }
             }
             Self::Get { .. } | Self::Delete { .. } | Self::Push { .. } => None,
         }

@@ -11,6 +11,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
+use crate::machine::command::Command as StoreCommand;
 use crate::machine::response::Response;
 use crate::machine::state::Asked;
 use crate::time::Span;
@@ -101,21 +102,23 @@ impl Cluster {
         let client = attempt.client;
         let operation = attempt.wish.clone();
         let serial = attempt.serial;
-        let first = attempt.again.unwrap_or(previous);
+        let first_attempt = attempt.again.unwrap_or(previous);
+
         let serial = serial.map(|serial| self.sessions.retry_serial(client, serial));
         let id = self.record_request(client, target, server, operation, consequences);
         if let Some(request) = self.requests.get_pending_mut(id) {
-            request.again = Some(first);
+            request.again = Some(first_attempt);
             request.serial = serial;
         }
-        self.requests.record_retry(first, id);
+
+        self.requests.record_retry(first_attempt, id);
         self.start_client_timeout(id, retries);
         self.deliver_request(id, &mut StepResults::default(), consequences);
     }
 
     fn start_client_timeout(&mut self, id: RequestId, retries: u32) {
         let timeout = self.settings.clients.timeout;
-        if Span::ZERO < timeout {
+        if timeout > Span::ZERO {
             self.sessions.set_timeout(self.now + timeout, id, ClientTimeout { retries });
             self.schedule_client_timeout();
         }
@@ -133,10 +136,7 @@ impl Cluster {
         consequences: &mut Consequences,
     ) {
         let Some(request) = self.requests.get_pending(id) else { return };
-        let client = request.client;
-        let server = request.server;
-        let target = request.target;
-        let serial = request.serial;
+        let RequestLife { server, serial, .. } = *request;
 
         if let ClientOperation::Command(command) = &request.wish
             && self.settings.clients.sessions == 0
@@ -165,40 +165,59 @@ impl Cluster {
                 );
             }
             ClientOperation::Session => {
-                let max = self.settings.clients.sessions;
-                self.propose(server, id, Asked::Session(max).encode(), results, consequences);
+                let max_sessions = self.settings.clients.sessions;
+                self.propose(
+                    server,
+                    id,
+                    Asked::Session(max_sessions).encode(),
+                    results,
+                    consequences,
+                );
             }
             ClientOperation::Command(command) => {
-                let step = match serial {
-                    Some(serial) => NextStep::Sends(serial),
-                    None => self.sessions.begin_request(client, id),
-                };
-                match step {
-                    NextStep::Sends(serial) => {
-                        if let Some(request) = self.requests.get_pending_mut(id) {
-                            request.serial = Some(serial);
-                        }
-                        let asked = Asked::InSession(serial, command);
-                        self.propose(server, id, asked.encode(), results, consequences);
-                    }
-                    NextStep::Registers => {
-                        let session = self.record_request(
-                            client,
-                            target,
-                            server,
-                            ClientOperation::Session,
-                            consequences,
-                        );
-                        self.sessions.start_registration(client, session);
-                        consequences.session = Some(session);
-                        self.deliver_request(session, results, consequences);
-                    }
-                    NextStep::Waits => {}
-                }
+                self.propose_in_session(id, command, results, consequences);
             }
             ClientOperation::Watch(_) => self.begin_watch(server, id, consequences),
             // A membership change is an operator's action, which passes it to the leader itself.
             ClientOperation::Change(_) => {}
+        }
+    }
+
+    /// Proposes a request's command in its client's session. Without a session, the client registers one, and the
+    /// request waits for it.
+    fn propose_in_session(
+        &mut self,
+        id: RequestId,
+        command: StoreCommand,
+        results: &mut StepResults,
+        consequences: &mut Consequences,
+    ) {
+        let Some(request) = self.requests.get_pending(id) else { return };
+        let RequestLife { client, server, target, serial, .. } = *request;
+
+        // A retry has its serial number already.
+        let step = match serial {
+            Some(serial) => NextStep::Sends(serial),
+            None => self.sessions.begin_request(client, id),
+        };
+
+        match step {
+            NextStep::Sends(serial) => {
+                if let Some(request) = self.requests.get_pending_mut(id) {
+                    request.serial = Some(serial);
+                }
+                let command = Asked::InSession(serial, command).encode();
+                self.propose(server, id, command, results, consequences);
+            }
+            NextStep::Registers => {
+                let operation = ClientOperation::Session;
+                let registration =
+                    self.record_request(client, target, server, operation, consequences);
+                self.sessions.start_registration(client, registration);
+                consequences.session = Some(registration);
+                self.deliver_request(registration, results, consequences);
+            }
+            NextStep::Waits => {}
         }
     }
 
@@ -214,10 +233,11 @@ impl Cluster {
     ) {
         let wait = self.settings.batch_wait;
         if wait == Span::ZERO && consequences.server.is_none_or(|server| server == id) {
-            let asked = Request { id: request, command: Arc::clone(&command) };
-            self.step_server_with(id, Input::Client(asked), results, consequences);
+            let proposal = Request { id: request, command: Arc::clone(&command) };
+            self.step_server_with(id, Input::Client(proposal), results, consequences);
             return self.record_log_position(id, request, &command, 1);
         }
+
         let Some(running) = self.running_mut(id) else { return };
         running.batch.push(Request { id: request, command });
         consequences.server.get_or_insert(id);
@@ -232,9 +252,10 @@ impl Cluster {
         let Some(running) = self.running_mut(id) else { return };
         let batch = core::mem::take(&mut running.batch);
         self.step_server(id, Input::Clients(batch.clone()), consequences);
+
         let batch_len = batch.len();
-        for one in &batch {
-            self.record_log_position(id, one.id, &one.command, batch_len);
+        for request in &batch {
+            self.record_log_position(id, request.id, &request.command, batch_len);
         }
     }
 
@@ -251,7 +272,11 @@ impl Cluster {
 
         // The search starts one entry early, because a configuration entry may follow the batch.
         let first = log.last_index().0.saturating_sub(batch_len as u64);
-        let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| matches!(&entry.payload, Payload::Command(other) if Arc::ptr_eq(other, command)));
+        let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| {
+            // Two requests can have equal bytes, so the allocation identifies this one.
+            let Payload::Command(logged) = &entry.payload else { return false };
+            Arc::ptr_eq(logged, command)
+        });
         let position = found.map(|(index, entry)| LogPosition { term: entry.term, index });
 
         if let Some(request) = self.requests.get_pending_mut(request) {
@@ -285,10 +310,10 @@ impl Cluster {
 
         let client = request.client;
         let serial = request.serial;
-        let is_session = request.wish == ClientOperation::Session;
+        let is_registration = request.wish == ClientOperation::Session;
         consequences.settled.push((id, outcome));
 
-        match (end, is_session) {
+        match (end, is_registration) {
             (End::Done(index) | End::Expired(index), true) => {
                 return self.sessions.finish_registration(client, id, Some(index));
             }
@@ -326,11 +351,14 @@ impl Cluster {
     pub(crate) fn on_client_timeout(&mut self, id: RequestId, consequences: &mut Consequences) {
         let Some(ClientTimeout { retries }) = self.sessions.take_timeout(id) else { return };
         self.schedule_client_timeout();
+
         if let Some(request) = self.requests.get_pending(id) {
-            let session = self.sessions.waits_for(request.client, id);
-            self.complete_request(session.unwrap_or(id), Outcome::Unknown, consequences);
+            // If the request still waits for a session, the registration is abandoned, which ends the request too.
+            let registration = self.sessions.waits_for(request.client, id);
+            self.complete_request(registration.unwrap_or(id), Outcome::Unknown, consequences);
         }
-        if self.settings.clients.retries <= retries {
+
+        if retries >= self.settings.clients.retries {
             return;
         }
         match self.leader() {
@@ -344,18 +372,14 @@ impl Cluster {
     pub(crate) fn abort_requests_at(&mut self, server: NodeId, consequences: &mut Consequences) {
         let open: Vec<(ClientId, RequestId)> = self.requests.pending_at(server).collect();
         for (client, id) in open {
-            // Requests that wait for a session were not sent yet.
-            let is_unsent = self.sessions.waits_for(client, id).is_some();
-            let outcome = match self.requests.get_pending(id).map(|open| &open.life) {
-                Some(RequestStatus::Watching(watched)) => Outcome::Closed(watched.clone()),
-                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None
-                    if is_unsent =>
-                {
-                    Outcome::Failed { leader: None }
-                }
-                Some(RequestStatus::Pending | RequestStatus::Settled { .. }) | None => {
-                    Outcome::Unknown
-                }
+            let status = self.requests.get_pending(id).map(|request| &request.life);
+            let outcome = if let Some(RequestStatus::Watching(watched)) = status {
+                Outcome::Closed(watched.clone())
+            } else if self.sessions.waits_for(client, id).is_some() {
+                // A request that waits for a session was never sent.
+                Outcome::Failed { leader: None }
+            } else {
+                Outcome::Unknown
             };
             self.complete_request(id, outcome, consequences);
         }

@@ -12,6 +12,7 @@ use crate::time::{Span, Time};
 use raft::Message;
 
 impl Cluster {
+    /// Puts a message on the network, and decides now whether and when it will arrive.
     pub(crate) fn send(
         &mut self,
         message: Message,
@@ -31,10 +32,10 @@ impl Cluster {
 
         let link = *self.links.of(from, to, &self.settings);
         let bytes = bytes_of(&message);
-        let lost =
+        let is_lost =
             self.happens_by_chance(Purpose::Loss, id, link.loss_ppm) || !self.connects(from, to);
         let arrives_at = self.arrival_time(id, (row, column), &link, bytes);
-        let fate = if lost { Fate::LostHalfway } else { Fate::Arrives };
+        let fate = if is_lost { Fate::LostHalfway } else { Fate::Arrives };
         let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
 
         if let Some(server) = self.servers.get_mut(row) {
@@ -60,36 +61,41 @@ impl Cluster {
     fn arrival_time(
         &mut self,
         id: MessageId,
-        ends: (usize, usize),
+        (row, column): (usize, usize),
         link: &Link,
         bytes: u32,
     ) -> Time {
-        let who = link_key(id);
+        let key = link_key(id);
         let count = u64::from(id.number);
-        let mut takes = self.draws.within(Purpose::Latency, who, count, link.latency);
+        let mut latency = self.draws.within(Purpose::Latency, key, count, link.latency);
         if !self.settings.sites.is_empty() {
-            takes = Span(takes.0 + self.settings.sites.distance(id.from, id.to).0);
+            latency = Span(latency.0 + self.settings.sites.distance(id.from, id.to).0);
+        }
+        let has_tail_latency = self.happens_by_chance(Purpose::Tail, id, link.tail_ppm);
+
+        let Some(traffic) = self.traffic.link_mut(row, column) else { return self.now + latency };
+        let mut departure = self.now;
+        if link.bandwidth > 0 {
+            departure = departure.max(traffic.busy_until) + link.transmission_time(bytes);
+            traffic.busy_until = departure;
         }
 
-        let is_slow = self.happens_by_chance(Purpose::Tail, id, link.tail_ppm);
-        let Some(traffic) = self.traffic.link_mut(ends.0, ends.1) else { return self.now + takes };
-        let mut leaves = self.now;
-        if 0 < link.bandwidth {
-            leaves = leaves.max(traffic.busy_until) + link.transmission_time(bytes);
-            traffic.busy_until = leaves;
+        let mut earliest = departure + latency;
+        if has_tail_latency {
+            earliest = earliest + link.tail;
         }
-        let mut soonest = leaves + takes;
-        if is_slow {
-            soonest = soonest + link.tail;
+
+        // A reordered message is delayed, and later ones do not wait for it.
+        if self.draws.happens(Purpose::Overtaken, key, count, link.overtaken_ppm) {
+            return earliest
+                + self.draws.within(Purpose::HeldBack, key, count, link.reorder_delay());
         }
-        if self.draws.happens(Purpose::Overtaken, who, count, link.overtaken_ppm) {
-            return soonest
-                + self.draws.within(Purpose::HeldBack, who, count, link.reorder_delay());
-        }
-        if 0 < self.settings.revision && soonest < traffic.last_arrival {
+
+        // From revision 1 on, a message that is no longer in flight does not hold this one up.
+        if self.settings.revision > 0 && earliest < traffic.last_arrival {
             traffic.last_arrival = traffic.last_arrival.min(last_in_flight(&self.queue, id));
         }
-        let arrives_at = if link.in_order { soonest.max(traffic.last_arrival) } else { soonest };
+        let arrives_at = if link.in_order { earliest.max(traffic.last_arrival) } else { earliest };
         traffic.last_arrival = arrives_at.max(traffic.last_arrival);
         arrives_at
     }
@@ -105,9 +111,9 @@ impl Cluster {
 
         let count = u64::from(traffic.copies);
         let range = self.links.of(from, to, &self.settings).latency;
-        let Span(later) = self.draws.within(Purpose::Copy, link_key(id), count, range);
+        let Span(delay) = self.draws.within(Purpose::Copy, link_key(id), count, range);
         let arrives_at = match flight.fate {
-            Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Span(later.max(1)),
+            Fate::Arrives | Fate::LostHalfway => flight.arrives_at + Span(delay.max(1)),
             Fate::Waits => flight.arrives_at,
         };
 
@@ -151,8 +157,8 @@ const fn link_key(id: MessageId) -> u64 {
 /// The last arrival among the messages that are still on the link of this one.
 #[inline(never)]
 fn last_in_flight(queue: &Queue, id: MessageId) -> Time {
-    let ahead = queue
-        .messages()
-        .filter(|it| (it.id.from, it.id.to, it.fate) == (id.from, id.to, Fate::Arrives));
-    ahead.map(|it| it.arrives_at).max().unwrap_or_default()
+    let ahead = queue.messages().filter(|flight| {
+        flight.id.from == id.from && flight.id.to == id.to && flight.fate == Fate::Arrives
+    });
+    ahead.map(|flight| flight.arrives_at).max().unwrap_or_default()
 }

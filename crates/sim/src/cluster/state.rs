@@ -1,11 +1,10 @@
-//! The cluster without the records of it.
+//! The state of the cluster: its servers, network, clients and checks.
 
 use super::edit::Edits;
 use crate::check::agreement::AgreementWatch;
 use crate::check::durability::Durability;
-use crate::check::liveness::{ClusterView, LeaderWatch};
+use crate::check::liveness::LeaderWatch;
 use crate::check::properties::Checks;
-use crate::check::violation::{Property, Violation};
 use crate::client::request::Requests;
 use crate::client::sessions::ClientSessions;
 use crate::cluster::consequences::Consequences;
@@ -15,21 +14,20 @@ use crate::cluster::output::StepOutput;
 use crate::cluster::queue::Queue;
 use crate::cluster::recovery::PastRecovery;
 use crate::cluster::refusal::Refusal;
-use crate::cluster::results::StepResults;
 use crate::draw::Draws;
 use crate::network::links::Links;
-use crate::network::message::{Fate, InFlight, MessageId, Partition};
+use crate::network::message::{InFlight, MessageId, Partition};
 use crate::network::notes::Notes;
 use crate::network::traffic::Traffic;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Running, Server, Status};
 use crate::settings::values::Settings;
-use crate::time::{Span, Time};
+use crate::time::Time;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Config, Index, Input, Node, NodeId, NodeSet, Timer};
+use raft::{Config, NodeId, NodeSet};
 
-/// All but the records of it.
+/// The state that actions change. `World` adds the records and the digest.
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
     pub(crate) settings: Settings,
@@ -72,7 +70,7 @@ pub(crate) struct Manual {
 }
 
 impl Cluster {
-    /// Every server starts with its initial log, which is empty by default.
+    /// Starts the servers, each with its initial log, which is empty by default.
     pub(crate) fn new(settings: Settings, seed: u64, consequences: &mut Consequences) -> Self {
         let config = settings.config();
         let servers = settings.all().iter().map(|id| Server::new(id, config)).collect();
@@ -108,14 +106,14 @@ impl Cluster {
         for id in settings.all().iter() {
             cluster.start(id, consequences);
         }
-        // Another program has no way to start as a leader.
+        // A user server cannot start as a leader.
         if settings.start.has_details() && settings.own.is_none() {
             cluster.load_initial_roles();
         }
         cluster
     }
 
-    /// Every server there is: those of the beginning, and those that joined.
+    /// All servers: the initial ones, and those that were added.
     pub(crate) fn all(&self) -> NodeSet {
         NodeSet::first(self.servers.len() as u8)
     }
@@ -123,8 +121,8 @@ impl Cluster {
     /// The settings of a server. One that joined later knows no voters: its log will name them.
     pub(crate) fn config(&self, id: NodeId) -> Config {
         let config = self.settings.config();
-        let is_first = config.voters.contains(id);
-        Config { voters: if is_first { config.voters } else { NodeSet::EMPTY }, ..config }
+        let is_initial_voter = config.voters.contains(id);
+        Config { voters: if is_initial_voter { config.voters } else { NodeSet::EMPTY }, ..config }
     }
 
     /// Adds a server with an empty disk, which is down. In a partitioned network it joins the
@@ -135,6 +133,7 @@ impl Cluster {
         let mut server = Server::new(id, self.config(id));
         server.status = Status::Down;
         self.servers.push(server);
+
         self.traffic.grow();
         self.queue.grow();
         self.partition.join(id, leader);
@@ -142,7 +141,7 @@ impl Cluster {
 
     pub(crate) fn index_of(&self, id: NodeId) -> Option<usize> {
         let position = usize::from(id.number()) - 1;
-        (position < self.servers.len()).then_some(position)
+        if position < self.servers.len() { Some(position) } else { None }
     }
 
     /// The position of a server that the caller knows to exist. Servers are never removed from the list.
@@ -165,6 +164,7 @@ impl Cluster {
         }
     }
 
+    /// The server in the leader role with the highest term.
     pub(crate) fn leader(&self) -> Option<NodeId> {
         let leaders = self.servers.iter().filter(|server| server.standing() == RoleKind::Leader);
         let leader = leaders.max_by_key(|server| server.node.current_term())?;
@@ -178,153 +178,16 @@ impl Cluster {
 
     /// True if messages from one server can reach the other.
     pub(crate) fn connects(&self, from: NodeId, to: NodeId) -> bool {
-        passes(&self.partition, &self.links, from, to)
-    }
-
-    /// A timer of this server ran out: an election timer does so again and again without a leader, and
-    /// a heartbeat timer with one.
-    pub(crate) fn check_liveness(
-        &mut self,
-        id: NodeId,
-        timer: Timer,
-        consequences: &mut Consequences,
-    ) {
-        // No progress is due while faults keep coming.
-        if self.random_faults.is_some() {
-            return;
-        }
-
-        let Some(position) = self.slot(id) else { return };
-        let Self { settings, servers, partition, links, .. } = self;
-        let cluster = ClusterView {
-            now: self.now,
-            settings,
-            servers,
-            connects: |from, to| {
-                passes(partition, links, from, to) && links.of(from, to, settings) == &settings.link
-            },
-        };
-        let Some(server) = servers.get(position) else { return };
-        let term = server.node.current_term();
-
-        let broken = match timer {
-            Timer::Election => self.leader_watch.check(&cluster).map(|property| Violation {
-                property,
-                server: id,
-                other: None,
-                term,
-                index: Index::ZERO,
-            }),
-            Timer::Heartbeat => {
-                let since = self.leader_watch.since;
-                let behind = self.agreement_watch.check(&cluster, server, since);
-                behind.map(|(behind, index)| Violation {
-                    property: Property::AgreementInTime,
-                    server: behind,
-                    other: Some(id),
-                    term,
-                    index,
-                })
-            }
-        };
-        let Some(violation) = broken else { return };
-
-        // A link that is still held up by an earlier, longer latency is not timely.
-        let one_way = Span(settings.longest_round_trip().0.div_ceil(2));
-        if !settings.link.in_order || self.traffic.clear_at() <= self.now + one_way {
-            consequences.violations.push(violation);
-        }
-    }
-
-    /// The network hands a message to the server it is addressed to.
-    pub(crate) fn deliver(
-        &mut self,
-        id: MessageId,
-        consequences: &mut Consequences,
-    ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        consequences.message = Some(flight.message.clone());
-        if self.running_mut(id.to).is_some() {
-            self.count_arrival(&flight);
-            if self.edits.has_changed(id) {
-                consequences.mark_as_edited();
-            }
-            if !self.recoveries.is_empty() && self.is_rejected(&flight.message) {
-                consequences.server = Some(id.to);
-                return Ok(());
-            }
-        }
-        let mut results = StepResults { note: self.notes.take(id), ..StepResults::default() };
-        self.step_server_with(id.to, Input::Receive(flight.message), &mut results, consequences);
-        Ok(())
-    }
-
-    /// The network hands a message to a server that is frozen: it waits.
-    pub(crate) fn hold(
-        &mut self,
-        id: MessageId,
-        consequences: &mut Consequences,
-    ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        consequences.message = Some(flight.message.clone());
-        self.queue.send(InFlight { fate: Fate::Waits, ..flight });
-        Ok(())
-    }
-
-    /// Drops the messages on links that no longer connect. Messages that wait for a frozen server
-    /// have left the network.
-    pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
-        let Self { partition, links, queue, .. } = self;
-        consequences.cut_off = queue.drop_all(&|flight| {
-            flight.fate != Fate::Waits && !passes(partition, links, flight.id.from, flight.id.to)
-        });
-    }
-
-    /// A message goes no further.
-    pub(crate) fn lose(
-        &mut self,
-        id: MessageId,
-        consequences: &mut Consequences,
-    ) -> Result<(), Refusal> {
-        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
-        consequences.message = Some(flight.message);
-        Ok(())
-    }
-
-    /// A timer runs out.
-    pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
-        self.stop_timer(id, timer);
-        self.step_server(id, Input::Timeout(timer), consequences);
-    }
-
-    pub(crate) fn start(&mut self, id: NodeId, consequences: &mut Consequences) {
-        if let Some(slot) = self.slot(id) {
-            self.checks.on_reset(&self.servers[slot].node);
-        }
-        self.change_node(id, &|node, output| node.start(output), consequences);
-    }
-
-    /// Changes a server other than by a step, and performs the effects.
-    pub(super) fn change_node(
-        &mut self,
-        id: NodeId,
-        change: &dyn Fn(&mut Node, &mut StepOutput),
-        consequences: &mut Consequences,
-    ) {
-        let Some(position) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
-        let before = server.summary();
-        let mut output = core::mem::take(&mut self.output);
-        let mut results = StepResults::default();
-        change(&mut server.node, &mut output);
-        for effect in output.effects.drain(..) {
-            self.perform_effect(id, position, &before, effect, &mut results, consequences);
-        }
-        self.output = output;
+        are_connected(&self.partition, &self.links, from, to)
     }
 }
 
 /// True if neither a partition nor a cut link separates the two servers.
-pub(crate) fn passes(partition: &Partition, links: &Links, from: NodeId, to: NodeId) -> bool {
+pub(crate) fn are_connected(
+    partition: &Partition,
+    links: &Links,
+    from: NodeId,
+    to: NodeId,
+) -> bool {
     partition.connects(from, to) && !links.is_cut(from, to)
 }

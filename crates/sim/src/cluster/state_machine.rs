@@ -72,17 +72,21 @@ impl Cluster {
         let entries = node.log().iter_from(first);
         for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
             let Payload::Command(bytes) = &entry.payload else { continue };
-            let Some(asked) = Asked::decode(bytes) else { continue };
+            let Some(request) = Asked::decode(bytes) else { continue };
 
             // The cache holds no sessions, and it relies on Log Matching, which a disabled rule can violate.
-            running.is_uncacheable |= !matches!(asked, Asked::Command(_)) || !off.is_empty();
-            let command = if is_watched { asked.command() } else { None };
-            let held = command.map(|command| Held::of_command(running.machine.store(), command));
-            let Applied { response, executed } = running.machine.apply(index, &asked, off, rules);
-            if let Some(held) = held {
-                held.changed(running.machine.store(), index, &mut changes);
+            running.is_uncacheable |= !matches!(request, Asked::Command(_)) || !off.is_empty();
+
+            // Watchers are told the difference between the values before and after the command.
+            let command = if is_watched { request.command() } else { None };
+            let old_values =
+                command.map(|command| Held::of_command(running.machine.store(), command));
+            let Applied { response, executed } = running.machine.apply(index, &request, off, rules);
+            if let Some(old_values) = old_values {
+                old_values.changed(running.machine.store(), index, &mut changes);
             }
-            self.checks.on_request(node, index, &asked, executed, violations);
+
+            self.checks.on_request(node, index, &request, executed, violations);
             responses.push((index, response));
         }
 
@@ -93,6 +97,7 @@ impl Cluster {
         responses
     }
 
+    /// Completes a request with a server's answer.
     pub(super) fn reply(
         &mut self,
         slot: usize,
@@ -103,13 +108,18 @@ impl Cluster {
     ) {
         let outcome = match answer {
             Answer::Applied { index } => {
-                let found = results.responses.binary_search_by_key(&index, |(at, _)| *at);
-                let response = found.ok().and_then(|slot| results.responses.get(slot));
-                let response = response.map_or(Response::Done, |(_, response)| response.clone());
+                // An entry without a command, such as a membership change, has no response of the store.
+                let response =
+                    match results.responses.binary_search_by_key(&index, |(index, _)| *index) {
+                        Ok(position) => results.responses[position].1.clone(),
+                        Err(_) => Response::Done,
+                    };
                 Outcome::Acknowledged { index, response }
             }
             Answer::NotLeader { leader } => Outcome::Failed { leader },
-            Answer::Readable { index } => self.read(slot, request, index, consequences),
+            Answer::Readable { index } => {
+                self.linearizable_read(slot, request, index, consequences)
+            }
             Answer::Refused => Outcome::Refused,
             Answer::Unknown => Outcome::Unknown,
         };
@@ -119,24 +129,28 @@ impl Cluster {
     /// The answer to a read, from a state machine that has applied at least the entry at `index`.
     /// It must be "at least as recent as any write that was acknowledged before the read was
     /// issued" (thesis §6.4).
-    fn read(
+    fn linearizable_read(
         &mut self,
         slot: usize,
         request: RequestId,
         index: Index,
         consequences: &mut Consequences,
     ) -> Outcome {
-        let known = self.requests.last_acknowledged(request);
         let outcome = self.look_up(slot, request, index);
-        if let (Outcome::Read { is_stale: true, .. }, Some(server)) =
-            (&outcome, self.servers.get(slot))
+
+        if let Outcome::Read { is_stale: true, .. } = outcome
+            && let Some(Server { node, .. }) = self.servers.get(slot)
         {
             // `other` is this server if it has applied the write by now, so that only its read index was stale.
-            let has_write = known <= server.node.last_applied();
-            let (server, term) = (server.node.id(), server.node.current_term());
-            let property = Property::ReadsAreCurrent;
-            let other = has_write.then_some(server);
-            consequences.violations.push(Violation { property, server, other, term, index: known });
+            let missed_write = self.requests.last_acknowledged(request);
+            let has_write = node.last_applied() >= missed_write;
+            consequences.violations.push(Violation {
+                property: Property::ReadsAreCurrent,
+                server: node.id(),
+                other: if has_write { Some(node.id()) } else { None },
+                term: node.current_term(),
+                index: missed_write,
+            });
         }
         outcome
     }
@@ -145,8 +159,10 @@ impl Cluster {
     pub(crate) fn look_up(&self, slot: usize, request: RequestId, as_of: Index) -> Outcome {
         let is_stale = as_of < self.requests.last_acknowledged(request);
         let running = self.servers.get(slot).and_then(Server::running);
-        let key = self.requests.key(request);
-        let response = running.zip(key).map(|(running, key)| running.store().read(key));
-        Outcome::Read { as_of, response: response.unwrap_or(Response::Value(None)), is_stale }
+        let response = match (running, self.requests.key(request)) {
+            (Some(running), Some(key)) => running.store().read(key),
+            (None, _) | (_, None) => Response::Value(None),
+        };
+        Outcome::Read { as_of, response, is_stale }
     }
 }

@@ -17,6 +17,7 @@ impl Cluster {
         if self.settings.own.is_some() {
             return Err(Recovery::NOT_FOR_USER_SERVERS);
         }
+
         let server = self.server(id).ok_or(Refusal::NoSuchServer(id))?;
         if let Some(index) = server.disk.corrupt() {
             return Err(Refusal::Corrupt(id, index));
@@ -61,7 +62,8 @@ impl Cluster {
         server.commit_at_crash = last;
 
         // A real recovery takes longer than any message is in flight.
-        consequences.cut_off = self.queue.drop_all(&|it| it.id.to == recovery.server);
+        consequences.cut_off = self.queue.drop_all(&|flight| flight.id.to == recovery.server);
+
         let record = self.record_number;
         let time = self.now;
         let former = self.all();
@@ -70,16 +72,22 @@ impl Cluster {
 
     /// True if a recovered server ignores this message from an old member. etcd rejects all of them, and
     /// hashicorp/raft only vote requests.
-    pub(crate) fn is_rejected(&self, message: &Message) -> bool {
-        let past = self.recoveries.iter().rfind(|it| it.recovery.server == message.to);
-        past.zip(self.server(message.to)).is_some_and(|(past, server)| {
-            let outsiders = past.former.without(server.node.configuration().0.members());
-            let is_vote_request = matches!(
+    pub(crate) fn is_ignored_by_survivor(&self, message: &Message) -> bool {
+        let last_recovery = self.recoveries.iter().rfind(|past| past.recovery.server == message.to);
+        let Some(past) = last_recovery else { return false };
+        let Some(survivor) = self.server(message.to) else { return false };
+
+        let old_members = past.former.without(survivor.node.configuration().0.members());
+        if !old_members.contains(message.from) {
+            return false;
+        }
+
+        match past.recovery.style {
+            RecoveryStyle::Etcd => true,
+            RecoveryStyle::Hashicorp => matches!(
                 message.body,
                 Body::RequestVoteRequest { .. } | Body::PreVoteRequest { .. }
-            );
-            outsiders.contains(message.from)
-                && (past.recovery.style == RecoveryStyle::Etcd || is_vote_request)
-        })
+            ),
+        }
     }
 }

@@ -2,12 +2,13 @@
 //!
 //! Invariant: a duration is measured on the server's own clock, and its deadline is queued in simulated time.
 
+use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::server::state::{Countdown, Status};
 use crate::time::Time;
-use raft::{NodeId, Timer};
+use raft::{Input, NodeId, Timer};
 
 impl Cluster {
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
@@ -29,6 +30,12 @@ impl Cluster {
         let ends_at = self.now + server.clock.until(duration);
         self.queue.set(id, Alarm::Timer(timer), ends_at);
         *running.timer(timer) = Some(Countdown { set_at: self.now, ends_at });
+    }
+
+    /// Lets a server's timer expire now.
+    pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
+        self.stop_timer(id, timer);
+        self.step_server(id, Input::Timeout(timer), consequences);
     }
 
     /// Moves the deadline of a running timer. That of a paused server is queued when the server resumes.

@@ -9,7 +9,7 @@ use alloc::boxed::Box;
 use raft::{Index, NodeId, RequestId};
 
 impl Requests {
-    /// A client watches from now on.
+    /// Turns a pending request into a watch of the changes after `since`.
     pub(crate) fn watch(&mut self, id: RequestId, since: Index) {
         if let Some(request) = self.get_pending_mut(id) {
             let watched = Watched { since, changes: 0, last: None };
@@ -20,7 +20,7 @@ impl Requests {
 
     /// True if a client watches at this server.
     pub(crate) fn is_watched(&self, server: NodeId) -> bool {
-        0 < self.watching && self.watches().any(|request| request.server == server)
+        self.watching > 0 && self.watches().any(|request| request.server == server)
     }
 }
 
@@ -40,12 +40,11 @@ impl Cluster {
 
     /// Ends a watch.
     pub(crate) fn end_watch(&mut self, id: RequestId, consequences: &mut Consequences) {
-        if let Some(RequestStatus::Watching(watched)) =
-            self.requests.get_pending(id).map(|open| &open.life)
-        {
-            let outcome = Outcome::Closed(watched.clone());
-            self.complete_request(id, outcome, consequences);
-        }
+        let Some(request) = self.requests.get_pending(id) else { return };
+        let RequestStatus::Watching(watched) = &request.life else { return };
+
+        let outcome = Outcome::Closed(watched.clone());
+        self.complete_request(id, outcome, consequences);
     }
 
     /// Reports changes to the clients that watch at a server.
@@ -55,17 +54,14 @@ impl Cluster {
         changes: &[Told],
         consequences: &mut Consequences,
     ) {
-        for event in changes {
-            for request in self.requests.watched_mut().filter(|it| it.server == server) {
-                let (Some(keys), RequestStatus::Watching(watched)) =
-                    (request.wish.watches(), &mut request.life)
-                else {
-                    continue;
-                };
-                if keys.has(&event.key) {
+        for change in changes {
+            for request in self.requests.watched_mut().filter(|request| request.server == server) {
+                let Some(keys) = request.wish.watches() else { continue };
+                let RequestStatus::Watching(watched) = &mut request.life else { continue };
+                if keys.has(&change.key) {
                     watched.changes += 1;
-                    watched.last = Some(event.clone());
-                    consequences.told.push((request.id, event.clone()));
+                    watched.last = Some(change.clone());
+                    consequences.told.push((request.id, change.clone()));
                 }
             }
         }

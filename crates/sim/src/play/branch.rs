@@ -85,7 +85,8 @@ impl Branch {
     pub const MAX_KEYFRAMES: usize = 256;
     const SHORTEST_INTERVAL: u64 = 256;
 
-    pub(super) fn keep(&mut self, run: &Run, recent: &VecDeque<Record>) {
+    /// Adds a keyframe if one is due.
+    pub(super) fn save_keyframe_if_due(&mut self, run: &Run, recent: &VecDeque<Record>) {
         let number = run.world().record().number;
         let last = self.keyframes.last().map_or(0, |last| last.run.world().record().number);
         // A keyframe copies every open request, so many of them make keyframes rarer.

@@ -63,7 +63,7 @@ impl Act {
     }
 
     /// The same action on the servers that have the roles now; nothing if it names none.
-    pub(crate) fn by_role(&self, world: &World) -> Option<Self> {
+    pub(crate) fn resolve_roles(&self, world: &World) -> Option<Self> {
         let (number, values) = self.apart();
         if !values.iter().any(names_role) {
             return None;
@@ -137,11 +137,12 @@ fn named(value: &Value, world: &World) -> Value {
 
 /// A server that is named by its role and by its number belongs to the group of its role.
 fn grouped(groups: &[NodeSet], world: &World) -> Vec<NodeSet> {
-    let by_role = |group: &NodeSet| -> NodeSet {
+    let resolve_roles = |group: &NodeSet| -> NodeSet {
         group.iter().filter(|id| is_role(*id)).map(|id| world.named(id)).collect()
     };
-    let all = groups.iter().map(by_role).fold(NodeSet::EMPTY, NodeSet::or);
-    let groups = groups.iter().map(|group| group.without(roles()).without(all).or(by_role(group)));
+    let all = groups.iter().map(resolve_roles).fold(NodeSet::EMPTY, NodeSet::or);
+    let groups =
+        groups.iter().map(|group| group.without(roles()).without(all).or(resolve_roles(group)));
     groups.filter(|group| !group.is_empty()).collect()
 }
 

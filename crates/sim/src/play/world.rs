@@ -32,7 +32,7 @@ pub struct World {
     digest: Digest,
     record: Record,
     /// Every violation so far, with the number of its record.
-    broken: Vec<(u64, Violation)>,
+    violations: Vec<(u64, Violation)>,
     pub(crate) departures: Reversible,
     /// The counts of each rule, by its number.
     firings: [Firing; Rule::ROOM],
@@ -65,12 +65,13 @@ impl World {
                 debug_assert!(result.is_ok(), "{id} has just started");
             }
         }
+
         let firings = [Firing::default(); Rule::ROOM];
         Self {
             cluster,
             digest: Digest::default(),
             record,
-            broken: violations.into_iter().map(|violation| (0, violation)).collect(),
+            violations: violations.into_iter().map(|violation| (0, violation)).collect(),
             departures: Reversible::default(),
             firings,
         }
@@ -103,7 +104,8 @@ impl World {
         };
         *refused = result.err();
 
-        self.broken.extend(consequences.violations.iter().map(|broken| (*number, *broken)));
+        self.violations
+            .extend(consequences.violations.iter().map(|violation| (*number, *violation)));
         self.cluster.checks.end_record(&consequences.violations);
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
@@ -153,16 +155,19 @@ impl World {
 
     /// The action with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
     fn resolve(&self, act: &Act) -> Option<Act> {
-        let named = act.by_role(self);
-        if let Some(edit) = Edit::of(named.as_ref().unwrap_or(act)) {
-            return self.cluster.edit_of_oldest(edit).map(Edit::act).or(named);
-        }
-        if self.settings().manual
-            && let ActKind::Message(it) = ActKind::of(named.as_ref().unwrap_or(act))
+        let with_server_ids = act.resolve_roles(self);
+        let act = with_server_ids.as_ref().unwrap_or(act);
+
+        let with_message_id = if let Some(edit) = Edit::of(act) {
+            self.cluster.edit_of_oldest(edit).map(Edit::act)
+        } else if self.settings().manual
+            && let ActKind::Message(message_act) = ActKind::of(act)
         {
-            return it.on_oldest(&self.cluster).map(Act::from).or(named);
-        }
-        named
+            message_act.on_oldest(&self.cluster).map(Act::from)
+        } else {
+            None
+        };
+        with_message_id.or(with_server_ids)
     }
 
     /// The next event, with its time.
@@ -171,6 +176,7 @@ impl World {
         if self.cluster.settings.manual {
             return self.cluster.next_in_manual().map(|event| (self.now(), event));
         }
+
         let (at, next) = self.cluster.queue.first()?;
         let event = match next {
             Next::Message(flight) => match flight.fate {
@@ -364,7 +370,7 @@ impl World {
     /// Every violation, with the number of its record, in order.
     #[must_use]
     pub fn broken(&self) -> &[(u64, Violation)] {
-        &self.broken
+        &self.violations
     }
 
     /// The number of times this rule has fired.

@@ -26,7 +26,7 @@ impl Digest {
         let consequences = &record.followed;
         let refused = u64::from(record.refused.is_some());
         sink(record.time.0 << 1 | refused);
-        let violations = consequences.violations.iter().filter(|it| it.property.is_of_digests());
+        let violations = consequences.violations.iter().filter(|it| it.property.is_hashed());
         let counts = [
             consequences.rules.len(),
             consequences.sent.len(),

@@ -9,7 +9,7 @@ use raft::internal::persistent;
 use raft::{Entry, Index, Node, NodeId};
 
 impl Checks {
-    /// True if the last entry of a log no longer speaks for those before it.
+    /// True if the checks cannot rely on Log Matching, and must compare whole logs.
     pub(crate) const fn compares_every_entry(&self) -> bool {
         self.has_diverged || self.is_paxos
     }
@@ -31,16 +31,20 @@ impl Checks {
         }
     }
 
-    /// Reports a secondary violation, unless its property is violated already.
-    pub(crate) fn report_secondary(&mut self, violation: Violation, broken: &mut Vec<Violation>) {
-        let is_in_record = broken.iter().any(|other| other.property == violation.property);
+    /// Reports a violation that digests ignore and no scenario has to expect, unless its property is violated already.
+    pub(crate) fn report_secondary(
+        &mut self,
+        violation: Violation,
+        violations: &mut Vec<Violation>,
+    ) {
+        let is_in_record = violations.iter().any(|other| other.property == violation.property);
         if is_in_record || self.is_violated(violation.property) {
             return;
         }
 
-        self.unhashed += usize::from(violation.property.is_of_digests());
+        self.unhashed += usize::from(violation.property.is_hashed());
         self.secondary.push(violation);
-        broken.push(violation);
+        violations.push(violation);
     }
 
     /// Records that `node` has applied its entry at an index, unless that commit is known.
@@ -67,7 +71,7 @@ impl Checks {
         &mut self,
         servers: &[Server],
         first: Index,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         if self.is_violated(Property::LeaderCompleteness) {
             return;
@@ -83,7 +87,7 @@ impl Checks {
                 term: leader.current_term(),
                 index,
             };
-            self.report_secondary(violation, broken);
+            self.report_secondary(violation, violations);
         }
     }
 
@@ -101,9 +105,12 @@ impl Checks {
             }
         }
 
-        let mut earlier =
-            self.conflicts.iter().filter(|it| it.index >= first && it.learned_in < term);
-        let missing = earlier.find(|it| self.lacks(leader, it.index, &it.entry))?;
+        let mut earlier = self
+            .conflicts
+            .iter()
+            .filter(|conflict| conflict.index >= first && conflict.learned_in < term);
+        let missing =
+            earlier.find(|conflict| self.lacks(leader, conflict.index, &conflict.entry))?;
         Some((missing.index, missing.by))
     }
 
@@ -116,12 +123,13 @@ impl Checks {
     }
 
     /// Checks an initial state. Every pair of servers is compared, so their numbers do not matter.
-    pub(crate) fn check_start(&mut self, servers: &[Server], broken: &mut Vec<Violation>) {
+    pub(crate) fn check_start(&mut self, servers: &[Server], violations: &mut Vec<Violation>) {
         self.secondary.clear();
+
         for (slot, server) in servers.iter().enumerate() {
             let node = server.node();
             for other in &servers[..slot] {
-                self.compare_initial(node, other.node(), broken);
+                self.compare_initial(node, other.node(), violations);
             }
 
             for index in (1..=node.last_applied().0).map(Index) {
@@ -131,10 +139,12 @@ impl Checks {
                 }
             }
         }
-        self.check_leaders(servers, Index(1), broken);
+
+        self.check_leaders(servers, Index(1), violations);
     }
 
-    fn compare_initial(&mut self, node: &Node, other: &Node, broken: &mut Vec<Violation>) {
+    /// Checks Log Matching and State Machine Safety between the initial states of two servers.
+    fn compare_initial(&mut self, node: &Node, other: &Node, violations: &mut Vec<Violation>) {
         let applied = node.last_applied().min(other.last_applied());
         let mut is_prefix_equal = true;
 
@@ -152,11 +162,11 @@ impl Checks {
                 index,
             };
             if entry.term == theirs.term && !is_prefix_equal {
-                self.report_secondary(violation, broken);
+                self.report_secondary(violation, violations);
             }
             if index <= applied && !is_same {
                 let property = Property::StateMachineSafety;
-                self.report_secondary(Violation { property, ..violation }, broken);
+                self.report_secondary(Violation { property, ..violation }, violations);
             }
         }
     }

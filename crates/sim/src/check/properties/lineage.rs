@@ -80,6 +80,7 @@ impl Checks {
             if index <= lineage.erased_through {
                 return None;
             }
+
             let position = lineage.deviations.partition_point(|(other, _)| *other < index);
             if let Some((other, entry)) = lineage.deviations.get(position)
                 && *other == index

@@ -1,6 +1,7 @@
 //! The simulator's safety checks, for a search that keeps servers outside a `World`.
 
-use super::{Checks, Committed, Property, SentVote, Violation, second_vote, vote_in};
+use super::votes::{second_vote, vote_in};
+use super::{Checks, Property, SentVote, Violation};
 use crate::check::durability::is_majority;
 use crate::server::state::Summary;
 use alloc::vec::Vec;
@@ -25,11 +26,11 @@ impl Hash for Monitor {
         let Checks { leaders, committed, written, .. } = &self.0;
         (leaders, committed.len()).hash(state);
         let recent = committed.iter_from(committed.len().saturating_sub(8));
-        for it in recent {
-            (it.term, it.learned_in).hash(state);
+        for entry in recent {
+            (entry.term, entry.learned_in).hash(state);
         }
-        for it in written {
-            (it.term, it.first, it.payloads.len()).hash(state);
+        for stretch in written {
+            (stretch.term, stretch.first, stretch.payloads.len()).hash(state);
         }
     }
 }
@@ -59,18 +60,19 @@ impl Monitor {
         (before, node): (&Summary, &Node),
         effects: &[Effect],
         last_vote: &mut Option<SentVote>,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         for effect in effects {
             if let Effect::Persist(_, Write::Entries { previous, entries }) = effect {
-                self.0.on_write(before, node, *previous, entries, broken);
+                self.0.on_write(before, node, *previous, entries, violations);
             } else if let Effect::Send(message) = effect
                 && let Some(vote) = vote_in(message)
             {
-                broken.extend(second_vote(node.id(), last_vote.replace(vote), vote));
+                violations.extend(second_vote(node.id(), last_vote.replace(vote), vote));
             }
         }
-        self.0.on_change((before, &Summary::of(node)), node, &[], broken);
+
+        self.0.on_change((before, &Summary::of(node)), node, &[], violations);
     }
 
     /// The last index that is known to be committed.
@@ -92,20 +94,27 @@ impl Monitor {
         disks: impl Iterator<Item = (NodeId, &'a Log)>,
     ) -> bool {
         let last = self.committed_through();
-        self.0.committed_term(last).is_none_or(|term| {
-            let holders = disks.filter(|(_, log)| self.0.holds(log, last, term));
-            is_majority(configuration, holders.map(|(id, _)| id).collect())
-        })
+        let Some(term) = self.0.committed_term(last) else { return true };
+
+        let holders = disks.filter(|(_, log)| self.0.holds(log, last, term));
+        is_majority(configuration, holders.map(|(id, _)| id).collect())
     }
 
     /// Forgets what cannot matter once no server takes a step in an earlier term.
     pub fn forget_before(&mut self, term: Term) {
-        self.0.leaders.retain(|(led, _)| term <= *led);
+        self.0.leaders.retain(|(leader_term, _)| *leader_term >= term);
+
+        // Older commits all get the same term and server, so that more states compare equal.
         let mut committed = Chunked::default();
-        for it in self.0.committed.iter_from(0) {
-            let by = if it.learned_in < term { NodeId::new(1) } else { None };
-            let old = by.map(|by| Committed { learned_in: Term(0), by, ..it.clone() });
-            committed.push(old.unwrap_or_else(|| it.clone()));
+        for entry in self.0.committed.iter_from(0) {
+            let mut entry = entry.clone();
+            if entry.learned_in < term
+                && let Some(first_server) = NodeId::new(1)
+            {
+                entry.learned_in = Term(0);
+                entry.by = first_server;
+            }
+            committed.push(entry);
         }
         self.0.committed = committed;
     }
@@ -117,6 +126,6 @@ impl Monitor {
 
     /// Remembers the entries of a log.
     pub fn know(&mut self, log: &Log) {
-        self.0.know(log);
+        self.0.record_initial_log(log);
     }
 }

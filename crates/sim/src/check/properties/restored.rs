@@ -1,6 +1,6 @@
 //! State Machine Safety for the state in a snapshot.
 
-use super::{Checks, Property, Violation};
+use super::{Checks, Property, Violation, violation_by};
 use crate::machine::state::{Asked, StateMachine};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -14,44 +14,45 @@ impl Checks {
         &mut self,
         node: &Node,
         state: &StateMachine,
-        broken: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
         let Some(last) = node.snapshot().map(|snapshot| snapshot.last) else { return };
-        let index = last.index;
-        let off = node.config().off;
-        let state = state.encode(off);
+        let disabled_rules = node.config().off;
+        let restored = state.encode(disabled_rules);
 
-        let claimed =
-            replay(index, off, &|it| self.snapshot_entry(node.id(), persistent(node), it));
-        if claimed != state {
+        // The state differs from that of the snapshot's own entries if an edit has erased it.
+        let unedited = replay(last.index, disabled_rules, &|index| {
+            self.snapshot_entry(node.id(), persistent(node), index)
+        });
+        if restored != unedited {
             self.has_diverged = true;
             self.on_erased(node.id(), last);
         }
 
-        let is_known = (1..=index.0).all(|it| self.committed_entry(Index(it)).is_some());
-        if is_known && replay(index, off, &|it| self.committed_entry(it)) != state {
+        let knows_all_entries =
+            (1..=last.index.0).all(|index| self.committed_entry(Index(index)).is_some());
+        if knows_all_entries
+            && restored != replay(last.index, disabled_rules, &|index| self.committed_entry(index))
+        {
             self.unhashed += 1;
-            let property = Property::StateMachineSafety;
-            broken.push(Violation {
-                property,
-                server: node.id(),
-                other: None,
-                term: node.current_term(),
-                index,
-            });
+            violations.push(violation_by(node, Property::StateMachineSafety, last.index));
         }
     }
 }
 
 /// The encoded state that the entries up to `last` give.
-fn replay(last: Index, off: RuleSet, entry_at: &dyn Fn(Index) -> Option<Entry>) -> Arc<[u8]> {
+fn replay(
+    last: Index,
+    disabled_rules: RuleSet,
+    entry_at: &dyn Fn(Index) -> Option<Entry>,
+) -> Arc<[u8]> {
     let mut machine = StateMachine::default();
     for index in (1..=last.0).map(Index) {
         if let Some(Entry { payload: Payload::Command(bytes), .. }) = entry_at(index)
-            && let Some(asked) = Asked::decode(&bytes)
+            && let Some(request) = Asked::decode(&bytes)
         {
-            machine.apply(index, &asked, off, &mut Vec::new());
+            machine.apply(index, &request, disabled_rules, &mut Vec::new());
         }
     }
-    machine.encode(off)
+    machine.encode(disabled_rules)
 }

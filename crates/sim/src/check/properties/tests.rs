@@ -4,8 +4,8 @@ use super::*;
 use crate::server::disk::Disk;
 use crate::server::state::{Running, Status};
 use alloc::vec;
+use raft::{Body, Entries, Message, Persistent, Timer};
 use raft::{Config, Effect, Entry, Input, LocalTime, LogPosition, Node, NodeSet, Output, Round};
-use raft::{Persistent, Timer};
 
 fn id(number: u8) -> NodeId {
     NodeId::new(number).expect("a server's number")
@@ -118,7 +118,9 @@ fn follower_in_term(term: u64) -> Summary {
 }
 
 fn between(before: Summary, after: Summary) -> Vec<Property> {
-    violated_between(&before, &after).map(|(property, _)| property).collect()
+    let mut violations = Vec::new();
+    check_transition(&before, &after, server(1, &[]).node(), &mut violations);
+    violations.iter().map(|violation| violation.property).collect()
 }
 
 #[test]

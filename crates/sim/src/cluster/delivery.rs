@@ -1,0 +1,91 @@
+//! The end of a message's flight: it is delivered, held for a frozen server, or lost.
+
+use crate::cluster::consequences::Consequences;
+use crate::cluster::refusal::Refusal;
+use crate::cluster::results::StepResults;
+use crate::cluster::state::{Cluster, are_connected};
+use crate::network::flight::MessageKind;
+use crate::network::message::{Fate, InFlight, MessageId};
+use raft::Input;
+
+impl Cluster {
+    /// Delivers a message to its receiver.
+    pub(crate) fn deliver(
+        &mut self,
+        id: MessageId,
+        consequences: &mut Consequences,
+    ) -> Result<(), Refusal> {
+        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        consequences.message = Some(flight.message.clone());
+
+        if self.running_mut(id.to).is_some() {
+            self.count_arrival(&flight);
+            if self.edits.has_changed(id) {
+                consequences.mark_as_edited();
+            }
+            if !self.recoveries.is_empty() && self.is_ignored_by_survivor(&flight.message) {
+                consequences.server = Some(id.to);
+                return Ok(());
+            }
+        }
+
+        let mut results = StepResults { note: self.notes.take(id), ..StepResults::default() };
+        self.step_server_with(id.to, Input::Receive(flight.message), &mut results, consequences);
+        Ok(())
+    }
+
+    /// Keeps a message until its frozen receiver resumes.
+    pub(crate) fn hold(
+        &mut self,
+        id: MessageId,
+        consequences: &mut Consequences,
+    ) -> Result<(), Refusal> {
+        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        consequences.message = Some(flight.message.clone());
+        self.queue.send(InFlight { fate: Fate::Waits, ..flight });
+        Ok(())
+    }
+
+    /// Drops the messages on links that no longer connect. Messages that wait for a frozen server
+    /// have left the network.
+    pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
+        let Self { partition, links, queue, .. } = self;
+        consequences.cut_off = queue.drop_all(&|flight| {
+            flight.fate != Fate::Waits
+                && !are_connected(partition, links, flight.id.from, flight.id.to)
+        });
+    }
+
+    /// Removes a message from the network without delivering it.
+    pub(crate) fn lose(
+        &mut self,
+        id: MessageId,
+        consequences: &mut Consequences,
+    ) -> Result<(), Refusal> {
+        let flight = self.queue.take(id).ok_or(Refusal::NoSuchMessage(id))?;
+        consequences.message = Some(flight.message);
+        Ok(())
+    }
+
+    /// Adds a delivered message to the statistics.
+    fn count_arrival(&mut self, flight: &InFlight) {
+        let id = flight.id;
+        let latency = self.now.since(flight.sent_at);
+        let now = self.now;
+
+        let Some(from) = self.slot(id.from) else { return };
+        if let Some(sender) = self.servers.get_mut(from) {
+            sender.tally.count_arrived(latency);
+        }
+
+        let Some(to) = self.slot(id.to) else { return };
+        if let Some(receiver) = self.servers.get_mut(to) {
+            receiver.tally.count_received(
+                MessageKind::from(&flight.message.body),
+                id.from,
+                latency,
+                now,
+            );
+        }
+    }
+}
