@@ -45,9 +45,7 @@ pub use explain::sentences::{
     shown, verb, why_not,
 };
 pub use format::complete::{Completion, complete};
-pub use format::parameters::{
-    Fresh, ParameterError, decoded, fresh, moment, parameters, unescaped,
-};
+pub use format::parameters::{Fresh, ParameterError, fresh, moment, parameters};
 pub use format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};
 pub use format::print::print;
 pub use format::tidy::tidy;
@@ -76,6 +74,7 @@ pub use open::{OpenError, OpenedRun, Run, open};
 pub use syntax::encoding::decode;
 pub use syntax::error::{Correction, ParseError};
 pub use syntax::limits;
+pub use syntax::percent::{decoded, unescaped};
 pub use syntax::profile::{Figure, Profile};
 pub use syntax::setting::{read as amount, say as say_amount};
 pub use syntax::value::span;

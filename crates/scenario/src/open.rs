@@ -4,7 +4,7 @@
 //! Editors, mail programs and chats change what they pass on: they encode signs, add quotation marks
 //! or a full stop, and break lines. What can still have only one meaning is read as that.
 
-use crate::format::parameters::{Fresh, ParameterError, parameters, unescaped};
+use crate::format::parameters::{Fresh, ParameterError, parameters};
 use crate::format::parse::{Mistakes, heads, parse_all, parse_built_in};
 use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
@@ -12,7 +12,8 @@ use crate::link::{self, LinkError, ShareLink};
 use crate::model::scenario::Scenario;
 use crate::syntax::encoding::decode;
 use crate::syntax::error::ParseError;
-use crate::syntax::words::is_unseen;
+use crate::syntax::percent::unescaped;
+use crate::syntax::words::is_invisible;
 use alloc::borrow::ToOwned;
 use alloc::boxed::Box;
 use alloc::format;
@@ -31,7 +32,7 @@ pub struct OpenedRun {
 /// The kinds of things that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Run {
-    /// Nothing was named: the cluster that greets.
+    /// The default cluster, if the input names no run.
     Greeting,
     /// A lesson, from its beginning.
     Lesson(&'static Lesson),
@@ -77,10 +78,7 @@ impl OpenError {
             Self::NoSuchLesson(name) => crate::say!(language, "no-such-lesson", name = name),
         }
     }
-}
-
-impl OpenError {
-    /// Every mistake by itself.
+    /// A sentence for each mistake.
     #[must_use]
     pub fn say_all(&self, language: Language) -> Vec<String> {
         match self {
@@ -104,15 +102,15 @@ impl From<ParseError> for OpenError {
 /// whole address with one of them after `#`.
 ///
 /// # Errors
-/// What is wrong with it.
+/// The input is none of these, or has mistakes.
 pub fn open(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
     open_with(bytes, parse_all)
 }
 
-/// The same for a player that has only the built-in Raft.
+/// Opens a run like [`open`], for a player that has only the built-in Raft.
 ///
 /// # Errors
-/// Also that the scenario has its own server.
+/// Those of [`open`], or the scenario has its own server.
 pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
     open_with(bytes, parse_built_in)
 }
@@ -142,52 +140,62 @@ fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
 }
 
 fn open_scenario(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
-    Ok(OpenedRun { run: scenario(text, parse)?, shown: Vec::new() })
+    Ok(OpenedRun { run: parse_scenario(text, parse)?, shown: Vec::new() })
 }
 
 /// Opens a fragment, or an address with one.
 fn open_address(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
-    let fragment = fragment(text.trim());
-    // The browser's own part, which names a passage of a page.
+    let fragment = fragment_of(text.trim());
+    // `:~:` starts a text fragment, which the browser adds to a link to a passage.
     let fragment = clean_fragment(fragment.split(":~:").next().unwrap_or_default());
 
-    if let Some(text) = fragment.strip_prefix(TEXT) {
-        let mut text = text;
-        let mut shown = Vec::new();
-        while let Some((before, word)) = text.rsplit_once(';').filter(|(_, word)| is_option(word)) {
-            shown.insert(0, word.to_owned());
-            text = before;
-        }
-
-        // One that was encoded as a whole has its spaces already.
-        let is_plain = text.contains(char::is_whitespace) && !text.contains("%20");
-        let text = if is_plain { text.replace("%25", "%") } else { unescaped(text) };
-        return Ok(OpenedRun { run: scenario(&text, parse)?, shown });
+    if let Some(encoded) = fragment.strip_prefix(SCENARIO_PREFIX) {
+        return open_inline_scenario(encoded, parse);
     }
 
     let fragment = fragment.replace("&amp;", "&");
     let (run, shown) = fragment.split_once(';').unwrap_or((&fragment, ""));
-    let shown = shown.split(';').filter(|word| !word.is_empty()).map(without_sentence).collect();
+    let shown = shown.split(';').filter(|word| !word.is_empty()).map(trim_view_option).collect();
     Ok(OpenedRun { run: run_of_fragment(run)?, shown })
+}
+
+/// Opens a percent-encoded scenario, which view options may follow.
+fn open_inline_scenario(mut text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
+    let mut shown = Vec::new();
+    while let Some((before, word)) = text.rsplit_once(';')
+        && is_view_option(word)
+    {
+        shown.insert(0, word.to_owned());
+        text = before;
+    }
+
+    // If the whole fragment was encoded, `clean_fragment` has decoded the text already.
+    let is_decoded = text.contains(char::is_whitespace) && !text.contains("%20");
+    let text = if is_decoded { text.replace("%25", "%") } else { unescaped(text) };
+    Ok(OpenedRun { run: parse_scenario(&text, parse)?, shown })
 }
 
 /// True if an address may end before this character. Mail programs and networks add parameters of their own, and
 /// Korean and Chinese leave no space after a link or its closing markup.
-fn ends_address(sign: char) -> bool {
-    matches!(sign, '?' | '&' | '*' | ')' | ']' | '>' | '"') || !sign.is_ascii()
+fn ends_address(character: char) -> bool {
+    matches!(character, '?' | '&' | '*' | ')' | ']' | '>' | '"') || !character.is_ascii()
 }
 
 /// A view option without the Korean or Chinese text that follows it. A pin may name a key in any script.
-fn without_sentence(word: &str) -> String {
-    let ascii = word.split_once(ends_address).map_or(word, |(before, _)| before);
-    if is_option(ascii) && !ascii.starts_with("pin.") { ascii } else { word }.to_owned()
+fn trim_view_option(word: &str) -> String {
+    match word.split_once(ends_address) {
+        Some((option, _)) if is_view_option(option) && !option.starts_with("pin.") => {
+            option.to_owned()
+        }
+        Some(_) | None => word.to_owned(),
+    }
 }
 
-/// Before a scenario's text in an address.
-const TEXT: &str = "scenario/";
+/// The prefix of a fragment that holds a scenario's text.
+const SCENARIO_PREFIX: &str = "scenario/";
 
 /// True if the word is a view option. A note can contain `;` too, so other words belong to the scenario.
-fn is_option(word: &str) -> bool {
+fn is_view_option(word: &str) -> bool {
     const NAMES: &str = "lab why logs client lesson roles settings network rules compare text status find log edit second-run";
     const PREFIXES: [&str; 6] = ["pin.", "edit.", "entry.", "step.", "site.", "span."];
 
@@ -201,7 +209,7 @@ fn is_option(word: &str) -> bool {
     NAMES.split(' ').any(|name| name == word)
         || PREFIXES.iter().any(|prefix| word.starts_with(prefix))
         || is_study_option(word)
-        || starts_with_server && !word.ends_with('.')
+        || (starts_with_server && !word.ends_with('.'))
 }
 
 /// True if the word is an option of the comparison over many runs, such as `seeds.1000`.
@@ -228,7 +236,7 @@ fn starts_with_keyword(line: &str, keyword: &str) -> bool {
     first.trim_end_matches(':').eq_ignore_ascii_case(keyword)
 }
 
-fn scenario(text: &str, parse: Parser) -> Result<Run, OpenError> {
+fn parse_scenario(text: &str, parse: Parser) -> Result<Run, OpenError> {
     match parse(text) {
         Ok(scenario) => Ok(Run::Scenario(Box::new(scenario))),
         Err(mistakes) => Err(OpenError::Scenario(Box::new(mistakes))),
@@ -236,7 +244,7 @@ fn scenario(text: &str, parse: Parser) -> Result<Run, OpenError> {
 }
 
 /// The fragment of an address: the text after `#`, empty if there is none.
-fn fragment(address: &str) -> &str {
+fn fragment_of(address: &str) -> &str {
     let is_address = address.contains("://");
     match address.split_once('#') {
         Some((_, fragment)) => fragment.trim_start_matches('#'),
@@ -251,23 +259,23 @@ fn clean_fragment(fragment: &str) -> String {
     let mut fragment = fragment.to_owned();
     // Some programs encode what was encoded already.
     for _ in 0..3 {
-        if fragment.starts_with(TEXT) || !fragment.contains('%') {
+        if fragment.starts_with(SCENARIO_PREFIX) || !fragment.contains('%') {
             break;
         }
         fragment = unescaped(&fragment);
     }
 
-    if fragment.starts_with(TEXT) {
+    if fragment.starts_with(SCENARIO_PREFIX) {
         return fragment;
     }
     fragment.trim_end_matches(is_trailing_punctuation).trim_start().to_owned()
 }
 
-fn is_trailing_punctuation(sign: char) -> bool {
-    sign.is_whitespace() || ".,;:!?)]>\"'”’»*…。，、；：！？）」』".contains(sign)
+fn is_trailing_punctuation(character: char) -> bool {
+    character.is_whitespace() || ".,;:!?)]>\"'”’»*…。，、；：！？）」』".contains(character)
 }
 
-/// The address of the lab with the cluster that greets.
+/// The fragment of the lab with the default cluster.
 const LAB: &str = "lab";
 
 /// Opens a fragment without its options: a lesson's name, parameters or a share link.
@@ -279,7 +287,9 @@ fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
         return Ok(Run::Lesson(lesson));
     }
 
-    if let Some((before, _)) = run.split_once(ends_address).filter(|(before, _)| !before.is_empty())
+    // The address may be followed by markup or by the rest of a sentence.
+    if let Some((before, _)) = run.split_once(ends_address)
+        && !before.is_empty()
         && let Ok(run @ (Run::Greeting | Run::Lesson(_) | Run::Link(_))) = run_of_fragment(before)
     {
         return Ok(run);
@@ -290,32 +300,39 @@ fn run_of_fragment(run: &str) -> Result<Run, OpenError> {
 
     if run.contains('=') {
         let fresh = parameters(run).or_else(|error| {
-            parameters(before_sentence(run)).map_err(|_| OpenError::Parameter(Box::new(error)))
+            parameters(trim_parameters(run)).map_err(|_| OpenError::Parameter(Box::new(error)))
         })?;
         return Ok(Run::Fresh(Box::new(fresh)));
     }
 
     // A mail program may have broken the line.
-    let link: String =
-        run.chars().filter(|sign| !sign.is_whitespace() && !is_unseen(*sign)).collect();
+    let link: String = run
+        .chars()
+        .filter(|character| !character.is_whitespace() && !is_invisible(*character))
+        .collect();
     let link = link::decode(&link).or_else(|error| restore_last_character(&link, error));
     link.map(|link| Run::Link(Box::new(link))).map_err(OpenError::Link)
 }
 
 /// Parameters without the sentence that follows them. A rest with a digit or `=` may be a part of them, and stays.
-fn before_sentence(run: &str) -> &str {
-    let end = run.find(|sign| sign != '&' && ends_address(sign)).unwrap_or(run.len());
+fn trim_parameters(run: &str) -> &str {
+    let end =
+        run.find(|character| character != '&' && ends_address(character)).unwrap_or(run.len());
     let (before, rest) = run.split_at(end);
-    if rest.contains(|sign: char| sign == '=' || sign.is_ascii_digit()) { run } else { before }
+    if rest.contains(|character: char| character == '=' || character.is_ascii_digit()) {
+        run
+    } else {
+        before
+    }
 }
 
 /// Restores a last `_` or `-` that chats and Markdown cut off a link, if the checksum then fits.
-fn restore_last_character(cut: &str, error: LinkError) -> Result<ShareLink, LinkError> {
+fn restore_last_character(link: &str, error: LinkError) -> Result<ShareLink, LinkError> {
     let may_be_cut =
         matches!(error, LinkError::NotBase64 { .. } | LinkError::Truncated | LinkError::Typo);
     if !may_be_cut {
         return Err(error);
     }
     let mut endings = ["_", "-", "__"].into_iter();
-    endings.find_map(|lost| link::decode(&[cut, lost].concat()).ok()).ok_or(error)
+    endings.find_map(|ending| link::decode(&[link, ending].concat()).ok()).ok_or(error)
 }

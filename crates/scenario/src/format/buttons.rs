@@ -1,6 +1,6 @@
 //! The `button` and `do` lines of a goal.
 
-use crate::format::reading::{add_text, language, too_many_error};
+use crate::format::reading::{add_text, read_language, too_many_error};
 use crate::language::phrase::phrase;
 use crate::language::text::Text;
 use crate::model::button::Button;
@@ -24,7 +24,7 @@ struct Draft {
     button: Button,
     /// True if a `do` line follows the label, even one with a mistake.
     has_action: bool,
-    /// An error at the start of its line.
+    /// An error that points at the `button` line, for problems that only later lines reveal.
     error: ParseError,
 }
 
@@ -34,14 +34,16 @@ impl ButtonReader {
     }
 
     /// Reads a new label, or the last one in another language.
-    pub(crate) fn label(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+    pub(crate) fn read_label(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let error = words.error(words.beginning().peek(), phrase!("wants-do"));
-        let language = language(&mut words);
+        let language = read_language(&mut words);
+
         if let Some(last) = self.drafts.last_mut()
             && last.button.label.get(language).is_none()
         {
             return add_text(&mut last.button.label, language, &words);
         }
+
         if self.drafts.len() == MAX_BUTTONS {
             return Err(too_many_error(&words, phrase!("wants-buttons", most = MAX_BUTTONS)));
         }
@@ -55,7 +57,7 @@ impl ButtonReader {
     }
 
     /// Adds the actions of a `do` line to the last button.
-    pub(crate) fn add(
+    pub(crate) fn add_actions(
         &mut self,
         words: &Words<'_>,
         acts: Result<Vec<Act>, ParseError>,
@@ -72,6 +74,7 @@ impl ButtonReader {
         if draft.button.acts.len() + acts.len() > MAX_BUTTON_ACTS {
             return Err(too_many_error(words, phrase!("wants-acts", most = MAX_BUTTON_ACTS)));
         }
+
         draft.button.acts.extend(acts);
         Ok(())
     }
@@ -80,9 +83,8 @@ impl ButtonReader {
     pub(crate) fn finish(self, scenario: &mut Scenario) -> Vec<ParseError> {
         let mut errors = Vec::new();
         let teaching = &mut scenario.teaching;
-        let Some((first, goal)) = self.drafts.first().zip(teaching.goals.last()) else {
-            return errors;
-        };
+        let Some(first) = self.drafts.first() else { return errors };
+        let Some(goal) = teaching.goals.last() else { return errors };
 
         let error = first.error.clone();
         if teaching.goals.len() > 1 {

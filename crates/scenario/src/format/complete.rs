@@ -18,57 +18,57 @@ pub struct Completion {
     pub means: String,
 }
 
-/// The possible endings of the last word of `line`. None if no row determines the next word, or if
+/// The words that could complete the last word of `line`. Empty if no row determines the next word, or if
 /// the word is complete.
 #[must_use]
 pub fn complete(line: &str, language: Language) -> Vec<Completion> {
     let start = line.rfind(char::is_whitespace).map_or(0, |space| space + 1);
     let before: Vec<&str> = line[..start].split_whitespace().collect();
 
-    let mut found = match before.as_slice() {
-        [] => heads().map(|word| Completion { word, means: String::new() }).collect(),
+    let mut completions = match before.as_slice() {
+        [] => keywords(heads()),
         ["step" | "do"] | ["at", _] | ["at", _, "after", _] => verbs(language),
         ["at", _, "set"] | ["step" | "do", "set"] => settings(&[], true, language),
         ["at", _, "set", head] | ["step" | "do", "set", head] => settings(&[head], true, language),
         ["compare"] => settings(&[], false, language),
         ["compare", head] if *head != "profile" => settings(&[head], false, language),
-        ["profile"] | ["compare", "profile"] => Profile::ALL
-            .iter()
-            .map(|it| Completion { word: it.id, means: language.part("profile", it.id, 0).into() })
-            .collect(),
+        ["profile"] | ["compare", "profile"] => {
+            Profile::ALL.iter().map(|profile| described("profile", profile.id, language)).collect()
+        }
         ["pin", ..] => {
-            let names = Variable::ALL.iter().map(|it| it.name()).chain(["reply", "none"]);
-            names.map(|word| Completion { word, means: String::new() }).collect()
+            keywords(Variable::ALL.iter().map(|variable| variable.name()).chain(["reply", "none"]))
         }
         ["rules", "off", ..]
         | ["compare", "rules", "off", ..]
         | ["at", _, "set", "rules", "off", ..] => {
-            let rules = Rule::ALL.iter().filter(|it| it.can_be_off());
-            rules
-                .map(|it| Completion {
-                    word: it.id(),
-                    means: language.part("keeps", it.id(), 0).into(),
-                })
-                .collect()
+            let rules = Rule::ALL.iter().filter(|rule| rule.can_be_off());
+            rules.map(|rule| described("keeps", rule.id(), language)).collect()
         }
         ["expect", "always"] => {
-            let mut found = alloc::vec![Completion { word: "all", means: String::new() }];
+            let mut completions = keywords(["all"]);
             for property in Property::ALL {
-                let word = property.id();
-                found.push(Completion { word, means: language.part("property", word, 0).into() });
+                completions.push(described("property", property.id(), language));
             }
-            found
+            completions
         }
-        ["expect"] => {
-            ["at", "finally", "always"].map(|word| Completion { word, means: String::new() }).into()
-        }
+        ["expect"] => keywords(["at", "finally", "always"]),
         [head] => settings(&[head], false, language),
         _ => Vec::new(),
     };
 
     let word = &line[start..];
-    found.retain(|one| one.word.starts_with(word) && one.word != word);
-    found
+    completions.retain(|completion| completion.word.starts_with(word) && completion.word != word);
+    completions
+}
+
+/// Completions without a description.
+fn keywords(words: impl IntoIterator<Item = &'static str>) -> Vec<Completion> {
+    words.into_iter().map(|word| Completion { word, means: String::new() }).collect()
+}
+
+/// A completion with the text `TABLE.WORD` of the language files as its description.
+fn described(table: &str, word: &'static str, language: Language) -> Completion {
+    Completion { word, means: language.part(table, word, 0).into() }
 }
 
 fn verbs(language: Language) -> Vec<Completion> {
@@ -81,10 +81,12 @@ fn verbs(language: Language) -> Vec<Completion> {
     verbs
 }
 
-/// The next word of the names of settings that begin so.
-fn settings(prefix: &[&str], live: bool, language: Language) -> Vec<Completion> {
-    let mut found: Vec<Completion> = Vec::new();
-    for setting in Setting::ALL.iter().filter(|one| !live || one.change == Mutability::Live) {
+/// The word after `prefix` in the name of each setting that starts with it.
+fn settings(prefix: &[&str], only_live: bool, language: Language) -> Vec<Completion> {
+    let mut completions: Vec<Completion> = Vec::new();
+    for setting in
+        Setting::ALL.iter().filter(|setting| !only_live || setting.change == Mutability::Live)
+    {
         let mut words = setting.name.split(' ');
         let has_prefix = prefix.iter().all(|word| words.next() == Some(*word));
         if !has_prefix {
@@ -95,9 +97,9 @@ fn settings(prefix: &[&str], live: bool, language: Language) -> Vec<Completion> 
         // A word that several settings begin with means none of them.
         let is_whole = words.next().is_none();
         let means = if is_whole { language.part("setting", &setting.id(), 1) } else { "" };
-        if found.iter().all(|one| one.word != word) {
-            found.push(Completion { word, means: means.into() });
+        if completions.iter().all(|completion| completion.word != word) {
+            completions.push(Completion { word, means: means.into() });
         }
     }
-    found
+    completions
 }

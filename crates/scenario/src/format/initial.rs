@@ -75,29 +75,18 @@ impl InitialReader {
         kind: InitialLine,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
-        let row = self.server(kind, &mut words)?;
+        let row = self.read_server(kind, &mut words)?;
         match kind {
             InitialLine::Log if words.take(UNKNOWN) || words.take("?") => row.is_unknown = true,
-            InitialLine::Log => {
-                while let Some(word) = words.item() {
-                    if row.entries.len() == InitialLogs::MAX_ENTRIES {
-                        let error = words.error(
-                            Some(word),
-                            phrase!("wants-entries", most = InitialLogs::MAX_ENTRIES),
-                        );
-                        return Err(error.with_found(phrase!("found-more")));
-                    }
-                    row.entries.push(entry(&words, word)?);
-                }
-            }
-            InitialLine::Term => row.term = Some(words.value(&a_term(0), value::number)?),
-            InitialLine::Commit => row.commit_index = log_index(&mut words)?,
+            InitialLine::Log => read_entries(&mut words, row)?,
+            InitialLine::Term => row.term = Some(words.value(&expected_term(0), value::number)?),
+            InitialLine::Commit => row.commit_index = read_log_index(&mut words)?,
             InitialLine::Leader => row.is_leader = true,
-            InitialLine::Next => row.next_index = Some(log_index(&mut words)?),
+            InitialLine::Next => row.next_index = Some(read_log_index(&mut words)?),
             InitialLine::Down => {
                 row.is_down = true;
                 while words.clone().item().is_some() {
-                    self.server(kind, &mut words)?.is_down = true;
+                    self.read_server(kind, &mut words)?.is_down = true;
                 }
             }
             InitialLine::Label => {
@@ -113,8 +102,8 @@ impl InitialReader {
         words.end()
     }
 
-    /// Reads a server, and returns its row.
-    fn server(
+    /// Reads a server, records that it has a line of this kind, and returns its row.
+    fn read_server(
         &mut self,
         kind: InitialLine,
         words: &mut Words<'_>,
@@ -122,9 +111,10 @@ impl InitialReader {
         let word = words.label();
         let servers = NodeSet::first(InitialLogs::MAX_SERVERS as u8);
         let error = words.error(word, verb::a_server(servers));
-        let id = word.and_then(|it| value::server(it.text)).filter(|id| servers.contains(*id));
-        let id = id.ok_or_else(|| error.clone())?;
+        let id = word.and_then(|word| value::server(word.text));
+        let Some(id) = id.filter(|id| servers.contains(*id)) else { return Err(error) };
 
+        // Each server has one line of a kind, and the whole cluster has one `leader` line.
         let is_leader = kind == InitialLine::Leader;
         if self.given.iter().any(|line| line.kind == kind && (line.server == id || is_leader)) {
             let head = HEADS.iter().find(|(_, other)| *other == kind).map_or("", |(head, _)| head);
@@ -192,22 +182,35 @@ impl InitialReader {
     }
 }
 
-fn a_term(least: u8) -> Phrase {
+fn expected_term(least: u8) -> Phrase {
     phrase!("wants-term", least = least, most = u8::MAX)
 }
 
-/// `3`, or `3:x=1` with a command.
-fn entry(words: &Words<'_>, word: Word<'_>) -> Result<(u8, String), ParseError> {
-    let (term, command) =
-        word.text.split_once(':').map_or((word.text, None), |it| (it.0, Some(it.1)));
-    let term = value::number::<u8>(term)
-        .filter(|it| 0 < *it)
-        .ok_or_else(|| words.error(Some(word), a_term(1)))?;
-    if command.is_some_and(|it| !InitialRow::is_command(it)) {
-        return Err(words
-            .error(Some(word), phrase!("wants-entry-command", most = InitialRow::MAX_TEXT_BYTES)));
+/// Reads the rest of a `log` line into a server's row.
+fn read_entries(words: &mut Words<'_>, row: &mut InitialRow) -> Result<(), ParseError> {
+    while let Some(word) = words.item() {
+        if row.entries.len() == InitialLogs::MAX_ENTRIES {
+            let expected = phrase!("wants-entries", most = InitialLogs::MAX_ENTRIES);
+            return Err(words.error(Some(word), expected).with_found(phrase!("found-more")));
+        }
+        row.entries.push(parse_entry(words, word)?);
     }
-    Ok((term, command.unwrap_or_default().into()))
+    Ok(())
+}
+
+/// The term and the command of an entry: `3`, or `3:x=1`.
+fn parse_entry(words: &Words<'_>, word: Word<'_>) -> Result<(u8, String), ParseError> {
+    let (term, command) = word.text.split_once(':').unwrap_or((word.text, ""));
+    let Some(term @ 1..) = value::number::<u8>(term) else {
+        return Err(words.error(Some(word), expected_term(1)));
+    };
+
+    let has_command = word.text.contains(':');
+    if has_command && !InitialRow::is_command(command) {
+        let expected = phrase!("wants-entry-command", most = InitialRow::MAX_TEXT_BYTES);
+        return Err(words.error(Some(word), expected));
+    }
+    Ok((term, command.into()))
 }
 
 /// Writes the lines of the servers that have an initial state.
@@ -248,6 +251,6 @@ fn printed_entry((term, command): &(u8, String)) -> String {
     if command.is_empty() { format!(" {term}") } else { format!(" {term}:{command}") }
 }
 
-fn log_index(words: &mut Words<'_>) -> Result<u8, ParseError> {
+fn read_log_index(words: &mut Words<'_>) -> Result<u8, ParseError> {
     words.value(&phrase!("wants-log-index"), value::number)
 }

@@ -1,6 +1,8 @@
 //! The lines that only lessons have: their description, questions and goals.
 
-use crate::format::reading::{add_text, duplicate_error, insert_by_line, language, too_many_error};
+use crate::format::reading::{
+    add_text, duplicate_error, insert_by_line, read_language, too_many_error,
+};
 use crate::language::phrase::phrase;
 use crate::language::text::Text;
 use crate::model::aim;
@@ -35,7 +37,7 @@ pub(crate) enum LessonLine {
     Pin,
 }
 
-/// The first words of the lines that describe a lesson. They stand before its course.
+/// The keywords of the lines that describe a lesson. They come before the first timed line.
 pub(crate) const DESCRIPTION: [(&str, LessonLine); 4] = [
     ("about", LessonLine::About),
     ("minutes", LessonLine::Minutes),
@@ -43,8 +45,8 @@ pub(crate) const DESCRIPTION: [(&str, LessonLine); 4] = [
     ("compare", LessonLine::Compare),
 ];
 
-/// The first words of the lines in its course.
-pub(crate) const COURSE: [(&str, LessonLine); 8] = [
+/// The keywords of the lines that belong to a moment.
+pub(crate) const TIMED: [(&str, LessonLine); 8] = [
     ("ask", LessonLine::Ask),
     ("right", LessonLine::Answer(true)),
     ("wrong", LessonLine::Answer(false)),
@@ -86,9 +88,10 @@ impl LessonReader {
         moment: Moment,
         servers: NodeSet,
     ) -> Result<(), ParseError> {
-        let read = self.parse_line(kind, words, moment, servers);
-        // A line with a mistake is not missing too.
-        let missing = match kind {
+        let result = self.parse_line(kind, words, moment, servers);
+
+        // An answer or a condition with a mistake is not also reported as missing.
+        let missing_error = match kind {
             LessonLine::Answer(_) => self.missing_answer_errors.last_mut(),
             LessonLine::When => self.missing_when_errors.last_mut(),
             LessonLine::About
@@ -101,10 +104,12 @@ impl LessonReader {
             | LessonLine::Mark
             | LessonLine::Pin => None,
         };
-        if let (Err(_), Some(missing)) = (&read, missing) {
-            *missing = None;
+        if result.is_err()
+            && let Some(error) = missing_error
+        {
+            *error = None;
         }
-        read
+        result
     }
 
     fn parse_line(
@@ -116,10 +121,10 @@ impl LessonReader {
     ) -> Result<(), ParseError> {
         match kind {
             LessonLine::About => {
-                let language = language(&mut words);
+                let language = read_language(&mut words);
                 add_text(&mut self.teaching.about, language, &words)
             }
-            LessonLine::Minutes => self.minutes(words),
+            LessonLine::Minutes => self.read_minutes(words),
             LessonLine::See => {
                 if !self.teaching.section.is_empty() {
                     return Err(duplicate_error(&words, "see"));
@@ -136,26 +141,10 @@ impl LessonReader {
                 self.teaching.comparison = Some(Comparison::parse(&mut words)?);
                 Ok(())
             }
-            LessonLine::Ask => self.ask(words, moment),
-            LessonLine::Answer(is_right) => self.answer(&words, moment, is_right, servers),
-            LessonLine::Goal => self.goal(words, moment),
-            LessonLine::Mark | LessonLine::Pin => loop {
-                let marks = &mut self.teaching.marks;
-                if kind == LessonLine::Pin {
-                    marks.push((moment, Marked::Pin(Pin::parse(&mut words, servers)?)));
-                } else {
-                    // The canonical text has a note's marks before its pins.
-                    let pins = marks
-                        .iter()
-                        .rev()
-                        .take_while(|(at, mark)| *at == moment && matches!(mark, Marked::Pin(_)));
-                    let place = marks.len() - pins.count();
-                    marks.insert(place, (moment, Marked::parse(&mut words, servers)?));
-                }
-                if words.clone().item().is_none() {
-                    return Ok(());
-                }
-            },
+            LessonLine::Ask => self.read_question(words, moment),
+            LessonLine::Answer(is_right) => self.read_answers(&words, moment, is_right, servers),
+            LessonLine::Goal => self.read_goal(words, moment),
+            LessonLine::Mark | LessonLine::Pin => self.read_marks(kind, words, moment, servers),
             LessonLine::When => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
                 if goal.aims.len() == MAX_ANSWERS {
@@ -166,13 +155,41 @@ impl LessonReader {
             }
             LessonLine::Then => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
-                let language = language(&mut words);
+                let language = read_language(&mut words);
                 add_text(&mut goal.reason, language, &words)
             }
         }
     }
 
-    /// An error unless a goal stands at this moment.
+    /// Reads the items of a `mark` or `pin` line, of which there is at least one.
+    fn read_marks(
+        &mut self,
+        kind: LessonLine,
+        mut words: Words<'_>,
+        moment: Moment,
+        servers: NodeSet,
+    ) -> Result<(), ParseError> {
+        let marks = &mut self.teaching.marks;
+        loop {
+            if kind == LessonLine::Pin {
+                marks.push((moment, Marked::Pin(Pin::parse(&mut words, servers)?)));
+            } else {
+                // The canonical text has a note's marks before its pins.
+                let pins = marks
+                    .iter()
+                    .rev()
+                    .take_while(|(at, mark)| *at == moment && matches!(mark, Marked::Pin(_)));
+                let position = marks.len() - pins.count();
+                marks.insert(position, (moment, Marked::parse(&mut words, servers)?));
+            }
+
+            if words.clone().item().is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Fails unless there is a goal at this moment.
     pub(crate) fn require_goal(
         &mut self,
         words: &Words<'_>,
@@ -182,10 +199,11 @@ impl LessonReader {
         Ok(())
     }
 
-    fn minutes(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        if 0 < self.teaching.minutes {
+    fn read_minutes(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        if self.teaching.minutes > 0 {
             return Err(duplicate_error(&words, "minutes"));
         }
+
         let expected = phrase!("wants-number-within", least = 1, most = MAX_MINUTES);
         self.teaching.minutes = words.value(&expected, |word| {
             value::number(word).filter(|minutes| (1..=MAX_MINUTES).contains(minutes))
@@ -193,33 +211,40 @@ impl LessonReader {
         words.end()
     }
 
-    /// A question, or more of its text.
-    fn ask(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
+    /// Reads an `ask` line, which starts this moment's question or continues its text.
+    fn read_question(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
         let error = words.error(words.beginning().peek(), phrase!("wants-answers"));
-        let language = language(&mut words);
+        let language = read_language(&mut words);
         let questions = &mut self.teaching.questions;
+
         if questions.last().is_none_or(|last| last.moment != moment) {
             questions.push(Question { moment, text: Text::default(), answers: Vec::new() });
             self.missing_answer_errors.push(Some(error.with_found(phrase!("found-none"))));
         }
-        questions.last_mut().map_or(Ok(()), |it| add_text(&mut it.text, language, &words))
+
+        let Some(question) = questions.last_mut() else { return Ok(()) };
+        add_text(&mut question.text, language, &words)
     }
 
-    fn goal(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
+    /// Reads a `goal` line, which starts this moment's goal or continues its text.
+    fn read_goal(&mut self, mut words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
         let error = words.error(words.beginning().peek(), phrase!("wants-when"));
-        let language = language(&mut words);
+        let language = read_language(&mut words);
         let goals = &mut self.teaching.goals;
+
         if goals.last().is_none_or(|last| last.moment != moment) {
             let text = Text::default();
             let reason = Text::default();
             goals.push(Goal { moment, text, aims: Vec::new(), reason });
             self.missing_when_errors.push(Some(error.with_found(phrase!("found-none"))));
         }
-        goals.last_mut().map_or(Ok(()), |it| add_text(&mut it.text, language, &words))
+
+        let Some(goal) = goals.last_mut() else { return Ok(()) };
+        add_text(&mut goal.text, language, &words)
     }
 
-    /// One or several answers: servers, numbers, yes or no, or else one phrase.
-    fn answer(
+    /// Reads a `right` or `wrong` line: servers, numbers, yes or no, or else one phrase.
+    fn read_answers(
         &mut self,
         words: &Words<'_>,
         moment: Moment,
@@ -237,6 +262,7 @@ impl LessonReader {
         if one_word_answers.is_empty() {
             add_phrase_answer(answers, words, is_right)?;
         }
+
         for choice in one_word_answers {
             if answers.iter().any(|answer| answer.choice == choice) {
                 return Err(words.error(words.peek(), phrase!("wants-answer-once")));
@@ -248,11 +274,12 @@ impl LessonReader {
         }
 
         // Servers and numbers have an order of their own; phrases have the author's.
-        sim::ascend(answers, |answer| rank(&answer.choice));
+        sim::ascend(answers, |answer| sort_key(&answer.choice));
         Ok(())
     }
 
-    /// All that was read. Questions without answers and goals without facts are mistakes.
+    /// Returns the lesson, and adds a mistake for each question that lacks a right or a wrong answer, and for each
+    /// goal without a `when` line.
     pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> Teaching {
         let Self { teaching, missing_answer_errors, missing_when_errors } = self;
         for (question, error) in teaching.questions.iter().zip(missing_answer_errors) {
@@ -286,7 +313,7 @@ fn current_goal<'a>(
     goal.ok_or_else(|| words.error(words.beginning().peek(), phrase!("wants-goal")))
 }
 
-/// The answers of a line if all its words are servers, numbers, yes or no; none of a phrase.
+/// The answers of a line whose words are all servers, numbers, yes or no. Empty for a phrase.
 fn one_word_answers(words: &Words<'_>, servers: NodeSet) -> Result<Vec<Choice>, ParseError> {
     let mut ahead = words.clone();
     let mut found = Vec::new();
@@ -309,28 +336,30 @@ fn one_word_answers(words: &Words<'_>, servers: NodeSet) -> Result<Vec<Choice>, 
     Ok(found)
 }
 
-/// Adds a phrase, or says the last one in one more language.
+/// Adds a phrase as a new answer, or as the last answer's text in another language.
 fn add_phrase_answer(
     answers: &mut Vec<Answer>,
     words: &Words<'_>,
     is_right: bool,
 ) -> Result<(), ParseError> {
     let mut words = words.clone();
-    let language = language(&mut words);
-    if let Some(Answer { choice: Choice::Phrase(text), is_right: last }) = answers.last_mut()
-        && *last == is_right
+    let language = read_language(&mut words);
+    if let Some(Answer { choice: Choice::Phrase(text), is_right: is_last_right }) =
+        answers.last_mut()
+        && *is_last_right == is_right
         && text.get(language).is_none()
     {
         return add_text(text, language, &words);
     }
+
     let mut text = Text::default();
     add_text(&mut text, language, &words)?;
     answers.push(Answer { choice: Choice::Phrase(text), is_right });
     Ok(())
 }
 
-/// The place of a kind of answers, and the place in it.
-const fn rank(choice: &Choice) -> (u8, u64) {
+/// Orders answers by their kind, and then by their value.
+const fn sort_key(choice: &Choice) -> (u8, u64) {
     match choice {
         Choice::Server(server) => (0, server.number() as u64),
         Choice::Number(number) => (1, *number),

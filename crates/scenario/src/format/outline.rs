@@ -11,34 +11,40 @@ use sim::Time;
 pub struct Outline {
     /// The line of each action.
     pub acts: Vec<u32>,
-    /// The lines that are about a time; none stands for the end of the run.
+    /// The number and the time of each line that has one. The time is none for the end of the run.
     times: Vec<(u32, Option<Time>)>,
 }
 
 impl Outline {
-    /// Adds a line that has just been read. `acts` is the number of actions before it.
+    /// Adds a line that has just been read.
     pub(super) fn add(
         &mut self,
         words: &Words<'_>,
         moment: Option<Moment>,
         scenario: &Scenario,
-        acts: usize,
+        acts_before: usize,
     ) {
         let line = words.line();
-        self.acts.extend((acts..scenario.script.acts.len()).map(|_| line));
-        match scenario.expects.last().filter(|it| it.line.0 == line) {
-            Some(expect) => self.times.push((line, expect.claim.at())),
-            None if words.clone().take("end") => self.times.push((line, None)),
-            None if words.peek().is_some() => {
-                self.times.extend(moment.map(|it| (line, Some(it.at))))
-            }
-            None => {}
+        for _ in acts_before..scenario.script.acts.len() {
+            self.acts.push(line);
+        }
+
+        let is_blank = words.peek().is_none();
+        if let Some(expect) = scenario.expects.last()
+            && expect.line.0 == line
+        {
+            self.times.push((line, expect.claim.at()));
+        } else if words.clone().take("end") {
+            self.times.push((line, None));
+        } else if !is_blank && let Some(moment) = moment {
+            self.times.push((line, Some(moment.at)));
         }
     }
 
     /// The time that a line is about, in a run with this end. None for a setting, a comment or an empty line.
     #[must_use]
     pub fn time_of(&self, line: u32, end: Time) -> Option<Time> {
-        self.times.iter().find(|it| it.0 == line).map(|it| it.1.unwrap_or(end))
+        let (_, time) = self.times.iter().find(|(number, _)| *number == line)?;
+        Some(time.unwrap_or(end))
     }
 }

@@ -1,6 +1,6 @@
 //! A fresh cluster as the parameters of an address: `servers=3&seed=7&profile=etcd&network.loss=5%&at=2s`.
 //!
-//! Invariant: a parameter is a line of a scenario, and none that a scenario would not take there.
+//! Invariant: a parameter is valid only if it is a valid line of a scenario.
 
 use crate::format::parse::{TEXT_VERSION, parse};
 use crate::language::Language;
@@ -8,6 +8,7 @@ use crate::language::phrase::{Mismatch, Phrase, phrase};
 use crate::model::expect::time;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::LONGEST_LINK;
+use crate::syntax::percent::decoded;
 use crate::syntax::words::Words;
 use alloc::boxed::Box;
 use alloc::format;
@@ -64,16 +65,21 @@ impl ParameterError {
 /// Reads the parameters of an address.
 ///
 /// # Errors
-/// The first that cannot be.
+/// The first invalid parameter.
 pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
-    if LONGEST_LINK < text.len() {
+    if text.len() > LONGEST_LINK {
         let expected = phrase!("wants-text", most = LONGEST_LINK);
         return Err(mismatch_error("", expected, phrase!("found-bytes", count = text.len())));
     }
+
     let mut pairs = Vec::new();
-    for one in text.split('&').filter(|one| !one.is_empty()) {
-        let Some((name, value)) = one.split_once('=') else {
-            return Err(mismatch_error(one, phrase!("wants-pair"), ParseError::quote(one)));
+    for parameter in text.split('&').filter(|parameter| !parameter.is_empty()) {
+        let Some((name, value)) = parameter.split_once('=') else {
+            return Err(mismatch_error(
+                parameter,
+                phrase!("wants-pair"),
+                ParseError::quote(parameter),
+            ));
         };
         pairs.push((decoded(name).replace('.', " "), decoded(value)));
     }
@@ -83,9 +89,9 @@ pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
 /// A fresh cluster of these names and values.
 ///
 /// # Errors
-/// The first of them that cannot be.
+/// The first invalid parameter.
 pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
-    let first = format!("raft-scenario {TEXT_VERSION}\n");
+    let header = format!("raft-scenario {TEXT_VERSION}\n");
     let mut lines = Vec::new();
     let mut at = Time::ZERO;
     let mut seen = Vec::new();
@@ -100,7 +106,8 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
                 phrase!("found-second"),
             ));
         }
-        // A line that holds another would be more than a parameter.
+
+        // A line break would smuggle a second line into the scenario.
         if value.chars().any(char::is_control) {
             return Err(mismatch_error(
                 &shown,
@@ -124,8 +131,10 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
                 ParseError::quote(&name),
             ));
         }
+
+        // Each line is first parsed alone, so that an error names its parameter.
         let line = format!("{name} {value}\n");
-        parse(&format!("{first}{line}")).map_err(|error| from_parse_error(&shown, error))?;
+        parse(&format!("{header}{line}")).map_err(|error| from_parse_error(&shown, error))?;
 
         // Other parameters override those of a profile.
         if name == "profile" {
@@ -137,7 +146,7 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
     }
 
     // Parameters that are valid alone may contradict each other.
-    let all = format!("{first}{}", lines.concat());
+    let all = format!("{header}{}", lines.concat());
     let scenario =
         parse(&all).map_err(|error| from_parse_error(lines.concat().trim_end(), error))?;
     Ok(Fresh { script: scenario.script, at })
@@ -146,11 +155,12 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
 /// A moment, as a scenario writes it: `1.6s`, `400ms`.
 ///
 /// # Errors
-/// That it is none, and what one is.
+/// The text is not a single time with a unit.
 pub fn moment(text: &str) -> Result<Time, ParseError> {
     let mut words = Words::new(1, text);
     let at = time(&mut words)?;
-    words.end().map(|()| at)
+    words.end()?;
+    Ok(at)
 }
 
 fn from_parse_error(parameter: &str, error: ParseError) -> ParameterError {
@@ -159,42 +169,6 @@ fn from_parse_error(parameter: &str, error: ParseError) -> ParameterError {
 
 fn mismatch_error(parameter: &str, expected: Phrase, found: Phrase) -> ParameterError {
     ParameterError::new(parameter, Mismatch { expected, found, hint: None })
-}
-
-/// A part of a query with its spaces, which are `+` there, and its `%xx`.
-#[must_use]
-pub fn decoded(text: &str) -> String {
-    unescaped(&text.replace('+', " "))
-}
-
-/// Text with its `%xx` decoded. Anything else stays unchanged.
-#[must_use]
-pub fn unescaped(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        rest = after;
-        match (first, after) {
-            (b'%', [high, low, after @ ..]) => match (hex(*high), hex(*low)) {
-                (Some(high), Some(low)) => {
-                    bytes.push(high << 4 | low);
-                    rest = after;
-                }
-                _ => bytes.push(b'%'),
-            },
-            (byte, _) => bytes.push(*byte),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-const fn hex(byte: u8) -> Option<u8> {
-    match byte {
-        b'0'..=b'9' => Some(byte - b'0'),
-        b'a'..=b'f' => Some(byte - b'a' + 10),
-        b'A'..=b'F' => Some(byte - b'A' + 10),
-        _ => None,
-    }
 }
 
 #[cfg(test)]

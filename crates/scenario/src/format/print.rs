@@ -25,20 +25,20 @@ pub fn print(scenario: &Scenario) -> String {
 }
 
 /// The width at which a note continues on another line. A character outside ASCII counts as two.
-const WIDTH: usize = 96;
+const MAX_WIDTH: usize = 96;
 
 impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "raft-scenario {TEXT_VERSION}")?;
         for language in Language::ALL.iter().copied() {
             if let Some(text) = self.title.get(language) {
-                line(f, "title", language, text)?;
+                write_line(f, "title", language, text)?;
             }
         }
 
-        description(&self.teaching, f)?;
-        settings(self, f)?;
-        actions_and_notes(self, f)?;
+        write_description(&self.teaching, f)?;
+        write_settings(self, f)?;
+        write_actions_and_notes(self, f)?;
 
         if !self.expects.is_empty() {
             writeln!(f)?;
@@ -58,19 +58,19 @@ impl fmt::Display for Scenario {
 }
 
 /// The lines that a list of lessons shows.
-fn description(teaching: &Teaching, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    wrapped(f, "about", &teaching.about)?;
-    if 0 < teaching.minutes {
+fn write_description(teaching: &Teaching, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    write_wrapped(f, "about", &teaching.about)?;
+    if teaching.minutes > 0 {
         writeln!(f, "minutes {}", teaching.minutes)?;
     }
     if !teaching.section.is_empty() {
-        line(f, "see", Language::ENGLISH, &teaching.section)?;
+        write_line(f, "see", Language::ENGLISH, &teaching.section)?;
     }
     Ok(())
 }
 
-/// The settings that are not as usual, the seed, and the run beside this one.
-fn settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+/// The servers, the seed, the settings that differ from their defaults, the initial state and the comparison.
+fn write_settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let settings = &scenario.script.settings;
     writeln!(f, "servers {}", settings.servers)?;
     writeln!(f, "seed {}", scenario.script.seed)?;
@@ -90,14 +90,15 @@ fn settings(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
 }
 
 /// Actions and notes, ordered by moment. A note follows the actions of its moment.
-fn actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut acts = scenario.script.acts.iter().enumerate().peekable();
+    // Actions that together affect a whole site are folded into one line.
     let folds = site_folds(&scenario.script, 0..usize::MAX);
     let mut folds = folds.iter().filter(|(_, fold)| fold.is_whole).peekable();
     let mut notes = scenario.notes.iter().peekable();
 
     // A note has no time of its own: the parser gives it the moment of the last timed line.
-    let mut reached = Moment::default();
+    let mut last_moment = Moment::default();
     let mut after_note = true;
     let mut is_manual = scenario.script.settings.manual;
 
@@ -106,28 +107,31 @@ fn actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Re
         let next_act =
             acts.next_if(|(_, timed)| next_note.is_none_or(|note| Moment::from(*timed) <= note));
         if let Some((position, timed)) = next_act {
-            let is_step = is_manual && Moment::from(timed) == Moment::new(reached.at + STEP);
-            reached = Moment::from(timed);
+            let is_step = is_manual && Moment::from(timed) == Moment::new(last_moment.at + STEP);
+            last_moment = Moment::from(timed);
             is_manual = switches_manual(&timed.act).unwrap_or(is_manual);
 
             let gap = if after_note { "\n" } else { "" };
-            let head = if is_step { "step".into() } else { format!("at {reached}") };
+            let head = if is_step { "step".into() } else { format!("at {last_moment}") };
             if let Some((first, fold)) = folds.next_if(|(first, _)| *first == position) {
                 writeln!(f, "{gap}{head} {}", fold.act)?;
+                // The line stands for the fold's other actions too.
                 while acts.next_if(|(position, _)| *position < first + fold.count).is_some() {}
             } else {
                 writeln!(f, "{gap}{head} {}", Written(&timed.act))?;
             }
             after_note = false;
         } else if let Some(note) = notes.next() {
-            if reached < note.moment {
-                writeln!(f, "{}at {}", if after_note { "\n" } else { "" }, note.moment)?;
-            } else if after_note {
+            if after_note {
                 writeln!(f)?;
             }
-            reached = note.moment;
-            wrapped(f, "note", &note.text)?;
-            lesson_lines(scenario, note.moment, f)?;
+            if note.moment > last_moment {
+                writeln!(f, "at {}", note.moment)?;
+            }
+            last_moment = note.moment;
+
+            write_wrapped(f, "note", &note.text)?;
+            write_lesson_lines(scenario, note.moment, f)?;
             after_note = true;
         } else {
             return Ok(());
@@ -136,7 +140,11 @@ fn actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> fmt::Re
 }
 
 /// The marks, pins, question and goal that follow the note at a moment.
-fn lesson_lines(scenario: &Scenario, moment: Moment, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn write_lesson_lines(
+    scenario: &Scenario,
+    moment: Moment,
+    f: &mut fmt::Formatter<'_>,
+) -> fmt::Result {
     let mut marks = Vec::new();
     let mut pins = Vec::new();
     for mark in scenario.teaching.marks_at(moment) {
@@ -146,6 +154,7 @@ fn lesson_lines(scenario: &Scenario, moment: Moment, f: &mut fmt::Formatter<'_>)
             marks.push(mark.to_string());
         }
     }
+
     for (head, items) in [("mark", marks), ("pin", pins)] {
         if !items.is_empty() {
             writeln!(f, "{head} {}", items.join(", "))?;
@@ -153,27 +162,27 @@ fn lesson_lines(scenario: &Scenario, moment: Moment, f: &mut fmt::Formatter<'_>)
     }
 
     if let Some(question) = scenario.teaching.question_at(moment) {
-        ask(f, question)?;
+        write_question(f, question)?;
     }
     if let Some(goal) = scenario.teaching.goal_at(moment) {
-        wrapped(f, "goal", &goal.text)?;
-        buttons(f, scenario)?;
+        write_wrapped(f, "goal", &goal.text)?;
+        write_buttons(f, scenario)?;
         for aim in &goal.aims {
             writeln!(f, "when {aim}")?;
         }
-        wrapped(f, "then", &goal.reason)?;
+        write_wrapped(f, "then", &goal.reason)?;
     }
     Ok(())
 }
 
 /// The buttons of the goal. A run that has gone on after it cannot have any, and keeps them as comments.
-fn buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
+fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
     let prefix = if scenario.is_operated() { "" } else { "# " };
     for button in scenario.teaching.buttons() {
         for language in Language::ALL.iter().copied() {
             if let Some(label) = button.label.get(language) {
                 f.write_str(prefix)?;
-                line(f, "button", language, label)?;
+                write_line(f, "button", language, label)?;
             }
         }
         for act in &button.acts {
@@ -184,8 +193,8 @@ fn buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
 }
 
 /// A question with its answers: first the servers and numbers, then the phrases, each in a line.
-fn ask(f: &mut fmt::Formatter<'_>, question: &Question) -> fmt::Result {
-    wrapped(f, "ask", &question.text)?;
+fn write_question(f: &mut fmt::Formatter<'_>, question: &Question) -> fmt::Result {
+    write_wrapped(f, "ask", &question.text)?;
     for (head, is_right) in [("right", true), ("wrong", false)] {
         let answers = question.answers.iter().filter(|answer| answer.is_right == is_right);
         let words: Vec<String> =
@@ -200,7 +209,7 @@ fn ask(f: &mut fmt::Formatter<'_>, question: &Question) -> fmt::Result {
         let head = if answer.is_right { "right" } else { "wrong" };
         for language in Language::ALL.iter().copied() {
             if let Some(text) = text.get(language) {
-                line(f, head, language, text)?;
+                write_line(f, head, language, text)?;
             }
         }
     }
@@ -219,14 +228,14 @@ fn one_word_answer(choice: &Choice) -> Option<String> {
 }
 
 /// A text in all its languages, each in as many lines as it needs.
-fn wrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
+fn write_wrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
     for language in Language::ALL.iter().copied() {
         let Some(text) = text.get(language) else { continue };
         let mut rest = text;
         while !rest.is_empty() {
-            let (now, later) = rest.split_at(line_length(rest));
-            line(f, head, language, now.trim_end())?;
-            rest = later;
+            let (line, remainder) = rest.split_at(line_length(rest));
+            write_line(f, head, language, line.trim_end())?;
+            rest = remainder;
         }
     }
     Ok(())
@@ -234,18 +243,23 @@ fn wrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
 
 /// The number of bytes of `text` that fit into one line: whole words, and at least one.
 fn line_length(text: &str) -> usize {
-    let mut wide = 0;
-    let mut fits = 0;
+    let mut width = 0;
+    let mut length = 0;
     for word in breakable(text) {
-        wide += word.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>();
-        if WIDTH < wide && 0 < fits {
+        width += word.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>();
+        if width > MAX_WIDTH && length > 0 {
             break;
         }
-        fits += word.len();
+        length += word.len();
     }
-    fits
+    length
 }
 
-fn line(f: &mut fmt::Formatter<'_>, head: &str, language: Language, text: &str) -> fmt::Result {
+fn write_line(
+    f: &mut fmt::Formatter<'_>,
+    head: &str,
+    language: Language,
+    text: &str,
+) -> fmt::Result {
     writeln!(f, "{head} {}{text}", language.prefix(text))
 }

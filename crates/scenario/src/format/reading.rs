@@ -13,20 +13,21 @@ pub(crate) fn too_many_error(words: &Words<'_>, expected: Phrase) -> ParseError 
     words.error(words.beginning().peek(), expected).with_found(phrase!("found-more"))
 }
 
-/// The error that there is a second line of a kind that may stand once.
+/// The error that there is a second line of a kind that may occur only once.
 pub(crate) fn duplicate_error(words: &Words<'_>, name: &str) -> ParseError {
     let error = words.error(words.beginning().peek(), phrase!("wants-once", name = name));
     error.with_found(phrase!("found-second"))
 }
 
-/// The language of a text: a code, or none for English.
-pub(crate) fn language(words: &mut Words<'_>) -> Language {
-    let named =
-        words.peek().and_then(|word| Language::from_prefix(word.text, words.clone().rest()));
-    if named.is_some() {
+/// Reads the language code before a text. A text without one is English.
+pub(crate) fn read_language(words: &mut Words<'_>) -> Language {
+    if let Some(word) = words.peek()
+        && let Some(language) = Language::from_prefix(word.text, words.clone().rest())
+    {
         words.next();
+        return language;
     }
-    named.unwrap_or_default()
+    Language::ENGLISH
 }
 
 /// Adds the rest of the line to a text.
@@ -38,12 +39,14 @@ pub(crate) fn add_text(
     let error = words.error(words.peek(), phrase!("wants-text", most = LONGEST_TEXT));
     let rest = words.clone().rest();
     let length = rest.len() + text.get(language).map_or(0, |text| text.len() + 1);
+
     if rest.is_empty() {
         return Err(error);
     }
-    if LONGEST_TEXT < length {
+    if length > LONGEST_TEXT {
         return Err(error.with_found(phrase!("found-bytes", count = length)));
     }
+
     text.add(language, rest);
     Ok(())
 }

@@ -18,25 +18,26 @@ pub fn tidy(text: &str) -> Result<String, Mistakes> {
     let scenario = parse_all(text)?;
 
     let mut tidied = String::new();
-    let mut gap = false;
+    let mut needs_blank_line = false;
     for line in text.trim_start_matches('\u{feff}').lines() {
         let line = line.trim();
         if line.is_empty() {
-            gap = !tidied.is_empty();
+            needs_blank_line = !tidied.is_empty();
             continue;
         }
-        if core::mem::take(&mut gap) {
+        if core::mem::take(&mut needs_blank_line) {
             tidied.push('\n');
         }
         tidied.push_str(&tidy_line(line));
         tidied.push('\n');
     }
 
-    // Single lines may be spelt in any way, but the scenario must be the same.
-    if parse(&tidied).is_ok_and(|same| same == scenario) { Ok(tidied) } else { Ok(text.to_owned()) }
+    // Formatting must never change the scenario. If it would, the text stays as it is.
+    let is_equivalent = parse(&tidied).is_ok_and(|reparsed| reparsed == scenario);
+    if is_equivalent { Ok(tidied) } else { Ok(text.to_owned()) }
 }
 
-/// The first words of lines whose rest is a text. It may say `#`, and is left as it is.
+/// The keywords of lines whose rest is prose. That may contain `#`, and is left as it is.
 const PROSE_KEYWORDS: [&str; 11] =
     ["label", "title", "note", "about", "see", "ask", "right", "wrong", "goal", "then", "button"];
 
@@ -48,21 +49,25 @@ fn tidy_line(line: &str) -> String {
         return format!("{} {rest}", head.to_ascii_lowercase());
     }
 
-    let start = comment(line).unwrap_or(line.len());
-    // `//` starts a comment unless it is a key or a value.
-    let mut slashes = line[..start].match_indices(" //").map(|(space, _)| space + 1);
-    let start = slashes
-        .find(|at| canonical(head, &line[..*at]) == canonical(head, &line[..start]))
-        .unwrap_or(start);
-
-    let text = line[..start].trim_end();
-    let remark = &line[start..];
-    let text = if text.is_empty() { String::new() } else { canonical(head, text) };
-    match (text.is_empty(), remark.is_empty()) {
-        (true, _) => remark.to_owned(),
-        (false, true) => text,
-        (false, false) => format!("{text}  {remark}"),
+    let (code, remark) = line.split_at(comment_start(head, line));
+    let code = code.trim_end();
+    if code.is_empty() {
+        return remark.to_owned();
     }
+
+    let code = canonical(head, code);
+    if remark.is_empty() { code } else { format!("{code}  {remark}") }
+}
+
+/// The byte at which a line's comment starts, or else its length.
+fn comment_start(head: &str, line: &str) -> usize {
+    let end = comment(line).unwrap_or(line.len());
+
+    // `//` can also be a key or a value. It starts a comment if the line means the same without the rest.
+    let mut slashes = line[..end].match_indices(" //").map(|(space, _)| space + 1);
+    slashes
+        .find(|start| canonical(head, &line[..*start]) == canonical(head, &line[..end]))
+        .unwrap_or(end)
 }
 
 /// A line without a comment, as the printer writes it in a scenario of its own.

@@ -52,11 +52,11 @@ pub fn static_warnings(text: &str, language: Language) -> Vec<LineWarning> {
 /// The warnings about the reading of a line, the initial state and the expectations. Those about actions are separate.
 #[must_use]
 pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
-    let Some(Parsed { scenario, readings, initial }) = parse_for_warnings(text) else {
+    let Some(Parsed { scenario, leniency_warnings, initial }) = parse_for_warnings(text) else {
         return Vec::new();
     };
     let mut all: Vec<LineWarning> =
-        readings.iter().map(|(line, reading)| (*line, reading.say(language))).collect();
+        leniency_warnings.iter().map(|(line, reading)| (*line, reading.say(language))).collect();
     all.extend(about_initial_state(&initial, &scenario, language));
     all.extend(about_expectations(&scenario, language));
     all.extend(about_second_run(text, &scenario, language));

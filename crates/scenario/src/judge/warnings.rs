@@ -6,7 +6,7 @@ use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::say;
 use crate::syntax::limits::MAX_RECORDS;
-use crate::syntax::words::{half_width, is_unseen};
+use crate::syntax::words::{half_width, is_invisible};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -147,7 +147,7 @@ pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
     let separator = SEPARATORS.into_iter().find(|it| text.contains(it));
     let ending = ENDINGS.into_iter().find(|it| text.ends_with(it));
     let full_width = text.chars().find(|it| half_width(*it) != *it);
-    let unseen = text.chars().find(|it| is_unseen(*it));
+    let unseen = text.chars().find(|it| is_invisible(*it));
     let sign = (separator.or(ending).map(String::from))
         .or(full_width.map(String::from))
         .or(unseen.map(|it| format!("U+{:04X}", u32::from(it))))?;

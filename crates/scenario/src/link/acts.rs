@@ -1,8 +1,8 @@
-//! The actions of a link. Writer and reader share one walk: `known` holds the value to write, and is
+//! The actions of a link. Encoding and decoding share their code: `known` holds the value to write, and is
 //! empty for a reader. The result is checked in both directions, so every written link can be read.
 
 use super::amount::amount;
-use super::coder::{Bit, Coder, Number, Tree, fold, unfold};
+use super::coder::{Bit, Coder, Number, Tree, unzigzag, zigzag};
 use super::error::{LinkError, bad};
 use super::strings::{Letters, Strings};
 use crate::syntax::limits::LATEST;
@@ -20,7 +20,7 @@ use sim::{
 const VERB_BITS: u32 = 6;
 
 /// The longest time that an action may name, an hour.
-const LONGEST: Span = Span(3_600_000_000);
+const MAX_SPAN: Span = Span(3_600_000_000);
 
 /// A value that is a number below this, without a leading zero, is written as one.
 const NUMBERS_END: i64 = 1_000_000_000_000_000_000;
@@ -28,7 +28,7 @@ const NUMBERS_END: i64 = 1_000_000_000_000_000_000;
 /// The content of a value of this kind; none while reading, when there is no value yet.
 macro_rules! known {
     ($kind:ident, $value:expr) => {
-        if let Some(Value::$kind(it)) = $value { Some(*it) } else { None }
+        if let Some(Value::$kind(value)) = $value { Some(*value) } else { None }
     };
 }
 
@@ -41,18 +41,18 @@ pub(super) struct Acts<'a> {
     /// The servers that are down, as far as the actions say.
     down: NodeSet,
     /// True if the network is partitioned, as far as the actions tell.
-    divided: bool,
-    /// By whether a server is down, then by whether the network is divided.
+    is_partitioned: bool,
+    /// The models of the verb: by whether a server is down, then by whether the network is partitioned.
     verb: [[Tree<64>; 2]; 2],
-    delta: Number,
+    time_delta: Number,
     after: Number,
     /// The probability that an action addresses a server for which it makes sense.
-    sensible: Bit,
+    likely: Bit,
     group_count: Number,
     message: Number,
     to_server: Bit,
     is_number: Bit,
-    step: Number,
+    number_delta: Number,
     last_number: i64,
     keys: Strings,
     values: Strings,
@@ -63,16 +63,16 @@ pub(super) struct Acts<'a> {
 }
 
 /// The initial weight of a verb, while a server is down or the network is partitioned.
-fn likely(number: u64, down: bool, divided: bool) -> u32 {
-    numbered(number).map_or(1, |verb| {
+fn initial_weight(number: u64, down: bool, is_partitioned: bool) -> u32 {
+    verb_with_number(number).map_or(1, |verb| {
         let Prior { weight, while_down, while_divided, .. } = verb.usual;
         let while_down = if down { while_down } else { None };
-        let while_divided = if divided { while_divided } else { None };
+        let while_divided = if is_partitioned { while_divided } else { None };
         while_down.or(while_divided).unwrap_or(weight)
     })
 }
 
-fn numbered(number: u64) -> Option<&'static Verb> {
+fn verb_with_number(number: u64) -> Option<&'static Verb> {
     u8::try_from(number).ok().and_then(Act::numbered)
 }
 
@@ -83,18 +83,20 @@ impl<'a> Acts<'a> {
             unit,
             servers,
             down: NodeSet::EMPTY,
-            divided: false,
+            is_partitioned: false,
             verb: [false, true].map(|down| {
-                [false, true].map(|divided| Tree::new(VERB_BITS, |v| likely(v, down, divided)))
+                [false, true].map(|is_partitioned| {
+                    Tree::new(VERB_BITS, |v| initial_weight(v, down, is_partitioned))
+                })
             }),
-            delta: Number::of_spans(),
+            time_delta: Number::of_spans(),
             after: Number::small(),
-            sensible: Bit::weighing(1, 15),
+            likely: Bit::weighing(1, 15),
             group_count: Number::small(),
             message: Number::of_messages(),
             to_server: Bit::NEW,
             is_number: Bit::NEW,
-            step: Number::small(),
+            number_delta: Number::small(),
             last_number: 0,
             keys: Strings::new(),
             values: Strings::new(),
@@ -111,16 +113,22 @@ impl<'a> Acts<'a> {
         last: (Time, u32),
         known: Option<&TimedAction>,
     ) -> Result<TimedAction, LinkError> {
-        let delta = known.map_or(0, |timed| timed.at.since(last.0).0 / self.unit);
-        let delta = self.delta.code(self.coder, delta)?.checked_mul(self.unit);
-        let at = delta.and_then(|delta| last.0.0.checked_add(delta)).map(Time);
-        let at = at.filter(|at| *at <= LATEST).ok_or(bad("a time later than a day"))?;
+        let (last_time, _) = last;
+        let units = known.map_or(0, |timed| timed.at.since(last_time).0 / self.unit);
+        let units = self.time_delta.code(self.coder, units)?;
+        let at = Time(last_time.0.saturating_add(units.saturating_mul(self.unit)));
+        if at > LATEST {
+            return Err(bad("a time later than a day"));
+        }
+
         let after = self.after.code(self.coder, known.map_or(0, |timed| u64::from(timed.after)))?;
         let after = u32::try_from(after).map_err(|_| bad("too many events at the same time"))?;
+
         let given = known.map_or((at, after), |timed| (timed.at, timed.after));
         if given.min((at, after)) < last {
             return Err(bad("actions that are out of order"));
         }
+
         let act = self.verb_and_values(known.map(|timed| &timed.act))?;
         Ok(TimedAction { at, after, act })
     }
@@ -129,20 +137,21 @@ impl<'a> Acts<'a> {
     /// first version, then the others in the order of the row.
     fn verb_and_values(&mut self, known: Option<&Act>) -> Result<Act, LinkError> {
         let (number, given) = known.map(Act::apart).unwrap_or_default();
-        let tree = &mut self.verb[usize::from(!self.down.is_empty())][usize::from(self.divided)];
+        let tree =
+            &mut self.verb[usize::from(!self.down.is_empty())][usize::from(self.is_partitioned)];
         let number = tree.code(self.coder, u64::from(number))?;
-        let verb = numbered(number).ok_or(LinkError::Newer { what: "verb", number })?;
+        let verb = verb_with_number(number).ok_or(LinkError::Newer { what: "verb", number })?;
 
         let mut values: Vec<Option<Value>> = alloc::vec![None; verb.takes.len()];
-        for targets in [true, false] {
-            for (place, kind) in verb.takes.iter().enumerate() {
-                if (*kind == Kind::Target) == targets {
-                    values[place] = Some(self.value(*kind, given.get(place))?);
+        for is_target_pass in [true, false] {
+            for (position, kind) in verb.takes.iter().enumerate() {
+                if (*kind == Kind::Target) == is_target_pass {
+                    values[position] = Some(self.value(*kind, given.get(position))?);
                 }
             }
         }
         let values: Vec<Value> = values.into_iter().flatten().collect();
-        self.note(verb.usual.leaves, &values);
+        self.track_faults(verb.usual.leaves, &values);
 
         let act = match Act::of(verb, &values) {
             Some(act) => act,
@@ -156,11 +165,11 @@ impl<'a> Acts<'a> {
         Ok(act)
     }
 
-    /// Remembers how the cluster is then, as far as the actions say.
-    fn note(&mut self, leaves: Leaves, values: &[Value]) {
+    /// Tracks the crashed servers and the partition, which decide the likely next actions.
+    fn track_faults(&mut self, leaves: Leaves, values: &[Value]) {
         match (leaves, values.first()) {
-            (Leaves::Divided, _) => self.divided = true,
-            (Leaves::Whole, _) => self.divided = false,
+            (Leaves::Divided, _) => self.is_partitioned = true,
+            (Leaves::Whole, _) => self.is_partitioned = false,
             (Leaves::Down, Some(Value::Server(server))) => {
                 self.down.insert(*server);
             }
@@ -175,6 +184,7 @@ impl<'a> Acts<'a> {
     fn value(&mut self, kind: Kind, known: Option<&Value>) -> Result<Value, LinkError> {
         let up = self.servers.without(self.down);
         let text = if let Some(Value::Text(text)) = known { text.as_str() } else { "" };
+
         Ok(match kind {
             Kind::Server(which) => {
                 let known = known!(Server, known);
@@ -185,7 +195,7 @@ impl<'a> Acts<'a> {
                 })
             }
             Kind::Message => Value::Message(self.message(known!(Message, known))?),
-            Kind::Groups => Value::Groups(self.divided(known)?),
+            Kind::Groups => Value::Groups(self.partition(known)?),
             Kind::Members => {
                 let members = self.groups(groups_of(known))?;
                 if members.len() > 2 {
@@ -204,26 +214,26 @@ impl<'a> Acts<'a> {
                 Value::Setting((dial, amount))
             }
             Kind::Several => Value::Several(self.several(known!(Several, known))?),
-            Kind::Ways => Value::Ways(self.ways(known!(Ways, known))?),
-            Kind::Span => Value::Span(self.span(figure(known))?),
-            Kind::Share(least, max) => Value::Share(self.share(least, max, figure(known))?),
+            Kind::Ways => Value::Ways(self.link_selector(known!(Ways, known))?),
+            Kind::Span => Value::Span(self.span(as_number(known))?),
+            Kind::Share(least, max) => Value::Share(self.share(least, max, as_number(known))?),
             Kind::Index => {
-                let index = Index(self.amount.code(self.coder, figure(known))?);
+                let index = Index(self.amount.code(self.coder, as_number(known))?);
                 if index == Index::ZERO {
                     return Err(bad("index 0"));
                 }
                 Value::Index(index)
             }
             Kind::Choice(words) => {
-                let known = if let Some(Value::Choice(it)) = known { *it } else { "" };
+                let known = if let Some(Value::Choice(value)) = known { *value } else { "" };
                 Value::Choice(self.choice(words, known)?)
             }
             Kind::Client => {
                 Value::Client(self.client(known!(Client, known).unwrap_or(ClientId::FIRST))?)
             }
-            Kind::Request => Value::Request(self.request(figure(known))?),
-            Kind::Asks => self.asks(known)?,
-            Kind::Choices(words) => Value::Choices(self.choices(words, figure(known))?, words),
+            Kind::Request => Value::Request(self.request(as_number(known))?),
+            Kind::Asks => self.client_action(known)?,
+            Kind::Choices(words) => Value::Choices(self.choices(words, as_number(known))?, words),
             Kind::Key => {
                 let key = self.keys.code(self.coder, &mut self.letters, text)?;
                 word_value(key)?
@@ -233,39 +243,40 @@ impl<'a> Acts<'a> {
     }
 
     fn client(&mut self, known: ClientId) -> Result<ClientId, LinkError> {
-        let place = u64::from(known.number() - 1);
-        let place = evenly::<32>(u64::from(ClientId::MAX)).code(self.coder, place)?;
-        let client = u8::try_from(place + 1).ok().and_then(ClientId::new);
+        let position = u64::from(known.number() - 1);
+        let position = uniform_model::<32>(u64::from(ClientId::MAX)).code(self.coder, position)?;
+        let client = u8::try_from(position + 1).ok().and_then(ClientId::new);
         client.ok_or(bad("an unknown client"))
     }
 
     fn request(&mut self, known: u64) -> Result<RequestId, LinkError> {
         let number = self.requests.code(self.coder, known)?;
-        Some(number).filter(|it| 0 < *it).map(RequestId).ok_or(bad("request 0"))
+        if number == 0 { Err(bad("request 0")) } else { Ok(RequestId(number)) }
     }
 
     /// A client's request as an action of its own.
-    fn asks(&mut self, known: Option<&Value>) -> Result<Value, LinkError> {
+    fn client_action(&mut self, known: Option<&Value>) -> Result<Value, LinkError> {
         let known = match known {
             Some(Value::Asks(number, given)) => {
                 Act::numbered(*number).and_then(|verb| Act::of(verb, given))
             }
             _ => None,
         };
+
         let act = self.verb_and_values(known.as_ref())?;
-        let (number, values) = act.apart();
-        let asks = if let ActKind::Client(_) = ActKind::of(&act) {
-            Some(Value::Asks(number, values))
-        } else {
-            None
+        let ActKind::Client(_) = ActKind::of(&act) else {
+            return Err(bad("a client without a request"));
         };
-        asks.ok_or(bad("a client without a request"))
+        let (number, operands) = act.apart();
+        Ok(Value::Asks(number, operands))
     }
 
     fn span(&mut self, known: u64) -> Result<Span, LinkError> {
         let span = Span(self.amount.code(self.coder, known)?);
-        let fits = Span::ZERO < span && span <= LONGEST;
-        fits.then_some(span).ok_or(bad("a duration that is zero or too long"))
+        if span == Span::ZERO || span > MAX_SPAN {
+            return Err(bad("a duration that is zero or too long"));
+        }
+        Ok(span)
     }
 
     fn share(&mut self, least: u32, max: u32, known: u64) -> Result<u32, LinkError> {
@@ -277,7 +288,7 @@ impl<'a> Acts<'a> {
     /// A bit for each of these words.
     fn choices(&mut self, words: &[&str], known: u64) -> Result<u32, LinkError> {
         let bits = u32::try_from(self.amount.code(self.coder, known)?).ok();
-        let bits = bits.filter(|bits| 0 < *bits && bits >> words.len() == 0);
+        let bits = bits.filter(|bits| *bits != 0 && bits >> words.len() == 0);
         bits.ok_or(bad("unknown fault types"))
     }
 
@@ -286,41 +297,41 @@ impl<'a> Acts<'a> {
         words: &'static [&'static str],
         known: &str,
     ) -> Result<&'static str, LinkError> {
-        let place = words.iter().position(|it| *it == known).unwrap_or(0) as u64;
-        let place = evenly::<32>(words.len() as u64).code(self.coder, place)?;
-        words.get(place as usize).copied().ok_or(bad("an unknown choice"))
+        let position = words.iter().position(|value| *value == known).unwrap_or(0) as u64;
+        let position = uniform_model::<32>(words.len() as u64).code(self.coder, position)?;
+        words.get(position as usize).copied().ok_or(bad("an unknown choice"))
     }
 
-    /// A server by its place among the `sensible` ones, or among the others.
-    fn server(&mut self, sensible: NodeSet, known: Option<NodeId>) -> Result<NodeId, LinkError> {
+    /// A server, by its position among the `initial_weight` ones or among the others.
+    fn server(&mut self, likely: NodeSet, known: Option<NodeId>) -> Result<NodeId, LinkError> {
         if known.is_some_and(|server| !self.servers.contains(server)) {
             return Err(bad(NO_SERVER));
         }
-        let is_sensible = known.is_some_and(|server| sensible.contains(server));
-        let is_sensible = self.coder.bit(&mut self.sensible, is_sensible)?;
-        let pool = if is_sensible { sensible } else { self.servers.without(sensible) };
-        let place = pool.iter().position(|server| Some(server) == known);
-        let place = place.map_or(0, |place| place as u64);
-        let place = evenly::<32>(pool.len() as u64).code(self.coder, place)?;
-        let server = pool.iter().zip(0..).find(|(_, at)| *at == place);
-        server.map(|(server, _)| server).ok_or(bad(NO_SERVER))
+
+        let is_likely = known.is_some_and(|server| likely.contains(server));
+        let is_likely = self.coder.bit(&mut self.likely, is_likely)?;
+        let pool = if is_likely { likely } else { self.servers.without(likely) };
+
+        let position = pool.iter().position(|server| Some(server) == known);
+        let position = position.map_or(0, |position| position as u64);
+        let position = uniform_model::<32>(pool.len() as u64).code(self.coder, position)?;
+        pool.iter().nth(position as usize).ok_or(bad(NO_SERVER))
     }
 
     /// The next new server, or an existing one.
     fn new_server(&mut self, known: Option<NodeId>) -> Result<NodeId, LinkError> {
-        let there = self.servers;
-        let next: NodeSet = Setting::next_server(there.without(roles())).into_iter().collect();
-        self.servers = there.or(next);
+        let existing = self.servers;
+        let next: NodeSet = Setting::next_server(existing.without(roles())).into_iter().collect();
+        self.servers = existing.or(next);
         let server = self.server(next, known);
-        self.servers = there;
+        self.servers = existing;
         server
     }
 
     /// Groups that partition the cluster.
-    fn divided(&mut self, known: Option<&Value>) -> Result<Vec<NodeSet>, LinkError> {
+    fn partition(&mut self, known: Option<&Value>) -> Result<Vec<NodeSet>, LinkError> {
         let groups = self.groups(groups_of(known))?;
-        let divides = *groups != [self.servers];
-        divides.then_some(groups).ok_or(bad(UNDIVIDED))
+        if *groups == [self.servers] { Err(bad(UNDIVIDED)) } else { Ok(groups) }
     }
 
     /// The number of groups, then for each server the number of its group; 0 for none.
@@ -334,45 +345,51 @@ impl<'a> Acts<'a> {
 
         let max = self.servers.len() as u64;
         let count = self.group_count.code(self.coder, known.len() as u64)?;
-        if count == 0 || max < count {
+        if count == 0 || count > max {
             return Err(bad("a partition without a group, or with more groups than servers"));
         }
 
         let mut groups = alloc::vec![NodeSet::EMPTY; count as usize];
-        let mut group = grouping(count);
+        let mut group = group_model(count);
         for server in self.servers.iter() {
-            let place = known.iter().position(|group| group.contains(server));
-            let place = place.map_or(0, |place| place as u64 + 1);
-            let place = group.code(self.coder, place)?;
-            if count < place {
+            let position = known.iter().position(|group| group.contains(server));
+            let position = position.map_or(0, |position| position as u64 + 1);
+            let position = group.code(self.coder, position)?;
+            if position > count {
                 return Err(bad("a group that the partition does not have"));
             }
-            if let Some(members) = place.checked_sub(1).and_then(|at| groups.get_mut(at as usize)) {
+            if let Some(members) =
+                position.checked_sub(1).and_then(|at| groups.get_mut(at as usize))
+            {
                 members.insert(server);
             }
         }
 
-        let is_empty = groups.iter().any(|group| group.is_empty());
-        if is_empty { Err(bad(UNDIVIDED)) } else { Ok(groups) }
+        let has_empty_group = groups.iter().any(|group| group.is_empty());
+        if has_empty_group { Err(bad(UNDIVIDED)) } else { Ok(groups) }
     }
 
-    /// A server that is up, and any other.
-    fn way(&mut self, known: Option<(NodeId, NodeId)>) -> Result<(NodeId, NodeId), LinkError> {
+    /// A sender, which is likely to be up, and a receiver.
+    fn directed_link(
+        &mut self,
+        known: Option<(NodeId, NodeId)>,
+    ) -> Result<(NodeId, NodeId), LinkError> {
         let from = self.server(self.servers.without(self.down), known.map(|(from, _)| from))?;
         let others = self.servers.without(NodeSet::from_iter([from]));
         Ok((from, self.server(others, known.map(|(_, to)| to))?))
     }
 
     fn message(&mut self, known: Option<MessageId>) -> Result<MessageId, LinkError> {
-        let (from, to) = self.way(known.map(|id| (id.from, id.to)))?;
+        let (from, to) = self.directed_link(known.map(|id| (id.from, id.to)))?;
         let number = self.message.code(self.coder, known.map_or(0, |id| u64::from(id.number)))?;
-        let number = if from != to { u32::try_from(number).ok() } else { None };
-        let number = number.ok_or(bad("a message that no server ever sent"))?;
-        Ok(MessageId { from, to, number })
+        match u32::try_from(number) {
+            Ok(number) if from != to => Ok(MessageId { from, to, number }),
+            Ok(_) | Err(_) => Err(bad("a message that no server ever sent")),
+        }
     }
 
     /// One end of a link, if it names one.
-    fn end(&mut self, known: Option<NodeId>) -> Result<Option<NodeId>, LinkError> {
+    fn link_end(&mut self, known: Option<NodeId>) -> Result<Option<NodeId>, LinkError> {
         if !self.coder.even_bit(known.is_some())? {
             return Ok(None);
         }
@@ -380,15 +397,18 @@ impl<'a> Acts<'a> {
         self.server(up, known).map(Some)
     }
 
-    fn ways(&mut self, known: Option<LinkSelector>) -> Result<LinkSelector, LinkError> {
+    fn link_selector(&mut self, known: Option<LinkSelector>) -> Result<LinkSelector, LinkError> {
         let known = known.unwrap_or(LinkSelector::ALL);
-        let (from, to) = (self.end(known.from)?, self.end(known.to)?);
-        let ways = LinkSelector { from, to, both: self.coder.even_bit(known.both)? };
-        ways.is_proper().then_some(ways).ok_or(bad("an empty set of links"))
+        let from = self.link_end(known.from)?;
+        let to = self.link_end(known.to)?;
+        let both = self.coder.even_bit(known.both)?;
+
+        let selector = LinkSelector { from, to, both };
+        if selector.is_proper() { Ok(selector) } else { Err(bad("an empty set of links")) }
     }
 
-    /// 0 for all, 1 for those to a server, then the kinds. Those on a link are far behind, so that
-    /// there is room for more kinds.
+    /// A selection of messages: 0 for all, 1 for those to a server, then one number for each kind. The kinds
+    /// on one link start at [`ON_A_LINK`], which leaves room for more kinds.
     fn several(&mut self, known: Option<Several>) -> Result<Several, LinkError> {
         let number = match known {
             None | Some(Several::All) => 0,
@@ -404,15 +424,15 @@ impl<'a> Acts<'a> {
                 let up = self.servers.without(self.down);
                 self.server(up, known).map(Several::To)
             }
-            number if number < ON_A_LINK => of_number(number, 2).map(Several::Kind),
+            number if number < ON_A_LINK => message_kind(number, 2).map(Several::Kind),
             number => {
-                let way = if let Some(Several::Way(from, to, _)) = known {
+                let link = if let Some(Several::Way(from, to, _)) = known {
                     Some((from, to))
                 } else {
                     None
                 };
-                let (from, to) = self.way(way)?;
-                of_number(number, ON_A_LINK).map(|kind| Several::Way(from, to, kind))
+                let (from, to) = self.directed_link(link)?;
+                message_kind(number, ON_A_LINK).map(|kind| Several::Way(from, to, kind))
             }
         }
     }
@@ -429,6 +449,7 @@ impl<'a> Acts<'a> {
         if setting.change == Mutability::NewRun {
             return Err(bad("a setting that cannot change while the cluster runs"));
         }
+
         let known = known.map(|(_, amount)| amount);
         Ok((setting, amount(self.coder, &mut self.amount, setting, known)?))
     }
@@ -450,24 +471,25 @@ impl<'a> Acts<'a> {
         if !self.coder.bit(&mut self.is_number, number.is_some())? {
             return self.values.code(self.coder, &mut self.letters, known);
         }
-        let step = fold(number.unwrap_or(0) - self.last_number);
-        let step = unfold(self.step.code(self.coder, step)?);
-        let number = self.last_number.checked_add(step);
+
+        let number_delta = zigzag(number.unwrap_or(0) - self.last_number);
+        let number_delta = unzigzag(self.number_delta.code(self.coder, number_delta)?);
+        let number = self.last_number.checked_add(number_delta);
         let number = number.filter(|number| (0..NUMBERS_END).contains(number));
         self.last_number = number.ok_or(bad("a number of more than 18 digits"))?;
         Ok(self.last_number.to_string())
     }
 }
 
-/// A value that is a number, as one.
-const fn figure(known: Option<&Value>) -> u64 {
+/// The number in a numeric value; otherwise 0.
+const fn as_number(known: Option<&Value>) -> u64 {
     if let Some(
-        Value::Span(Span(figure)) | Value::Index(Index(figure)) | Value::Request(RequestId(figure)),
+        Value::Span(Span(number)) | Value::Index(Index(number)) | Value::Request(RequestId(number)),
     ) = known
     {
-        *figure
-    } else if let Some(Value::Share(figure) | Value::Choices(figure, _)) = known {
-        *figure as u64
+        *number
+    } else if let Some(Value::Share(number) | Value::Choices(number, _)) = known {
+        *number as u64
     } else {
         0
     }
@@ -482,21 +504,16 @@ const TOO_MANY: &str = "members of more than two kinds";
 const NO_SERVER: &str = "a server that the cluster does not have";
 const NO_WORD: &str = "a key or value that is empty, too long, or not one word";
 
-/// True if `text` can be a key or a value.
-fn is_word(text: &str) -> bool {
-    Command::fits(text)
-}
-
 /// The numbers below `count`, each as likely as the others.
-fn evenly<const SIZE: usize>(count: u64) -> Tree<SIZE> {
+fn uniform_model<const SIZE: usize>(count: u64) -> Tree<SIZE> {
     Tree::new(bits_for(count), |number| u32::from(number < count))
 }
 
 /// The groups of a partition by their numbers; most people name them all, and leave no rest.
-fn grouping(count: u64) -> Tree<32> {
-    Tree::new(bits_for(count + 1), |place| match place {
+fn group_model(count: u64) -> Tree<32> {
+    Tree::new(bits_for(count + 1), |position| match position {
         0 => 1,
-        _ if place <= count => 6,
+        _ if position <= count => 6,
         _ => 0,
     })
 }
@@ -510,12 +527,12 @@ const fn bits_for(count: u64) -> u32 {
 const ON_A_LINK: u64 = 64;
 
 /// The kind with this number, where the first kind has `first`.
-fn of_number(number: u64, first: u64) -> Result<MessageKind, LinkError> {
+fn message_kind(number: u64, first: u64) -> Result<MessageKind, LinkError> {
     let kind = MessageKind::ALL.into_iter().find(|kind| *kind as u64 + first == number);
     kind.ok_or(LinkError::Newer { what: "kind of message", number })
 }
 
 /// A key or a value, which must be one word of a scenario.
 fn word_value(text: String) -> Result<Value, LinkError> {
-    if is_word(&text) { Ok(Value::Text(text)) } else { Err(bad(NO_WORD)) }
+    if Command::fits(&text) { Ok(Value::Text(text)) } else { Err(bad(NO_WORD)) }
 }

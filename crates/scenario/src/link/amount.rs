@@ -51,6 +51,7 @@ fn rules(
     let count = code(known.iter().count() as u64)?;
     let mut known = known.iter();
     let mut rules = RuleSet::NONE;
+
     for _ in 0..count.min(Rule::ALL.len() as u64) {
         let number = code(known.next().map_or(0, |rule| rule as u64))?;
         let rule = Rule::ALL.iter().find(|rule| **rule as u64 == number);

@@ -9,10 +9,12 @@ const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxy
 pub(super) fn encode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
     for chunk in bytes.chunks(3) {
-        let word = (0..3)
-            .fold(0, |word, place| word << 8 | u32::from(chunk.get(place).copied().unwrap_or(0)));
-        for place in 0..=chunk.len() {
-            let letter = LETTERS[(word >> (18 - 6 * place) & 63) as usize];
+        let mut group = [0; 4];
+        group[1..=chunk.len()].copy_from_slice(chunk);
+        let word = u32::from_be_bytes(group);
+
+        for position in 0..=chunk.len() {
+            let letter = LETTERS[(word >> (18 - 6 * position) & 63) as usize];
             text.push(char::from(letter));
         }
     }
@@ -25,18 +27,18 @@ pub(super) fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
     let mut bits = 0;
     let mut count = 0;
 
-    for (place, letter) in text.chars().enumerate() {
-        count = place + 1;
+    for (position, letter) in text.chars().enumerate() {
+        count = position + 1;
         word = word << 6 | value(letter).ok_or(LinkError::NotBase64 { at: count })?;
         bits += 6;
-        if 8 <= bits {
+        if bits >= 8 {
             bits -= 8;
             bytes.push((word >> bits & 0xff) as u8);
         }
     }
 
     // The remaining bits are less than a byte; they are zero, or the text was not made by `encode`.
-    if 6 <= bits || word & ((1 << bits) - 1) != 0 {
+    if bits >= 6 || word & ((1 << bits) - 1) != 0 {
         return Err(LinkError::NotBase64 { at: count });
     }
     Ok(bytes)

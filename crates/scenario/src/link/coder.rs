@@ -3,7 +3,7 @@
 //! A session's actions differ in kind and rhythm from another's, so no fixed bit widths suit both;
 //! this learns them from the link itself. Integers only: the same on every machine.
 //!
-//! Writing and reading are the same walk: a [`Writer`] is told each bit, a [`Reader`] finds it.
+//! Encoding and decoding share their code: a [`Writer`] is given each bit, and a [`Reader`] returns it.
 
 use super::error::LinkError;
 use alloc::vec::Vec;
@@ -21,16 +21,19 @@ impl Bit {
     pub(super) const NEW: Self = Self { zero: Self::ONE / 2, seen: 0 };
     const ONE: u32 = 1 << 16;
     /// Neither value ever becomes impossible.
-    const LEAST: u32 = 32;
+    const MIN_PROBABILITY: u32 = 32;
     /// The number of bits after which older ones count less.
     const MEMORY: u32 = 100;
 
-    /// As likely as these weights say.
+    /// A model whose initial probabilities are proportional to these weights.
     pub(super) fn weighing(zero: u32, one: u32) -> Self {
         let all = u64::from(zero) + u64::from(one);
         let share = (u64::from(zero) * u64::from(Self::ONE)).checked_div(all);
         let share = share.map_or(Self::ONE / 2, |share| share as u32);
-        Self { zero: share.clamp(Self::LEAST, Self::ONE - Self::LEAST), seen: 0 }
+        Self {
+            zero: share.clamp(Self::MIN_PROBABILITY, Self::ONE - Self::MIN_PROBABILITY),
+            seen: 0,
+        }
     }
 
     fn learn(&mut self, bit: bool) {
@@ -40,12 +43,12 @@ impl Bit {
         } else {
             self.zero + (Self::ONE - self.zero) / weight
         };
-        self.zero = zero.clamp(Self::LEAST, Self::ONE - Self::LEAST);
+        self.zero = zero.clamp(Self::MIN_PROBABILITY, Self::ONE - Self::MIN_PROBABILITY);
         self.seen = (self.seen + 1).min(Self::MEMORY);
     }
 }
 
-/// One of the two directions.
+/// An encoder or a decoder.
 pub(super) trait Coder {
     /// The next bit. A writer writes `known`; a reader does not look at it.
     fn bit(&mut self, model: &mut Bit, known: bool) -> Result<bool, LinkError>;
@@ -59,18 +62,18 @@ pub(super) trait Coder {
     /// A number of `count` bits of that kind, the highest first.
     fn even_bits(&mut self, count: u32, known: u64) -> Result<u64, LinkError> {
         let mut value = 0;
-        for place in (0..count).rev() {
-            value = value << 1 | u64::from(self.even_bit(known >> place & 1 == 1)?);
+        for position in (0..count).rev() {
+            value = value << 1 | u64::from(self.even_bit(known >> position & 1 == 1)?);
         }
         Ok(value)
     }
 }
 
 /// Below this the range gets another byte.
-const SMALL: u32 = 1 << 24;
+const MIN_RANGE: u32 = 1 << 24;
 
 /// The point that divides the range: below it the bit is zero.
-const fn cut(range: u32, model: &Bit) -> u32 {
+const fn split_point(range: u32, model: &Bit) -> u32 {
     (range >> 16) * model.zero
 }
 
@@ -87,8 +90,7 @@ impl Writer {
         Self { low: 0, range: u32::MAX, bytes }
     }
 
-    /// All that was written, and of the numbers that are in the range at the end the one with the
-    /// most zeros at its end; a reader adds them.
+    /// Ends the stream, and returns its bytes. Trailing zeros are left out, because a reader adds them.
     pub(super) fn finish(mut self) -> Vec<u8> {
         let last = u64::from(self.low) + u64::from(self.range) - 1;
         let least = u64::from(self.low);
@@ -101,13 +103,13 @@ impl Writer {
         }
 
         let ending = (value as u32).to_be_bytes();
-        let length = ending.iter().rposition(|byte| *byte != 0).map_or(0, |place| place + 1);
+        let length = ending.iter().rposition(|byte| *byte != 0).map_or(0, |position| position + 1);
         self.bytes.extend_from_slice(&ending[..length]);
         self.bytes
     }
 
-    /// The sum went over: one more in the bytes that are written. The first byte of a stream never
-    /// goes over, because the whole range lies below one.
+    /// Propagates an overflow of `low` into the written bytes. It never passes the first byte of a stream,
+    /// because the whole range lies below one.
     fn carry(&mut self) {
         for byte in self.bytes.iter_mut().rev() {
             *byte = byte.wrapping_add(1);
@@ -120,19 +122,19 @@ impl Writer {
 
 impl Coder for Writer {
     fn bit(&mut self, model: &mut Bit, known: bool) -> Result<bool, LinkError> {
-        let cut = cut(self.range, model);
+        let split_point = split_point(self.range, model);
         if known {
-            let (low, over) = self.low.overflowing_add(cut);
+            let (low, has_overflowed) = self.low.overflowing_add(split_point);
             self.low = low;
-            self.range -= cut;
-            if over {
+            self.range -= split_point;
+            if has_overflowed {
                 self.carry();
             }
         } else {
-            self.range = cut;
+            self.range = split_point;
         }
 
-        while self.range < SMALL {
+        while self.range < MIN_RANGE {
             let [first, rest @ ..] = self.low.to_be_bytes();
             self.bytes.push(first);
             self.low = u32::from_be_bytes([rest[0], rest[1], rest[2], 0]);
@@ -150,16 +152,18 @@ pub(super) struct Reader<'a> {
     range: u32,
     bytes: &'a [u8],
     /// The number of zero bytes read after the end.
-    behind: u32,
+    padding: u32,
 }
 
 impl<'a> Reader<'a> {
     /// The number of bytes that the reader looks ahead.
-    const AHEAD: u32 = 4;
+    const LOOKAHEAD: u32 = 4;
 
     pub(super) fn new(bytes: &'a [u8]) -> Result<Self, LinkError> {
-        let mut reader = Self { code: 0, range: u32::MAX, bytes, behind: 0 };
-        (0..Self::AHEAD).try_for_each(|_| reader.shift())?;
+        let mut reader = Self { code: 0, range: u32::MAX, bytes, padding: 0 };
+        for _ in 0..Self::LOOKAHEAD {
+            reader.shift()?;
+        }
         Ok(reader)
     }
 
@@ -169,9 +173,9 @@ impl<'a> Reader<'a> {
                 self.bytes = rest;
                 *next
             }
-            None if self.behind == Self::AHEAD => return Err(LinkError::Truncated),
+            None if self.padding == Self::LOOKAHEAD => return Err(LinkError::Truncated),
             None => {
-                self.behind += 1;
+                self.padding += 1;
                 0
             }
         };
@@ -179,7 +183,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Everything was read.
+    /// Fails if any bytes are left.
     pub(super) fn finish(self) -> Result<(), LinkError> {
         if self.bytes.is_empty() { Ok(()) } else { Err(LinkError::Trailing) }
     }
@@ -187,24 +191,26 @@ impl<'a> Reader<'a> {
 
 impl Coder for Reader<'_> {
     fn bit(&mut self, model: &mut Bit, _known: bool) -> Result<bool, LinkError> {
-        let cut = cut(self.range, model);
-        let bit = cut <= self.code;
+        let split_point = split_point(self.range, model);
+        let bit = self.code >= split_point;
         if bit {
-            self.code -= cut;
-            self.range -= cut;
+            self.code -= split_point;
+            self.range -= split_point;
         } else {
-            self.range = cut;
+            self.range = split_point;
         }
-        while self.range < SMALL {
+
+        while self.range < MIN_RANGE {
             self.shift()?;
             self.range <<= 8;
         }
+
         model.learn(bit);
         Ok(bit)
     }
 }
 
-/// Learns which of some numbers are usual.
+/// An adaptive model of the numbers below a power of two.
 #[derive(Debug)]
 pub(super) struct Tree<const SIZE: usize> {
     /// The node at 1 asks for the highest bit, those at 2 and 3 for the next, and so on.
@@ -234,15 +240,15 @@ impl<const SIZE: usize> Tree<SIZE> {
     /// The next number.
     pub(super) fn code(&mut self, coder: &mut dyn Coder, known: u64) -> Result<u64, LinkError> {
         let mut node = 1_usize;
-        for place in (0..self.depth).rev() {
-            let bit = coder.bit(&mut self.nodes[node], known >> place & 1 == 1)?;
+        for position in (0..self.depth).rev() {
+            let bit = coder.bit(&mut self.nodes[node], known >> position & 1 == 1)?;
             node = node << 1 | usize::from(bit);
         }
         Ok((node - (1 << self.depth)) as u64)
     }
 }
 
-/// Learns how long numbers usually are.
+/// An adaptive model of any number, which learns the usual lengths.
 #[derive(Debug)]
 pub(super) struct Number {
     length: Tree<128>,
@@ -289,6 +295,7 @@ impl Number {
         if length < 2 {
             return Ok(u64::from(length));
         }
+
         let rest = length - 2;
         let second = coder.bit(&mut self.second[length as usize], known >> rest & 1 == 1)?;
         let start = 2 | u64::from(second);
@@ -296,13 +303,13 @@ impl Number {
     }
 }
 
-/// A signed number as one without a sign: 0, -1, 1, -2, 2, …
-pub(super) const fn fold(number: i64) -> u64 {
+/// ZigZag encoding, which numbers the signed integers in the order 0, -1, 1, -2, 2, …
+pub(super) const fn zigzag(number: i64) -> u64 {
     (number << 1 ^ number >> 63) as u64
 }
 
-/// Undoes [`fold`].
-pub(super) const fn unfold(number: u64) -> i64 {
+/// Undoes [`zigzag`].
+pub(super) const fn unzigzag(number: u64) -> i64 {
     (number >> 1) as i64 ^ -((number & 1) as i64)
 }
 

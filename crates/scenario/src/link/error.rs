@@ -7,6 +7,7 @@ use sim::OutOfBounds;
 /// that can express it, so that older playgrounds can read it: roles instead of servers need 4, a
 /// scenario's own text 3, a lesson 2, anything else 1.
 pub const LINK_VERSION: u8 = 4;
+
 /// The reason why a text is no link, or why a link cannot be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkError {

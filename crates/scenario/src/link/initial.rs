@@ -21,7 +21,7 @@ pub(super) fn field(start: &InitialLogs) -> u64 {
 }
 
 /// A coder with the models of a table.
-struct Walk<'a> {
+struct RowCoder<'a> {
     coder: &'a mut dyn Coder,
     number: Number,
     strings: Strings,
@@ -35,24 +35,34 @@ pub(super) fn initial(
     servers: u8,
     known: Option<&InitialLogs>,
 ) -> Result<InitialLogs, LinkError> {
-    let mut walk =
-        Walk { coder, number: Number::small(), strings: Strings::new(), letters: Letters::new() };
+    let mut row_coder = RowCoder {
+        coder,
+        number: Number::small(),
+        strings: Strings::new(),
+        letters: Letters::new(),
+    };
     let mut rows = Vec::new();
     for known in known.copied().unwrap_or_default().rows(servers) {
-        let row = walk.terms(&known)?;
-        rows.push(if field == DETAILS { walk.details(row, &known)? } else { row });
+        let row = row_coder.terms(&known)?;
+        rows.push(if field == DETAILS { row_coder.details(row, &known)? } else { row });
     }
     InitialLogs::from_rows(&rows).ok_or(BAD)
 }
 
-impl Walk<'_> {
+impl RowCoder<'_> {
     fn byte(&mut self, value: u8) -> Result<u8, LinkError> {
         u8::try_from(self.number.code(self.coder, value.into())?).map_err(|_| BAD)
     }
 
     fn optional(&mut self, value: Option<u8>) -> Result<Option<u8>, LinkError> {
-        let value = self.number.code(self.coder, value.map_or(0, |it| u64::from(it) + 1))?;
-        value.checked_sub(1).map(u8::try_from).transpose().map_err(|_| BAD)
+        // 0 stands for none, and any other number for its predecessor.
+        let coded = self.number.code(self.coder, value.map_or(0, |value| u64::from(value) + 1))?;
+        if coded == 0 {
+            return Ok(None);
+        }
+
+        let value = u8::try_from(coded - 1).map_err(|_| BAD)?;
+        Ok(Some(value))
     }
 
     fn text(&mut self, known: &str) -> Result<String, LinkError> {
@@ -69,7 +79,7 @@ impl Walk<'_> {
             if length == 0 {
                 return Ok(row);
             }
-            let term = self.byte(run.first().map_or(0, |it| it.0))?;
+            let term = self.byte(run.first().map_or(0, |entry| entry.0))?;
             row.entries.extend(core::iter::repeat_n((term, String::new()), length.into()));
         }
         Err(BAD)
@@ -87,11 +97,12 @@ impl Walk<'_> {
         ] {
             *flag = self.coder.even_bits(1, known.into())? == 1;
         }
+
         row.commit_index = self.byte(known.commit_index)?;
         row.next_index = self.optional(known.next_index)?;
         row.label = self.text(&known.label)?;
         for (position, entry) in row.entries.iter_mut().enumerate() {
-            entry.1 = self.text(known.entries.get(position).map_or("", |it| &it.1))?;
+            entry.1 = self.text(known.entries.get(position).map_or("", |entry| &entry.1))?;
         }
         Ok(row)
     }

@@ -23,7 +23,7 @@ use crate::syntax::limits::{LATEST, LONGEST_LINK, MAX_ACTS, MAX_RECORDS};
 use acts::Acts;
 use alloc::string::String;
 use alloc::vec::Vec;
-use coder::{Coder, Number, Reader, Tree, Writer, fold, unfold};
+use coder::{Coder, Number, Reader, Tree, Writer, unzigzag, zigzag};
 use error::bad;
 use raft::NodeSet;
 use sim::{Digest, ENGINE_VERSION, Script, Setting, Settings, Time, TimedAction, World, roles};
@@ -78,7 +78,13 @@ impl ShareLink {
     #[must_use]
     pub fn to(script: Script, world: &World) -> Self {
         let moment = Reached { time: world.now(), record: world.record().number };
-        Self { script, moment, engine: ENGINE_VERSION, digest: half(world.digest()), lesson: None }
+        Self {
+            script,
+            moment,
+            engine: ENGINE_VERSION,
+            digest: lower_half(world.digest()),
+            lesson: None,
+        }
     }
 }
 
@@ -98,9 +104,9 @@ impl ShareLink {
     /// Compares `world`, at the link's moment, with the shared run.
     #[must_use]
     pub fn judge(&self, world: &World) -> Replay {
-        let same =
-            world.record().number == self.moment.record && half(world.digest()) == self.digest;
-        if same { Replay::Same } else { Replay::Differs { engine: self.engine } }
+        let is_same = world.record().number == self.moment.record
+            && lower_half(world.digest()) == self.digest;
+        if is_same { Replay::Same } else { Replay::Differs { engine: self.engine } }
     }
 
     /// Runs the script to the link's moment, and compares the run.
@@ -115,37 +121,39 @@ impl ShareLink {
 }
 
 /// As much of a digest as a link holds.
-const fn half(digest: Digest) -> u32 {
+const fn lower_half(digest: Digest) -> u32 {
     digest.0 as u32
 }
 
 /// The link as the characters of a URL's fragment.
 ///
 /// # Errors
-/// What of it no link can hold.
+/// The link is too long, or has a value that the format cannot hold.
 pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     let version = if link.script.acts.iter().any(|timed| timed.act.names_role()) {
         LINK_VERSION
     } else {
         lesson_format(link.lesson.as_ref())
     };
+
     let mut writer = Writer::new(alloc::vec![version]);
-    if walk(&mut writer, version, Some(link))? != *link {
+    if code_body(&mut writer, version, Some(link))? != *link {
         let what = "a value that links cannot encode";
         return Err(LinkError::Bad { what, act: 0 });
     }
+
     let mut bytes = writer.finish();
     bytes.extend_from_slice(&checksum::of(&bytes).to_be_bytes());
     let text = base64::encode(&bytes);
-    if LONGEST_LINK < text.len() { Err(LinkError::TooLong) } else { Ok(text) }
+    if text.len() > LONGEST_LINK { Err(LinkError::TooLong) } else { Ok(text) }
 }
 
 /// Reads a link.
 ///
 /// # Errors
-/// Why it is none.
+/// The text is damaged, too long, or from a newer playground.
 pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
-    if LONGEST_LINK < text.len() {
+    if text.len() > LONGEST_LINK {
         return Err(LinkError::TooLong);
     }
 
@@ -163,13 +171,13 @@ pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
     }
 
     let mut reader = Reader::new(body)?;
-    let link = walk(&mut reader, *version, None)?;
+    let link = code_body(&mut reader, *version, None)?;
     reader.finish()?;
     Ok(link)
 }
 
-/// The body in its order. A writer passes the link in `known`; the result is checked.
-fn walk(
+/// Encodes or decodes the body of a link. A writer passes the link in `known`, and a reader passes none.
+fn code_body(
     coder: &mut dyn Coder,
     version: u8,
     known: Option<&ShareLink>,
@@ -177,46 +185,60 @@ fn walk(
     let mut number = Number::any();
     let engine = number.code(coder, known.map_or(0, |link| u64::from(link.engine)))?;
     let engine = u32::try_from(engine).map_err(|_| bad("an engine version of over 32 bits"))?;
-    let settings = settings(coder, &mut number, known.map(|link| &link.script.settings))?;
+    let settings = code_settings(coder, &mut number, known.map(|link| &link.script.settings))?;
     let seed = number.code(coder, known.map_or(0, |link| link.script.seed))?;
 
     let acts = known.map(|link| link.script.acts.as_slice());
     let servers = settings.all();
     let servers = if version == LINK_VERSION { servers.or(roles()) } else { servers };
-    let acts = self::acts(coder, &mut number, servers, acts)?;
+    let acts = code_acts(coder, &mut number, servers, acts)?;
 
-    let moment = known.map(|link| link.moment).unwrap_or_default();
-    // The user who sends a link has mostly just done something.
-    let last = acts.last().map_or(0, |act| act.at.0 as i64);
-    let since = number.code(coder, fold((moment.time.0 as i64).wrapping_sub(last)))?;
-    let time = last.checked_add(unfold(since)).and_then(|time| u64::try_from(time).ok());
-    let time = time.map(Time).ok_or(bad("a moment before the beginning"))?;
-    let record = number.code(coder, moment.record)?;
-    if LATEST < time {
-        return Err(bad("a moment later than a day"));
-    }
-    if MAX_RECORDS < record {
-        return Err(LinkError::TooLong);
-    }
+    let last_act_at = acts.last().map_or(Time::ZERO, |act| act.at);
+    let known_moment = known.map(|link| link.moment).unwrap_or_default();
+    let moment = code_moment(coder, &mut number, last_act_at, known_moment)?;
     let digest = coder.even_bits(32, known.map_or(0, |link| u64::from(link.digest)))? as u32;
 
     let known_lesson = known.and_then(|link| link.lesson.as_ref());
-    // Format 4 says which of the older ones its end is of.
+    // Format 4 names the older format in which its lesson is coded.
     let version = match version {
         LINK_VERSION => coder.even_bits(2, u64::from(lesson_format(known_lesson)))? as u8,
         older => older,
     };
     let lesson = match version {
         WITHOUT_LESSON => None,
-        WITH_LESSON | WITH_TEXT => Some(reading(coder, version, &mut number, known_lesson)?),
+        WITH_LESSON | WITH_TEXT => Some(code_lesson(coder, version, &mut number, known_lesson)?),
         _ => return Err(bad("an end of an unknown kind")),
     };
 
     let script = Script { settings, seed, acts };
-    Ok(ShareLink { script, moment: Reached { time, record }, engine, digest, lesson })
+    Ok(ShareLink { script, moment, engine, digest, lesson })
 }
 
-/// The oldest version that can say this lesson.
+/// The moment of a link. Its time is relative to the last action, because users mostly share right after one.
+fn code_moment(
+    coder: &mut dyn Coder,
+    number: &mut Number,
+    last_act_at: Time,
+    known: Reached,
+) -> Result<Reached, LinkError> {
+    let origin = last_act_at.0 as i64;
+    let offset = number.code(coder, zigzag((known.time.0 as i64).wrapping_sub(origin)))?;
+    let Some(micros @ 0..) = origin.checked_add(unzigzag(offset)) else {
+        return Err(bad("a moment before the beginning"));
+    };
+    let time = Time(micros as u64);
+    let record = number.code(coder, known.record)?;
+
+    if time > LATEST {
+        return Err(bad("a moment later than a day"));
+    }
+    if record > MAX_RECORDS {
+        return Err(LinkError::TooLong);
+    }
+    Ok(Reached { time, record })
+}
+
+/// The oldest version that can hold this lesson.
 const fn lesson_format(lesson: Option<&Reading>) -> u8 {
     match lesson {
         None => WITHOUT_LESSON,
@@ -226,7 +248,7 @@ const fn lesson_format(lesson: Option<&Reading>) -> u8 {
 }
 
 /// The number of the note, and the name of the lesson or its text.
-fn reading(
+fn code_lesson(
     coder: &mut dyn Coder,
     version: u8,
     number: &mut Number,
@@ -248,11 +270,11 @@ fn reading(
 /// The number of bits of a setting's number.
 const SETTING_BITS: u32 = 5;
 
-/// Instead of a setting's number: that is this and one more number above it.
+/// The escape for a setting's number from 31 on. The rest of the number follows it.
 const LATER_SETTING: u64 = 31;
 
 /// A setting's number, 0 for none.
-fn numbered(coder: &mut dyn Coder, fields: &mut Tree<32>, known: u64) -> Result<u64, LinkError> {
+fn code_field(coder: &mut dyn Coder, fields: &mut Tree<32>, known: u64) -> Result<u64, LinkError> {
     let field = fields.code(coder, known.min(LATER_SETTING))?;
     if field < LATER_SETTING {
         return Ok(field);
@@ -260,8 +282,26 @@ fn numbered(coder: &mut dyn Coder, fields: &mut Tree<32>, known: u64) -> Result<
     Ok(LATER_SETTING + coder.even_bits(SETTING_BITS, known.saturating_sub(LATER_SETTING))?)
 }
 
-/// The settings that are not as usual, by ascending numbers, then 0.
-fn settings(
+/// The field that a writer writes after the field `last`: a setting that differs from its default, the sites, the
+/// initial state, or else 0 for the end.
+fn next_field(settings: &Settings, last: u64) -> u64 {
+    // Rows are listed by subject, and written by number.
+    let changed = Setting::ALL.iter().filter(|row| row.get(settings) != row.unsaid);
+    let later = changed.map(|row| u64::from(row.number)).filter(|number| *number > last);
+
+    if let Some(number) = later.min() {
+        number
+    } else if last < sites::FIELD && !settings.sites.is_empty() {
+        sites::FIELD
+    } else if last < initial::DETAILS && !settings.start.is_empty() {
+        initial::field(&settings.start)
+    } else {
+        0
+    }
+}
+
+/// The settings that differ from their defaults, by ascending numbers, then 0.
+fn code_settings(
     coder: &mut dyn Coder,
     number: &mut Number,
     known: Option<&Settings>,
@@ -269,47 +309,33 @@ fn settings(
     let mut fields = Tree::<32>::new(SETTING_BITS, |field| if field == 0 { 64 } else { 4 });
     let mut settings = Setting::unsaid();
     let mut last = 0;
-    loop {
-        let next = known.and_then(|known| {
-            // Rows are listed by what they are about, and written by their numbers.
-            let later =
-                Setting::ALL.iter().filter(|row| last < row.number && row.get(known) != row.unsaid);
-            later.min_by_key(|row| row.number).map(|row| (row.number, row.get(known)))
-        });
-        let start = known
-            .map(|it| &it.start)
-            .filter(|it| !it.is_empty() && u64::from(last) < initial::DETAILS);
-        let sites = known.map(|it| it.sites).unwrap_or_default();
-        let can_have_sites = u64::from(last) < sites::FIELD;
-        let end = if can_have_sites && !sites.is_empty() {
-            sites::FIELD
-        } else {
-            start.map_or(0, initial::field)
-        };
 
-        let field = numbered(coder, &mut fields, next.map_or(end, |(field, _)| u64::from(field)))?;
-        if field == 0 {
-            return Ok(settings);
+    loop {
+        let known_field = known.map_or(0, |known| next_field(known, last));
+        let field = code_field(coder, &mut fields, known_field)?;
+
+        match field {
+            0 => return Ok(settings),
+            sites::FIELD if last < sites::FIELD => {
+                let known = known.map(|known| known.sites).unwrap_or_default();
+                settings.sites = sites::sites(coder, settings.all(), &known)?;
+            }
+            initial::DETAILS | initial::TERMS if last < initial::DETAILS => {
+                let known = known.map(|known| &known.start);
+                settings.start = initial::initial(coder, field, settings.servers, known)?;
+            }
+            _ => {
+                let newer = LinkError::Newer { what: "setting", number: field };
+                let setting = Setting::numbered(field).ok_or(newer)?;
+                if field <= last {
+                    return Err(bad("settings out of order"));
+                }
+
+                let known = known.map(|known| setting.get(known));
+                setting.set(&mut settings, amount::amount(coder, number, setting, known)?);
+            }
         }
-        if field == sites::FIELD && can_have_sites {
-            settings.sites = sites::sites(coder, settings.all(), &sites)?;
-            last = field as u8;
-            continue;
-        }
-        if [initial::DETAILS, initial::TERMS].contains(&field) && u64::from(last) < initial::DETAILS
-        {
-            settings.start = initial::initial(coder, field, settings.servers, start)?;
-            last = field as u8;
-            continue;
-        }
-        let newer = LinkError::Newer { what: "setting", number: field };
-        let setting = Setting::numbered(field).ok_or(newer)?;
-        if setting.number <= last {
-            return Err(LinkError::Bad { what: "settings out of order", act: 0 });
-        }
-        last = setting.number;
-        let amount = amount::amount(coder, number, setting, next.map(|(_, amount)| amount))?;
-        setting.set(&mut settings, amount);
+        last = field;
     }
 }
 
@@ -317,7 +343,7 @@ fn settings(
 const UNIT_BITS: u32 = 3;
 
 /// The number of actions, the greatest power of ten that divides all their times, and the actions.
-fn acts(
+fn code_acts(
     coder: &mut dyn Coder,
     number: &mut Number,
     servers: NodeSet,
@@ -335,12 +361,12 @@ fn acts(
     let exponent = exponent.unwrap_or(0);
     let exponent = coder.even_bits(UNIT_BITS, u64::from(exponent))? as u32;
 
-    let mut walk = Acts::new(coder, 10_u64.pow(exponent), servers);
+    let mut act_coder = Acts::new(coder, 10_u64.pow(exponent), servers);
     let mut acts: Vec<TimedAction> = Vec::new();
-    for place in 0..count {
+    for position in 0..count {
         let last = acts.last().map_or((Time::ZERO, 0), |act| (act.at, act.after));
-        let act = walk.act(last, known.and_then(|acts| acts.get(place)));
-        acts.push(act.map_err(|error| error.in_act(place + 1))?);
+        let act = act_coder.act(last, known.and_then(|acts| acts.get(position)));
+        acts.push(act.map_err(|error| error.in_act(position + 1))?);
     }
     Ok(acts)
 }

@@ -1,4 +1,4 @@
-//! The strings of a link: those that came before by how long ago they did, new ones letter by letter.
+//! The strings of a link. A repeated one is coded by how recently it was used, and a new one letter by letter.
 
 use super::coder::{Coder, Number, Tree};
 use super::error::{LinkError, bad};
@@ -7,9 +7,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use sim::Command;
 
-/// Strings that came before are named by how long ago they did.
+/// A move-to-front model of strings.
 pub(super) struct Strings {
-    /// The one that was used last is the last.
+    /// The strings so far, the most recently used one last.
     known: Vec<String>,
     rank: Number,
 }
@@ -38,6 +38,7 @@ impl Strings {
             let place = usize::try_from(rank).ok().and_then(|r| self.known.len().checked_sub(r));
             self.known.remove(place.ok_or(bad("a string that did not come before"))?)
         };
+
         if self.known.len() == Self::MAX {
             self.known.remove(0);
         }
@@ -102,7 +103,7 @@ impl Letters {
                 Some(usual) => *usual,
                 None => self.other.code(coder, u64::from(byte.unwrap_or(0)))? as u8,
             });
-            if self.longest < bytes.len() {
+            if bytes.len() > self.longest {
                 return Err(bad("a key or value that is too long"));
             }
             self.left = self.left.checked_sub(1).ok_or(LinkError::TooLong)?;

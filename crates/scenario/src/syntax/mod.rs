@@ -5,6 +5,7 @@ pub(crate) mod encoding;
 pub(crate) mod error;
 pub(crate) mod group;
 pub mod limits;
+pub(crate) mod percent;
 pub(crate) mod profile;
 pub(crate) mod rewrite;
 pub(crate) mod setting;

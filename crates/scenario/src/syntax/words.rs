@@ -59,7 +59,7 @@ impl<'a> Words<'a> {
     }
 
     /// The same words, which write into `joined` if they read two numbers as one value.
-    pub(crate) const fn noting(self, joined: &'a RefCell<Option<String>>) -> Self {
+    pub(crate) const fn recording_joins(self, joined: &'a RefCell<Option<String>>) -> Self {
         Self { joined: Some(joined), ..self }
     }
 
@@ -240,10 +240,10 @@ impl<'a> Words<'a> {
             return ParseError::new(self.line, column, expected, phrase!("found-end"));
         };
         let error = ParseError::new(self.line, column, expected, ParseError::quote(word.text));
-        let Some(unseen) = word.text.chars().find(|letter| is_unseen(*letter)) else {
+        let Some(unseen) = word.text.chars().find(|letter| is_invisible(*letter)) else {
             return error;
         };
-        let seen: String = word.text.chars().filter(|letter| !is_unseen(*letter)).collect();
+        let seen: String = word.text.chars().filter(|letter| !is_invisible(*letter)).collect();
         let code = format!("U+{:04X}", u32::from(unseen));
         self.corrected(error, word, seen).with_hint(phrase!("hint-unseen", code = code))
     }
@@ -311,7 +311,7 @@ pub(crate) fn half_width(letter: char) -> char {
 }
 
 /// True if the character is invisible. Copying from a chat or a web page leaves such characters.
-pub(crate) const fn is_unseen(letter: char) -> bool {
+pub(crate) const fn is_invisible(letter: char) -> bool {
     matches!(letter,
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
 }

@@ -11,20 +11,25 @@ use core::cell::RefCell;
 
 impl Reader {
     /// Reads a line as it stands, or else with ASCII in the place of the full-width characters in as few of its
-    /// first words as possible, so that a key or a value stays as it was typed. Returns its error.
-    pub(super) fn read_in_any_width(&mut self, words: &Words<'_>) -> Option<ParseError> {
-        let has_full_width = words.text().chars().any(|it| half_width(it) != it);
+    /// first words as possible, so that a key or a value stays as it was typed.
+    pub(super) fn read_in_any_width(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
+        let has_full_width =
+            words.text().chars().any(|character| half_width(character) != character);
         if !has_full_width || self.is_prose(words) {
             return self.read_leniently(words);
         }
 
+        // A failed attempt can change this state, so each one starts from a copy.
         let before = (self.progress.clone(), self.initial.clone(), self.sites.clone());
-        let mut error = self.read_leniently(words)?;
+        let mut result = self.read_leniently(words);
         for narrowed in narrowings(words.text()) {
+            if result.is_ok() {
+                break;
+            }
             (self.progress, self.initial, self.sites) = before.clone();
-            error = self.read_leniently(&Words::new(words.line(), &narrowed))?;
+            result = self.read_leniently(&Words::new(words.line(), &narrowed));
         }
-        Some(error)
+        result
     }
 
     /// True if the line holds a text for readers, whose characters must stay.
@@ -42,36 +47,37 @@ impl Reader {
         )
     }
 
-    /// Reads a line or one of its everyday spellings. Returns its error.
-    fn read_leniently(&mut self, words: &Words<'_>) -> Option<ParseError> {
+    /// Reads a line as it is written, or else as an everyday spelling of a valid line.
+    fn read_leniently(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
         let before = self.progress.clone();
-        let error = self.read_with_warnings(words.clone()).err()?;
-        self.rewrite(words, error, before)
+        let Err(error) = self.read_with_warnings(words.clone()) else { return Ok(()) };
+        self.try_rewrites(words, error, before)
     }
 
-    /// Reads a line, and notes if it takes two numbers for one.
+    /// Reads a line, and warns if it has taken two numbers for one.
     fn read_with_warnings(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         let line = words.line();
         let joined = RefCell::new(None);
-        self.line(words.noting(&joined))?;
+        self.parse_line(words.recording_joins(&joined))?;
         if let Some(value) = joined.into_inner() {
-            self.readings.push((line, phrase!("warn-joined", value = value)));
+            self.leniency_warnings.push((line, phrase!("warn-joined", value = value)));
         }
         Ok(())
     }
 
-    /// Tries the everyday spellings of a line that has failed. Returns its error, unless one is certain.
-    fn rewrite(
+    /// Tries the rewrites of a line that has failed with `error`. The first valid one is accepted if its meaning is
+    /// certain, and is otherwise suggested as the correction.
+    fn try_rewrites(
         &mut self,
         words: &Words<'_>,
         error: ParseError,
         before: Progress,
-    ) -> Option<ParseError> {
+    ) -> Result<(), ParseError> {
         let head = words.clone().choice(&self.heads, None).ok();
         if self.is_prose(words)
             || matches!(head, Some(LineKind::Initial(_) | LineKind::Site | LineKind::RoundTrip))
         {
-            return Some(error);
+            return Err(error);
         }
 
         let after = self.progress.clone();
@@ -83,9 +89,10 @@ impl Reader {
                 .try_for_each(|text| self.read_with_warnings(Words::new(words.line(), text)));
             if result.is_ok() {
                 if has_ambiguous_groups(words.text()) {
-                    self.readings.push((words.line(), phrase!("warn-read-as", line = line)));
+                    self.leniency_warnings
+                        .push((words.line(), phrase!("warn-read-as", line = line)));
                 }
-                return if is_certain { None } else { Some(words.corrected_line(error, &line)) };
+                return if is_certain { Ok(()) } else { Err(words.corrected_line(error, &line)) };
             }
         }
         self.progress = after;
@@ -94,8 +101,8 @@ impl Reader {
         if !self.buttons.is_empty()
             && crate::syntax::verb::act(words.text(), self.servers()).is_ok()
         {
-            return Some(words.corrected_line(error, &format!("do {}", words.text().trim())));
+            return Err(words.corrected_line(error, &format!("do {}", words.text().trim())));
         }
-        Some(advise(error, words.text()))
+        Err(advise(error, words.text()))
     }
 }

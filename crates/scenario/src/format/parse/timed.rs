@@ -1,0 +1,211 @@
+//! The lines about the course of a run: actions, notes, tasks, expectations and its end.
+
+use super::{EndLine, Reader};
+use crate::format::lesson_lines::LessonLine;
+use crate::format::reading::{
+    add_text, duplicate_error, insert_by_line, read_language, too_many_error,
+};
+use crate::language::Language;
+use crate::language::phrase::phrase;
+use crate::model::expect::{self, Expect, SourceLine};
+use crate::model::moment::Moment;
+use crate::syntax::error::{Correction, ParseError};
+use crate::syntax::group::Names;
+use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
+use crate::syntax::value;
+use crate::syntax::words::Words;
+use alloc::format;
+use sim::internal::{ActKind, STEP, switches_manual};
+use sim::{Act, Time, TimedAction, Value};
+
+impl Reader {
+    /// Reads an `at` line: a moment, which a note or an action may follow.
+    pub(super) fn read_at(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let start = words.clone();
+        let last = self.progress.moment.unwrap_or_default();
+        let at = expect::time(&mut words).map_err(|error| with_plausible_unit(error, last.at))?;
+        let mut moment = Moment::new(at);
+        if words.take("after") {
+            moment.after = words.value(&phrase!("wants-after"), value::number)?;
+        }
+
+        if moment < last {
+            let error = start.error(start.peek(), phrase!("wants-later", last = last));
+            return Err(error.with_hint(phrase!("hint-order")));
+        }
+        self.progress.moment = Some(moment);
+
+        if words.peek().is_none() {
+            Ok(())
+        } else if words.take("note") {
+            self.read_note(words)
+        } else {
+            self.read_actions(words, moment)
+        }
+    }
+
+    /// Reads an action without a time, as the next step in manual mode.
+    pub(super) fn read_step(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        let moment = Moment::new(self.progress.moment.unwrap_or_default().at + STEP);
+        if !self.is_manual() {
+            let error = words.error(words.beginning().peek(), phrase!("wants-manual"));
+            return Err(error.with_hint(phrase!("hint-manual")));
+        }
+
+        self.progress.moment = Some(moment);
+        self.read_actions(words, moment)
+    }
+
+    fn is_manual(&self) -> bool {
+        self.manual_override.unwrap_or(self.scenario.script.settings.manual)
+    }
+
+    /// Adds the action of a line to the script. One on a site or on several servers expands into several.
+    fn read_actions(&mut self, words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
+        let acts = Names { servers: self.servers(), sites: &self.sites.groups() }.parse(&words)?;
+        if !self.buttons.is_empty() {
+            let error = words.error(words.beginning().peek(), phrase!("wants-no-later-action"));
+            return Err(error.with_hint(phrase!("hint-later-action")));
+        }
+        if acts.iter().any(lacks_message_number) && !self.is_manual() {
+            return Err(words.error(None, phrase!("wants-message")));
+        }
+        if self.scenario.script.acts.len() + acts.len() > MAX_ACTS {
+            return Err(too_many_error(&words, phrase!("wants-acts", most = MAX_ACTS)));
+        }
+
+        let Moment { at, after } = moment;
+        for act in acts {
+            self.manual_override = switches_manual(&act).or(self.manual_override);
+            self.joined = self.joined.or(act.joins().into_iter().collect());
+            self.scenario.script.acts.push(TimedAction { at, after, act });
+        }
+        Ok(())
+    }
+
+    pub(super) fn read_note(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        self.ensure_note(&words)?;
+        let language = read_language(&mut words);
+        match self.scenario.notes.last_mut() {
+            Some(note) => add_text(&mut note.text, language, &words),
+            None => Ok(()),
+        }
+    }
+
+    /// Adds an empty note at the current moment, unless it has one, so that play stops there. Returns the moment.
+    fn ensure_note(&mut self, words: &Words<'_>) -> Result<Moment, ParseError> {
+        let moment = *self.progress.moment.get_or_insert_default();
+        let has_note = self.scenario.notes.last().is_some_and(|note| note.moment == moment);
+        if !has_note && self.scenario.notes.len() == MAX_NOTES {
+            return Err(too_many_error(words, phrase!("wants-notes", most = MAX_NOTES)));
+        }
+
+        self.scenario.say(moment, Language::ENGLISH, "");
+        Ok(moment)
+    }
+
+    /// Reads a line that only lessons have.
+    pub(super) fn read_lesson_line(
+        &mut self,
+        kind: LessonLine,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        let moment = if kind.is_description() {
+            self.require_untimed(&words)?;
+            Moment::default()
+        } else if kind.needs_note() {
+            self.ensure_note(&words)?
+        } else {
+            self.progress.moment.unwrap_or_default()
+        };
+
+        if words.clone().take("servers") && words.beginning().take("compare") {
+            self.compare_servers_error =
+                Some(words.error(words.peek(), phrase!("wants-other-than-servers")));
+        }
+
+        let servers = self.servers();
+        self.lesson.read(kind, words, moment, servers)
+    }
+
+    pub(super) fn read_button(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        self.buttons.read_label(words.clone())?;
+        if self.is_manual() {
+            return Err(words.error(words.beginning().peek(), phrase!("wants-running-clock")));
+        }
+        self.lesson.require_goal(&words, self.progress.moment.unwrap_or_default())
+    }
+
+    pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
+        let acts = Names { servers: self.servers(), sites: &self.sites.groups() }.parse(words);
+        self.joined = self.joined.or(acts.iter().flatten().filter_map(Act::joins).collect());
+        self.buttons.add_actions(words, acts)
+    }
+
+    pub(super) fn read_expect(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let start = words.clone();
+        // No setting may follow an expectation.
+        self.progress.moment.get_or_insert_default();
+        let claim = expect::parse(&mut words, self.servers())?;
+
+        if self.scenario.expects.len() == MAX_EXPECTS {
+            return Err(too_many_error(&start, phrase!("wants-expects", most = MAX_EXPECTS)));
+        }
+        self.scenario.expects.push(Expect { line: SourceLine(words.line()), claim });
+        Ok(())
+    }
+
+    pub(super) fn read_end(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        if self.end.is_some() {
+            return Err(duplicate_error(&words, "end"));
+        }
+
+        let error = words.error(words.peek(), phrase!("wants-moment"));
+        let time = expect::time(&mut words)?;
+        words.end()?;
+
+        let without_comment = words.text().split("//").next().unwrap_or_default().trim_end();
+        let length = (without_comment.chars().count() as u32 + 1).saturating_sub(error.column);
+        self.end = Some(EndLine { time, error, length });
+        Ok(())
+    }
+
+    /// The end of the run. An `end` line before the last timed line is recorded as a mistake.
+    pub(super) fn finish_end(&mut self) -> Time {
+        let Some(EndLine { time, error, length }) = self.end.take() else {
+            return self.scenario.usual_end();
+        };
+
+        let last = self.scenario.last_named();
+        if time < last {
+            let with = format!("{}", self.scenario.usual_end());
+            let correction = Correction { column: error.column, length, with };
+            let error = error.with_expected(phrase!("wants-later", last = last));
+            let error = error.with_correction(correction).with_hint(phrase!("hint-end"));
+            insert_by_line(&mut self.mistakes, error);
+        }
+        time
+    }
+}
+
+/// Changes the suggested unit of a bare number from milliseconds to seconds, if the time would otherwise be
+/// before `last`.
+fn with_plausible_unit(error: ParseError, last: Time) -> ParseError {
+    let Some(correction) = error.correction() else { return error };
+    let is_early = value::span(&correction.with).is_some_and(|span| span.0 < last.0);
+    if !is_early {
+        return error;
+    }
+    let Some(number) = correction.with.strip_suffix("ms") else { return error };
+
+    let correction = Correction { with: format!("{number}s"), ..correction.clone() };
+    let hint = phrase!("hint-write", word = correction.with);
+    error.with_correction(correction).with_hint(hint)
+}
+
+/// True if the action is on the oldest message of a link.
+fn lacks_message_number(act: &Act) -> bool {
+    let ActKind::Message(_) = ActKind::of(act) else { return false };
+    let (_, operands) = act.apart();
+    operands.iter().any(|operand| matches!(operand, Value::Message(id) if id.number == 0))
+}
